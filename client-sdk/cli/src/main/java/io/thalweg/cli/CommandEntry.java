@@ -20,6 +20,7 @@ import io.thalweg.cli.queue.QueueCommands;
 import io.thalweg.cli.quickstart.QuickstartCommand;
 import io.thalweg.cli.quota.QuotaCommands;
 import io.thalweg.cli.record.RecordCommands;
+import io.thalweg.cli.schema.SchemaCommands;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.topic.TopicCommands;
 import io.thalweg.cli.transaction.TransactionCommands;
@@ -50,6 +51,7 @@ record CommandEntry(String name, String description, Function<Terminal, CommandL
             new CommandEntry("topic", "Create, list, describe and delete topics.", TopicCommands::assemble),
             new CommandEntry("produce", "Send one record per line of standard input.", RecordCommands::assembleProduce),
             new CommandEntry("consume", "Print the records of a topic.", RecordCommands::assembleConsume),
+            new CommandEntry("schema", SchemaCommands.DESCRIPTION, SchemaCommands::assemble),
             new CommandEntry("group", "List, describe, reset and delete consumer groups.", GroupCommands::assemble),
             new CommandEntry("queue", QueueCommands.DESCRIPTION, QueueCommands::assemble),
             new CommandEntry("transaction", TransactionCommands.DESCRIPTION, TransactionCommands::assemble),

@@ -24,8 +24,11 @@ final class ArchitectureTest implements ArchitectureRules {
     @Override
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.cli")
+                // It parses registered schemas with the brokers' own code.
+                .row("payload", "io.thalweg.client.api..", "io.thalweg.broker.schema..")
                 .row(
                         REST,
+                        "payload",
                         "io.thalweg.client",
                         "io.thalweg.client.api..",
                         "io.thalweg.broker.app",

@@ -315,7 +315,7 @@ final class OneBrokerIT extends ClusterCommands {
     }
 
     @Nested
-    final class DataFormats implements DataFormatCases {
+    final class DataFormats implements DataFormatCases, SchemaCases {
         @Override
         public String bootstrap() {
             return broker.bootstrap();

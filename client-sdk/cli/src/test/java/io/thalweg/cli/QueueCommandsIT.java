@@ -300,6 +300,7 @@ final class QueueCommandsIT {
         assertThat(values(receive(source, "timed", "timed", 1))).containsExactly("after");
 
         text("queue scheduled timed --limit 1").ended(0, "key24", "more jobs");
+        text("queue scheduled timed --key-format hex").ended(0, "6b65793234");
         String cancel = "queue cancel timed --topic timed --partition 0 --offset 0";
         source.run(cancel).ended(0);
         source.run(cancel).ended(3, "no scheduled job");

@@ -105,6 +105,10 @@ public final class AvroSchema implements ParsedSchema {
         }
     }
 
+    public Schema schema() {
+        return schema;
+    }
+
     @Override
     public String text() {
         return text;

@@ -8,6 +8,7 @@ import io.thalweg.broker.schema.format.SchemaException;
 import java.net.URI;
 import java.net.URLDecoder;
 import java.util.ArrayDeque;
+import java.util.Comparator;
 import java.util.Deque;
 import java.util.HashMap;
 import java.util.IdentityHashMap;
@@ -49,6 +50,16 @@ final class JsonReferences {
     @Nullable
     JsonNode target(JsonNode schema) {
         return targets.get(schema);
+    }
+
+    /** Returns the document with this absolute address, or else with the longest relative name that ends it. */
+    @Nullable
+    JsonNode document(String address) {
+        return byAddress.entrySet().stream()
+                .filter(each -> ("/" + address).endsWith("/" + each.getKey().replaceFirst("^[./]*/", "")))
+                .max(Comparator.comparingInt(each -> each.getKey().length()))
+                .map(each -> each.getValue().resource())
+                .orElse(null);
     }
 
     private Scope addDocument(String name, JsonNode document) {

@@ -36,6 +36,10 @@ public final class JsonSchema implements ParsedSchema {
         }
     }
 
+    public JsonValidator validator() {
+        return new JsonValidator(root, references);
+    }
+
     @Override
     public String text() {
         return text;

@@ -3,6 +3,8 @@ package io.thalweg.cli.deadletter;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.record.DataFormat;
+import io.thalweg.cli.record.FieldFormat;
+import io.thalweg.cli.record.FormatOptions;
 import io.thalweg.cli.record.RecordFormats;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
@@ -10,7 +12,9 @@ import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -24,6 +28,7 @@ import picocli.CommandLine.Parameters;
 @Command(name = "list", description = "List pending dead letters, oldest first in each partition.")
 final class DeadLetterList implements Callable<Integer> {
     private final Terminal terminal;
+    private final Map<String, FieldFormat> keysBySubject = new HashMap<>();
     private final List<Object> json = new ArrayList<>();
     private final Table table = LetterView.table();
     private boolean more;
@@ -41,11 +46,8 @@ final class DeadLetterList implements Callable<Integer> {
     @Parameters(paramLabel = "TOPIC", description = "the dead-letter topic")
     private String topic = "";
 
-    @Option(
-            names = "--key-format",
-            paramLabel = "FORMAT",
-            description = "format of keys: text (default), int, long, uuid, hex or base64")
-    private DataFormat keyFormat = DataFormat.TEXT;
+    @Option(names = "--key-format", paramLabel = "FORMAT", description = "format of keys: " + FormatOptions.CHOICES)
+    private @Nullable DataFormat keyFormat;
 
     @Option(names = "--all", description = "include redelivered and discarded dead letters")
     private boolean all;
@@ -66,7 +68,7 @@ final class DeadLetterList implements Callable<Integer> {
                 var reader = ConsumerReader.forRanges(client, cluster.requestTimeout());
                 var log = new LetterLog(client, reader, topic)) {
             log.scan(new LetterId(0, 0), all, (record, resolved) -> {
-                add(record, resolved);
+                add(record, resolved, client.schemas());
                 return !more;
             });
         }
@@ -80,14 +82,17 @@ final class DeadLetterList implements Callable<Integer> {
         return 0;
     }
 
-    private void add(ConsumerRecord<byte[], byte[]> record, boolean resolved) {
+    private void add(ConsumerRecord<byte[], byte[]> record, boolean resolved, SchemaRegistry registry) {
         DeadLetter letter = DeadLetter.read(record).orElse(null);
         if (letter == null) {
             foreign++;
         } else if ((all || !resolved) && options.filter().accepts(letter)) {
             more = json.size() == limit;
             if (!more) {
-                var formats = new RecordFormats(keyFormat, DataFormat.TEXT);
+                FieldFormat keys = keysBySubject.computeIfAbsent(
+                        letter.source().topic() + "-key",
+                        subject -> FieldFormat.decoding(keyFormat, registry, subject, terminal::note));
+                var formats = new RecordFormats(keys, FieldFormat.TEXT);
                 Map<String, @Nullable Object> summary = LetterView.summary(letter, formats);
                 summary.put("resolved", resolved);
                 json.add(summary);

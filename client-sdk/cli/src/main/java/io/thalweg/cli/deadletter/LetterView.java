@@ -1,6 +1,6 @@
 package io.thalweg.cli.deadletter;
 
-import io.thalweg.cli.record.DataFormat;
+import io.thalweg.cli.record.FieldFormat;
 import io.thalweg.cli.record.RecordFormats;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
@@ -42,12 +42,12 @@ final class LetterView {
                 summary(letter, formats),
                 "value",
                 letter.stored().value(),
-                letter.isReference() ? DataFormat.TEXT : formats.value());
+                letter.isReference() ? FieldFormat.TEXT : formats.value());
         json.put(
                 "headers",
                 letter.headers().asList().stream()
-                        .map(header ->
-                                withBytes(Json.object("name", header.name()), "value", header.value(), DataFormat.TEXT))
+                        .map(header -> withBytes(
+                                Json.object("name", header.name()), "value", header.value(), FieldFormat.TEXT))
                         .toList());
         json.put("trace", letter.trace());
         return json;
@@ -83,7 +83,7 @@ final class LetterView {
         }
         letter.headers()
                 .forEach(header -> text.append(
-                        "header    " + header.name() + "=" + shown(header.value(), DataFormat.TEXT) + "\n"));
+                        "header    " + header.name() + "=" + shown(header.value(), FieldFormat.TEXT) + "\n"));
         text.append("key       " + shown(letter.stored().key(), formats.key()) + "\n");
         String value = letter.isReference()
                 ? "(not stored; read the original record)"
@@ -110,21 +110,21 @@ final class LetterView {
         return line.length() <= WIDEST_CELL ? line : line.substring(0, WIDEST_CELL - 3) + "...";
     }
 
-    private static String shown(byte @Nullable [] bytes, DataFormat format) {
+    private static String shown(byte @Nullable [] bytes, FieldFormat format) {
         if (bytes == null) {
             return "-";
         }
         String text = format.format(bytes);
-        return format != DataFormat.TEXT
+        return !format.isVerbatim(bytes)
                         || (isText(bytes) && !CONTROL.matcher(text).find())
                 ? text
                 : "base64:" + Base64.getEncoder().encodeToString(bytes);
     }
 
     private static Map<String, @Nullable Object> withBytes(
-            Map<String, @Nullable Object> json, String name, byte @Nullable [] bytes, DataFormat format) {
+            Map<String, @Nullable Object> json, String name, byte @Nullable [] bytes, FieldFormat format) {
         json.put(name, bytes == null ? null : format.format(bytes));
-        if (bytes != null && (format != DataFormat.TEXT || !isText(bytes))) {
+        if (bytes != null && (!format.isVerbatim(bytes) || !isText(bytes))) {
             json.put(name + "Base64", Base64.getEncoder().encodeToString(bytes));
         }
         return json;

@@ -2,6 +2,9 @@ package io.thalweg.cli.queue;
 
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.record.DataFormat;
+import io.thalweg.cli.record.FieldFormat;
+import io.thalweg.cli.record.FormatOptions;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
@@ -12,10 +15,12 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.admin.queue.QueuePartition;
 import io.thalweg.client.api.admin.queue.ScheduledJob;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -31,6 +36,7 @@ import picocli.CommandLine.Spec;
 @Command(name = "scheduled", description = "List the jobs of a queue that are not due yet, in offset order.")
 final class QueueScheduled implements Callable<Integer> {
     private final Terminal terminal;
+    private final Map<String, FieldFormat> keysBySubject = new HashMap<>();
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
@@ -56,6 +62,9 @@ final class QueueScheduled implements Callable<Integer> {
     @Option(names = "--limit", paramLabel = "N", description = "the maximum number of jobs (default: 100)")
     private int limit = 100;
 
+    @Option(names = "--key-format", paramLabel = "FORMAT", description = "format of keys: " + FormatOptions.CHOICES)
+    private @Nullable DataFormat keyFormat;
+
     @Spec
     private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
 
@@ -78,7 +87,10 @@ final class QueueScheduled implements Callable<Integer> {
                     break;
                 }
             }
-            output.print(terminal, () -> jobs.stream().map(QueueScheduled::json).toList(), () -> text(jobs));
+            output.print(
+                    terminal,
+                    () -> jobs.stream().map(job -> json(job, client.schemas())).toList(),
+                    () -> text(jobs, client.schemas()));
             if (jobs.size() >= limit && !output.json()) {
                 terminal.note("there may be more jobs; raise --limit, or use --topic, --partition and --from");
             }
@@ -109,19 +121,19 @@ final class QueueScheduled implements Callable<Integer> {
         return selected;
     }
 
-    private static Object json(ScheduledJob job) {
+    private Object json(ScheduledJob job, SchemaRegistry registry) {
         return Json.object(
                 "topic", job.partition().topic(),
                 "partition", job.partition().partition(),
                 "offset", job.offset(),
                 "dueMillis", job.due().toEpochMilli(),
-                "key", key(job));
+                "key", key(job, registry));
     }
 
-    private static String text(List<ScheduledJob> jobs) {
+    private String text(List<ScheduledJob> jobs, SchemaRegistry registry) {
         Table table = Table.of("TOPIC", "PARTITION", "OFFSET", "DUE", "KEY");
         for (ScheduledJob job : jobs) {
-            String key = key(job);
+            String key = key(job, registry);
             table.row(
                     job.partition().topic(),
                     job.partition().partition(),
@@ -132,10 +144,17 @@ final class QueueScheduled implements Callable<Integer> {
         return table.text();
     }
 
-    private static @Nullable String key(ScheduledJob job) {
+    private @Nullable String key(ScheduledJob job, SchemaRegistry registry) {
         ByteBuffer key = job.key();
-        return key == null
-                ? null
-                : StandardCharsets.UTF_8.decode(key.duplicate()).toString();
+        if (key == null) {
+            return null;
+        }
+        byte[] bytes = new byte[key.remaining()];
+        key.duplicate().get(bytes);
+        return keysBySubject
+                .computeIfAbsent(
+                        job.partition().topic() + "-key",
+                        subject -> FieldFormat.decoding(keyFormat, registry, subject, terminal::note))
+                .format(bytes);
     }
 }

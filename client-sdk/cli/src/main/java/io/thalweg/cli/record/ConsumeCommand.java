@@ -16,8 +16,6 @@ import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
-import java.nio.charset.StandardCharsets;
-import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -101,14 +99,15 @@ final class ConsumeCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException {
-        RecordWriter writer = RecordPrinter.of(output.json(), format, data.formats(), terminal::note)::print;
         leaveOutEmptyGroup();
-        Predicate<ConsumerRecord<byte[], byte[]>> hasKey = keyFilter();
+        checkFormats();
         OffsetReset reset = reset();
         if (max != null && max < 0) {
             throw new IllegalArgumentException("--max must not be negative");
         }
         try (ThalwegClient client = cluster.connect("consume", rack)) {
+            RecordFormats formats = data.decoding(client.schemas(), topic, terminal::note);
+            RecordWriter writer = RecordPrinter.of(output.json(), format, formats, terminal::note)::print;
             TopicDescription described = cluster.await(client.admin().describeTopic(topic));
             List<TopicPartition> wanted = TopicPartitions.select(
                     topic, partition, described.partitions().size());
@@ -139,12 +138,19 @@ final class ConsumeCommand implements Callable<Integer> {
                     progress.commitStart(consumer);
                 }
                 Predicate<ConsumerRecord<byte[], byte[]>> prints =
-                        start(client, consumer, wanted).and(hasKey);
+                        start(client, consumer, wanted).and(keyFilter(formats.key()));
                 long limit = max == null ? Long.MAX_VALUE : max;
                 new ConsumeLoop(consumer, writer, terminal, prints, group != null, limit).run(end, watch, interruption);
             }
         }
         return 0;
+    }
+
+    /** Reports a wrong template or key before the command connects. */
+    private void checkFormats() {
+        RecordFormats formats = data.withoutSchemas();
+        RecordPrinter.of(output.json(), format, formats, terminal::note);
+        keyFilter(formats.key());
     }
 
     /** Scripts give an empty name where they want no group. */
@@ -155,7 +161,7 @@ final class ConsumeCommand implements Callable<Integer> {
         }
     }
 
-    private Predicate<ConsumerRecord<byte[], byte[]>> keyFilter() {
+    private Predicate<ConsumerRecord<byte[], byte[]>> keyFilter(FieldFormat keys) {
         if (key == null) {
             return record -> true;
         }
@@ -163,11 +169,8 @@ final class ConsumeCommand implements Callable<Integer> {
             throw new IllegalArgumentException(
                     "--key cannot be combined with --group, which would commit the records that are not printed");
         }
-        DataFormat keys = data.formats().key();
-        byte[] bytes = keys.parse(key.getBytes(StandardCharsets.UTF_8))
-                .orElseThrow(
-                        () -> new IllegalArgumentException("--key is not " + keys.noun() + "; write " + keys.syntax()));
-        return record -> Arrays.equals(record.key(), bytes);
+        Predicate<byte[]> matcher = keys.keyMatcher(key);
+        return record -> record.key() != null && matcher.test(record.key());
     }
 
     private OffsetReset reset() {

@@ -16,7 +16,9 @@ public enum DataFormat {
     LONG(Long.BYTES, "a long"),
     UUID(2 * Long.BYTES, "a UUID"),
     HEX(0, "hexadecimal"),
-    BASE64(0, "Base64");
+    BASE64(0, "Base64"),
+    /** {@link FieldFormat} converts data that has a schema. No bytes fit here, so other data is hexadecimal. */
+    SCHEMA(-1, "data of a registered schema");
 
     /** Marks bytes that do not have the length of a number or UUID, so that printing them loses nothing. */
     static final String OTHER_BYTES = "hex:";
@@ -50,6 +52,7 @@ public enum DataFormat {
             case UUID -> "a UUID such as 123e4567-e89b-12d3-a456-426614174000";
             case HEX -> "two hexadecimal digits for each byte, such as 00ff1a";
             case BASE64 -> "standard Base64, such as AP8a";
+            case SCHEMA -> "JSON";
         };
     }
 
@@ -64,7 +67,7 @@ public enum DataFormat {
             case INT -> String.valueOf(Serdes.integers().deserialize("", data));
             case LONG -> String.valueOf(Serdes.longs().deserialize("", data));
             case UUID -> String.valueOf(Serdes.uuids().deserialize("", data));
-            case HEX -> HexFormat.of().formatHex(bytes);
+            case HEX, SCHEMA -> HexFormat.of().formatHex(bytes);
             case BASE64 -> Base64.getEncoder().encodeToString(bytes);
         };
     }
@@ -82,7 +85,7 @@ public enum DataFormat {
         String text = new String(input, StandardCharsets.UTF_8).strip();
         try {
             return Optional.ofNullable(
-                    length > 0 && text.startsWith(OTHER_BYTES)
+                    length != 0 && text.startsWith(OTHER_BYTES)
                             ? HEX.encode(text.substring(OTHER_BYTES.length()))
                             : encode(text));
         } catch (IllegalArgumentException e) {
@@ -103,6 +106,7 @@ public enum DataFormat {
                         : null;
             case HEX -> HexFormat.of().parseHex(text.replace(" ", ""));
             case BASE64 -> Base64.getDecoder().decode(text);
+            case SCHEMA -> null;
         };
     }
 

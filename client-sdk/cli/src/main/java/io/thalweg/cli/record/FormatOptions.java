@@ -1,22 +1,47 @@
 package io.thalweg.cli.record;
 
+import io.thalweg.client.api.schema.SchemaRegistry;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** {@code --key-format} and {@code --value-format}, for every command that reads or prints records. */
 public final class FormatOptions {
-    @Option(
-            names = "--key-format",
-            paramLabel = "FORMAT",
-            description = "format of keys: text (default), int, long, uuid, hex or base64")
-    private DataFormat key = DataFormat.TEXT;
+    public static final String CHOICES =
+            "text, int, long, uuid, hex, base64, or schema for JSON with a registered schema"
+                    + " (default: text, but data with a registered schema is printed as JSON)";
 
-    @Option(
-            names = "--value-format",
-            paramLabel = "FORMAT",
-            description = "format of values: text (default), int, long, uuid, hex or base64")
-    private DataFormat value = DataFormat.TEXT;
+    @Option(names = "--key-format", paramLabel = "FORMAT", description = "format of keys: " + CHOICES)
+    private @Nullable DataFormat key;
 
+    @Option(names = "--value-format", paramLabel = "FORMAT", description = "format of values: " + CHOICES)
+    private @Nullable DataFormat value;
+
+    DataFormat key() {
+        return key == null ? DataFormat.TEXT : key;
+    }
+
+    DataFormat value() {
+        return value == null ? DataFormat.TEXT : value;
+    }
+
+    /** Returns the formats for a command that has no connection. */
     public RecordFormats formats() {
-        return new RecordFormats(key, value);
+        if (key == DataFormat.SCHEMA || value == DataFormat.SCHEMA) {
+            throw new IllegalArgumentException(
+                    "the format schema needs the registry, but this command does not connect to a cluster");
+        }
+        return withoutSchemas();
+    }
+
+    RecordFormats withoutSchemas() {
+        return new RecordFormats(FieldFormat.of(key()), FieldFormat.of(value()));
+    }
+
+    /** Returns the formats for printing records that were written to this topic. */
+    public RecordFormats decoding(SchemaRegistry registry, String topic, Consumer<String> notes) {
+        return new RecordFormats(
+                FieldFormat.decoding(key, registry, topic + "-key", notes),
+                FieldFormat.decoding(value, registry, topic + "-value", notes));
     }
 }

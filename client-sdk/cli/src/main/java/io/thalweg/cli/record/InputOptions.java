@@ -3,6 +3,7 @@ package io.thalweg.cli.record;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.schema.SchemaAdmin;
 import java.io.FileInputStream;
 import java.io.FileNotFoundException;
 import java.io.IOException;
@@ -56,6 +57,9 @@ final class InputOptions {
     @Mixin
     private final FormatOptions data = new FormatOptions();
 
+    @Mixin
+    private final WriterSchemaOptions schemas = new WriterSchemaOptions();
+
     /** What a line is. */
     enum Format {
         LINES,
@@ -68,9 +72,10 @@ final class InputOptions {
             throw new IllegalArgumentException(
                     "--input json cannot be combined with --key-separator, --null-marker or --raw");
         }
-        if (!isKeyed() && data.formats().key() != DataFormat.TEXT) {
+        if (!isKeyed() && data.key() != DataFormat.TEXT) {
             throw new IllegalArgumentException("--key-format requires --key-separator or --input json");
         }
+        schemas.check(data);
         KeyedLine.headers(headers);
     }
 
@@ -79,13 +84,14 @@ final class InputOptions {
     }
 
     /** @param partition for all records; null for that of the record, or of its key */
-    LineFormat format(String topic, @Nullable Integer partition, int partitions) {
+    LineFormat format(String topic, @Nullable Integer partition, int partitions, SchemaAdmin registry) {
+        RecordFormats formats = schemas.formats(data, registry, topic);
         int each = partition == null ? ProducerRecord.ANY_PARTITION : partition;
         ProducerRecord<byte[], byte[]> empty =
                 new ProducerRecord<>(topic, each, null, null, KeyedLine.headers(headers), ProducerRecord.NOW);
         return format == Format.JSON
-                ? new JsonLine(empty, partition, partitions, data.formats())
-                : new KeyedLine(empty, keySeparator, nullMarker, data.formats());
+                ? new JsonLine(empty, partition, partitions, formats)
+                : new KeyedLine(empty, keySeparator, nullMarker, formats);
     }
 
     /** The input; the caller closes it. */
@@ -111,7 +117,7 @@ final class InputOptions {
      * @throws WrongLine if a line is no record; then none was sent
      */
     RecordSource source(InputStream in, LineFormat lineFormat) throws IOException, WrongLine {
-        DataFormat values = data.formats().value();
+        DataFormat values = data.value();
         boolean skipsBlanks = isKeyed() || !values.fits(new byte[0]);
         RecordSource.Blank blank =
                 raw ? RecordSource.Blank.RAW : skipsBlanks ? RecordSource.Blank.SKIPPED : RecordSource.Blank.VALUE;

@@ -1,5 +1,6 @@
 package io.thalweg.cli.record;
 
+import io.thalweg.cli.payload.ExactJson;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.client.api.Header;
 import io.thalweg.client.api.Headers;
@@ -7,6 +8,7 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.Base64;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -45,7 +47,7 @@ final class JsonLine implements LineFormat {
 
     @Override
     public ProducerRecord<byte[], byte[]> record(byte[] line) throws WrongLine {
-        Map<?, ?> json = object(line);
+        Map<?, ?> json = withJsonText(object(line), line);
         requireKnown(json, MEMBERS);
         if (!json.containsKey("value") && !json.containsKey("valueBase64")) {
             throw new WrongLine(REASON, "has no value", SHAPE);
@@ -72,6 +74,20 @@ final class JsonLine implements LineFormat {
             throw new WrongLine(REASON, "is not JSON: " + e.getMessage(), SHAPE);
         }
         throw new WrongLine(REASON, "is not a JSON object", SHAPE);
+    }
+
+    /** In the format {@code schema}, a key or value may be nested JSON instead of a string that contains JSON. */
+    private Map<?, ?> withJsonText(Map<?, ?> json, byte[] line) {
+        if (formats.key().kind() != DataFormat.SCHEMA && formats.value().kind() != DataFormat.SCHEMA) {
+            return json;
+        }
+        Map<Object, Object> result = new HashMap<>(json);
+        Map.of("key", formats.key(), "value", formats.value()).forEach((name, format) -> {
+            if (format.kind() == DataFormat.SCHEMA && json.get(name) != null && !(json.get(name) instanceof String)) {
+                result.put(name, ExactJson.parse(line).get(name).toString());
+            }
+        });
+        return result;
     }
 
     private static void requireKnown(Map<?, ?> json, Set<String> known) throws WrongLine {
@@ -118,7 +134,7 @@ final class JsonLine implements LineFormat {
                 throw new WrongLine(REASON, "has a header that is not {\"name\":\"n\",\"value\":\"v\"}", SHAPE);
             }
             requireKnown(header, Set.of("name", "value", "valueBase64"));
-            byte[] value = bytes(header, "value", DataFormat.TEXT);
+            byte[] value = bytes(header, "value", FieldFormat.TEXT);
             if (value == null) {
                 throw new WrongLine(REASON, "has a header '" + name + "' without a value", SHAPE);
             }
@@ -128,10 +144,10 @@ final class JsonLine implements LineFormat {
     }
 
     /** The bytes of a member: exactly those of its Base64 form, if there is one. */
-    private static byte @Nullable [] bytes(Map<?, ?> json, String name, DataFormat format) throws WrongLine {
+    private static byte @Nullable [] bytes(Map<?, ?> json, String name, FieldFormat format) throws WrongLine {
         Object exact = json.get(name + "Base64");
         Object given = json.get(name);
-        boolean numeric = format == DataFormat.INT || format == DataFormat.LONG;
+        boolean numeric = format.kind() == DataFormat.INT || format.kind() == DataFormat.LONG;
         Object text = numeric && given instanceof Number ? given.toString() : given;
         if (exact instanceof String encoded) {
             try {

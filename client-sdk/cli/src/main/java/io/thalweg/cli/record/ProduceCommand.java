@@ -82,9 +82,10 @@ final class ProduceCommand implements Callable<Integer> {
             if (partition != null && partition != ProducerRecord.ANY_PARTITION) {
                 TopicPartitions.requireIn(topic, partition, partitions);
             }
+            LineFormat format = input.format(topic, partition, partitions, client.schemas());
             long begin = System.nanoTime();
             try (InputStream in = input.open(terminal.in())) {
-                RecordSource source = source(in, partitions);
+                RecordSource source = source(in, format);
                 var loop = new SendLoop(source);
                 Exception stop = send(client, loop);
                 if (!loop.delivery().hopeless()) {
@@ -96,9 +97,9 @@ final class ProduceCommand implements Callable<Integer> {
         return 0;
     }
 
-    private RecordSource source(InputStream in, int partitions) {
+    private RecordSource source(InputStream in, LineFormat format) {
         try {
-            return input.source(in, input.format(topic, partition, partitions));
+            return input.source(in, format);
         } catch (WrongLine e) {
             throw wrong(e, "nothing was sent", e.remedy(), 0);
         } catch (IOException e) {

@@ -42,17 +42,18 @@ final class RecordJson implements RecordWriter {
 
     private Map<String, @Nullable Object> header(Header header) {
         Map<String, @Nullable Object> json = Json.object("name", header.name());
-        putBytes(json, "value", header.value(), DataFormat.TEXT);
+        putBytes(json, "value", header.value(), FieldFormat.TEXT);
         return json;
     }
 
-    private void putBytes(Map<String, @Nullable Object> json, String name, byte @Nullable [] bytes, DataFormat format) {
+    private void putBytes(
+            Map<String, @Nullable Object> json, String name, byte @Nullable [] bytes, FieldFormat format) {
         if (bytes == null) {
             json.put(name, null);
             return;
         }
         json.put(name, format.format(bytes));
-        if (format != DataFormat.TEXT || !check.isText(bytes)) {
+        if (!format.isVerbatim(bytes) || !check.isText(bytes)) {
             json.put(name + "Base64", Base64.getEncoder().encodeToString(bytes));
         }
     }

@@ -36,7 +36,7 @@ public final class RecordPrinter {
         if (template != null && json) {
             throw new IllegalArgumentException("--format and --output json are mutually exclusive");
         }
-        String fallback = formats.key() == DataFormat.TEXT ? VALUES : KEYS_AND_VALUES;
+        String fallback = formats.key().kind() == DataFormat.TEXT ? VALUES : KEYS_AND_VALUES;
         RecordWriter writer =
                 json ? new RecordJson(formats) : RecordTemplate.parse(template == null ? fallback : template, formats);
         return new RecordPrinter(writer, formats, notes);
@@ -48,10 +48,10 @@ public final class RecordPrinter {
         writer.write(record, out);
     }
 
-    private void noteMismatch(ConsumerRecord<?, ?> record, String part, DataFormat format, byte @Nullable [] bytes) {
+    private void noteMismatch(ConsumerRecord<?, ?> record, String part, FieldFormat format, byte @Nullable [] bytes) {
         if (!format.fits(bytes) && noted.add(part)) {
             notes.accept("the " + part + " at offset " + record.offset() + " of " + record.topicPartition() + " is not "
-                    + format.noun() + "; such " + part + "s are printed as " + DataFormat.OTHER_BYTES + "BYTES");
+                    + format.kind().noun() + "; such " + part + "s are printed as " + DataFormat.OTHER_BYTES + "BYTES");
         }
     }
 }

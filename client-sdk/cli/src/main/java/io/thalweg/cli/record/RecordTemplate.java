@@ -77,7 +77,7 @@ final class RecordTemplate implements RecordWriter {
         out.write(Long.toString(number).getBytes(StandardCharsets.US_ASCII));
     }
 
-    private static void writeBytes(byte @Nullable [] bytes, DataFormat format, OutputStream out) throws IOException {
+    private static void writeBytes(byte @Nullable [] bytes, FieldFormat format, OutputStream out) throws IOException {
         if (bytes != null) {
             out.write(format.print(bytes));
         }

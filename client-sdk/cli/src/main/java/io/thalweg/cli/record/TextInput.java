@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * Text as editors and shells save it, as UTF-8: a byte-order mark is left out, and UTF-16 and UTF-32 that begin with
  * one are converted. Everything else passes as the bytes it is.
  */
-final class TextInput {
+public final class TextInput {
     private static final int LONGEST_MARK = 4;
     private static final int SAMPLE = 64;
     /** Byte-order marks in the order of the search: that of UTF-16 begins that of UTF-32. */
@@ -59,7 +59,7 @@ final class TextInput {
      *
      * @throws CommandFailure if it looks like UTF-16 without a mark
      */
-    static InputStream decode(InputStream in) throws IOException {
+    public static InputStream decode(InputStream in) throws IOException {
         var text = new Peeked(in);
         byte[] head = head(text);
         for (Mark watermark : Mark.values()) {

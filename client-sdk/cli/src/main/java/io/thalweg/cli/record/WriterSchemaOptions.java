@@ -1,0 +1,58 @@
+package io.thalweg.cli.record;
+
+import io.thalweg.cli.payload.PayloadCodec;
+import io.thalweg.cli.payload.VersionName;
+import io.thalweg.client.api.schema.SchemaAdmin;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The schemas with which {@code produce} encodes the format {@code schema}. */
+final class WriterSchemaOptions {
+    @Option(
+            names = "--key-schema",
+            paramLabel = "SUBJECT[:VERSION]",
+            description = "the schema for --key-format schema (default: the latest version of TOPIC-key)")
+    private @Nullable String keySchema;
+
+    @Option(
+            names = "--key-message",
+            paramLabel = "NAME",
+            description = "the Protobuf message of keys (default: the first in the schema)")
+    private @Nullable String keyMessage;
+
+    @Option(
+            names = "--value-schema",
+            paramLabel = "SUBJECT[:VERSION]",
+            description = "the schema for --value-format schema (default: the latest version of TOPIC-value)")
+    private @Nullable String valueSchema;
+
+    @Option(
+            names = "--value-message",
+            paramLabel = "NAME",
+            description = "the Protobuf message of values (default: the first in the schema)")
+    private @Nullable String valueMessage;
+
+    void check(FormatOptions data) {
+        if (data.key() != DataFormat.SCHEMA && (keySchema != null || keyMessage != null)) {
+            throw new IllegalArgumentException("--key-schema and --key-message require --key-format schema");
+        }
+        if (data.value() != DataFormat.SCHEMA && (valueSchema != null || valueMessage != null)) {
+            throw new IllegalArgumentException("--value-schema and --value-message require --value-format schema");
+        }
+    }
+
+    RecordFormats formats(FormatOptions data, SchemaAdmin registry, String topic) {
+        return new RecordFormats(
+                format(data.key(), registry, keySchema == null ? topic + "-key" : keySchema, keyMessage),
+                format(data.value(), registry, valueSchema == null ? topic + "-value" : valueSchema, valueMessage));
+    }
+
+    private static FieldFormat format(DataFormat kind, SchemaAdmin registry, String schema, @Nullable String message) {
+        if (kind != DataFormat.SCHEMA) {
+            return FieldFormat.of(kind);
+        }
+        VersionName name = VersionName.parse(schema);
+        int id = registry.get(name.subject(), name.version()).join().id();
+        return FieldFormat.encoding(new PayloadCodec(registry.resolve(id).join(), message));
+    }
+}
