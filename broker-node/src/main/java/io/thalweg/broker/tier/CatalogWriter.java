@@ -76,6 +76,7 @@ public final class CatalogWriter {
         // The uid counter reveals a topic that came and went in between, which another writer's catalog may contain.
         return before.counters().nextPartitionUid() == after.counters().nextPartitionUid()
                 && before.access().equals(after.access())
+                && before.schemas().revision() == after.schemas().revision()
                 && before.groupSettings().equals(after.groupSettings())
                 && List.copyOf(before.topics()).equals(List.copyOf(after.topics()))
                 && after.partitions().stream()

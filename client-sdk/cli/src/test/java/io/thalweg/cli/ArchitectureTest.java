@@ -16,9 +16,11 @@ final class ArchitectureTest implements ArchitectureRules {
         "io.thalweg.broker.rpc.access",
         "io.thalweg.broker.rpc.cluster",
         "io.thalweg.broker.tier",
+        "io.thalweg.metadata.codec",
         "io.thalweg.metadata.image..",
         "io.thalweg.metadata.model..",
-        "io.thalweg.objectstore"
+        "io.thalweg.objectstore",
+        "io.thalweg.proto.."
     };
 
     @Override

@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup;
 
+import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
@@ -117,13 +118,27 @@ public final class Backups {
             return sizes.getOrDefault(log.key(segment), -1L) == segment.bytes();
         }
 
-        public boolean hasAll(Manifest manifest) {
-            return manifest.logs().stream()
-                    .allMatch(log -> log.segments().stream().allMatch(segment -> has(log, segment)));
+        boolean has(Manifest.SchemaFile file) {
+            return sizes.getOrDefault(file.key(), -1L) == file.bytes();
         }
 
-        /** Fails if a segment is missing or has another size. */
+        public boolean hasAll(Manifest manifest) {
+            return manifest.schemas().stream().allMatch(this::has)
+                    && manifest.logs().stream()
+                            .allMatch(log -> log.segments().stream().allMatch(segment -> has(log, segment)));
+        }
+
+        /** Fails if an object is missing or has another size. */
         public void require(Manifest manifest) {
+            requireSegments(manifest);
+            for (Manifest.SchemaFile file : manifest.schemas()) {
+                if (!has(file)) {
+                    throw damaged(file, "is missing or has the wrong size");
+                }
+            }
+        }
+
+        void requireSegments(Manifest manifest) {
             for (Manifest.Log log : manifest.logs()) {
                 for (Manifest.Segment segment : log.segments()) {
                     if (!has(log, segment)) {
@@ -142,9 +157,22 @@ public final class Backups {
         return content;
     }
 
+    SchemaSource.Part read(Manifest.SchemaFile file) {
+        byte[] content = store.get(file.key());
+        if (content == null || !ManifestJson.sha256(content).equals(file.sha256())) {
+            throw damaged(file, content == null ? "is missing" : "does not match its checksum");
+        }
+        try {
+            return SchemaParts.decode(content);
+        } catch (IllegalArgumentException e) {
+            throw damaged(file, "cannot be used: " + e.getMessage());
+        }
+    }
+
     /** Reads every byte of the backup, and tells how many so far. */
     public void verify(Manifest manifest, LongConsumer progress) {
         inventory().require(manifest);
+        manifest.schemas().forEach(this::read);
         var bytes = new AtomicLong();
         Workers.each(
                 manifest.logs(),
@@ -180,6 +208,15 @@ public final class Backups {
 
     private static CommandFailure damaged(Manifest.Log log, Manifest.Segment segment, String what) {
         return damaged(log.key(segment) + ", a part of " + log.name() + ", " + what);
+    }
+
+    private static CommandFailure damaged(Manifest.SchemaFile file, String what) {
+        return new CommandFailure(
+                ExitCode.FAILED,
+                DAMAGED,
+                file.key() + ", a part of the schema registry, " + what,
+                "if the cluster is available, run `thalweg backup create --full`;"
+                        + " otherwise restore another backup with --id, or only the records with --without-schemas");
     }
 
     private static CommandFailure damaged(String what) {

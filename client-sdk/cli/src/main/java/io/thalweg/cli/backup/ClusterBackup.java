@@ -2,6 +2,8 @@ package io.thalweg.cli.backup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.cli.copy.ClusterSchemas;
+import io.thalweg.cli.copy.SchemaIndex;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
@@ -29,11 +31,12 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Makes one backup. Groups are read before logs. So no position is ahead of the records, and whatever a consumer wrote
- * before it committed is in the backup too.
+ * before it committed is in the backup too. Schemas are read after logs, so they cover every record.
  */
 public final class ClusterBackup {
 
     private final SourceCluster source;
+    private final ClusterSchemas schemas;
     private final String clusterId;
     private final Backups backups;
     private final Terminal terminal;
@@ -41,6 +44,7 @@ public final class ClusterBackup {
 
     public ClusterBackup(ThalwegClient client, Backups backups, Terminal terminal) {
         this.source = new SourceCluster(client);
+        this.schemas = new ClusterSchemas(client.schemas());
         this.clusterId = client.clusterId();
         this.backups = backups;
         this.terminal = terminal;
@@ -96,9 +100,32 @@ public final class ClusterBackup {
                 terminal.note("topic " + shape.name() + " was deleted during the backup and is skipped");
             }
         }
-        var manifest = new Manifest(id, clusterId, began, topics, groups, queues, access, settings);
+        // A concurrent pruning spares only the files of the newest backup.
+        List<Manifest.SchemaFile> files = copySchemas(
+                id,
+                previous != null && !full && previous.id().equals(Collections.max(before))
+                        ? previous.schemas()
+                        : List.of());
+        var manifest = new Manifest(id, clusterId, began, topics, groups, queues, access, settings, files);
         backups.finish(manifest, before);
         return manifest;
+    }
+
+    private List<Manifest.SchemaFile> copySchemas(String id, List<Manifest.SchemaFile> earlier) {
+        Map<String, Manifest.SchemaFile> stored = new HashMap<>();
+        if (!earlier.isEmpty()) {
+            earlier.stream().filter(backups.inventory()::has).forEach(file -> stored.put(file.sha256(), file));
+        }
+        List<Manifest.SchemaFile> files = new ArrayList<>();
+        schemas.read(part -> {
+            byte[] content = SchemaParts.encode(part);
+            files.add(stored.computeIfAbsent(ManifestJson.sha256(content), sha256 -> {
+                var file = new Manifest.SchemaFile(id, content.length, sha256);
+                backups.store().put(file.key(), content);
+                return file;
+            }));
+        });
+        return files;
     }
 
     private @Nullable Manifest newestReadable(List<String> ids) {
@@ -128,13 +155,13 @@ public final class ClusterBackup {
 
     /**
      * An empty backup would become the newest, and pruning would then remove those with records. Only a cluster that
-     * has users or ACLs, but no topics at all, is backed up without topics.
+     * has users, ACLs or schemas, but no topics at all, is backed up without topics.
      */
     private void requireOnlyAccessExists(@Nullable ExportedAccess access) {
         if (!source.logs().topics().isEmpty()) {
             throw nothingSelected("--topic and --exclude select none of the cluster's topics", "check these options");
         }
-        if (access == null || access.encoded().isEmpty()) {
+        if ((access == null || access.encoded().isEmpty()) && new SchemaIndex(schemas).isEmpty()) {
             throw nothingSelected(
                     "the cluster has no topics visible to this user",
                     "check the cluster's address and the user's permissions, or create a topic first");

@@ -21,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * @param id begins with the time; later backups of a store have higher ones
  * @param began all that was acknowledged before is in it
  * @param access null if users and rules were left out
+ * @param schemas the parts of the schema registry, in the order in which they are imported
  */
 public record Manifest(
         String id,
@@ -30,7 +31,20 @@ public record Manifest(
         Map<String, Map<TopicPartition, CommittedOffset>> groups,
         Map<String, QueueCopy> queues,
         @Nullable ExportedAccess access,
-        GroupSettings groupSettings) {
+        GroupSettings groupSettings,
+        List<SchemaFile> schemas) {
+
+    /**
+     * One object with a part of the schema registry.
+     *
+     * @param backup id of the backup that wrote it
+     */
+    public record SchemaFile(String backup, long bytes, String sha256) {
+
+        String key() {
+            return Backups.DATA + backup + "/" + sha256 + ".schemas";
+        }
+    }
 
     /** A topic with its logs, in the order of the partitions. */
     public record Topic(TopicShape shape, List<Log> logs) {}
@@ -114,6 +128,7 @@ public record Manifest(
                 readers,
                 keptQueues,
                 access,
-                kept.size() == topics.size() ? groupSettings : groupSettings.only(readers.keySet()));
+                kept.size() == topics.size() ? groupSettings : groupSettings.only(readers.keySet()),
+                schemas);
     }
 }

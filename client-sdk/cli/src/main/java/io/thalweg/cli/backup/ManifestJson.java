@@ -33,8 +33,8 @@ final class ManifestJson {
 
     private static final long FORMAT = 1;
 
-    /** For a backup without the tiered records, which earlier releases would mistake for a complete one. */
-    private static final long TIERED_FORMAT = 2;
+    /** For a backup that has schemas or omits tiered records, which earlier releases would restore incompletely. */
+    private static final long EXTENDED_FORMAT = 2;
 
     private static final int SEAL_BYTES = seal(new byte[0]).length;
 
@@ -57,7 +57,7 @@ final class ManifestJson {
         ExportedAccess access = manifest.access();
         byte[] content = Json.text(Json.object(
                         "format",
-                        manifest.needsTier() ? TIERED_FORMAT : FORMAT,
+                        manifest.needsTier() || !manifest.schemas().isEmpty() ? EXTENDED_FORMAT : FORMAT,
                         "id",
                         manifest.id(),
                         "clusterId",
@@ -72,6 +72,11 @@ final class ManifestJson {
                         queues,
                         "groupSettings",
                         settings,
+                        "schemas",
+                        manifest.schemas().stream()
+                                .map(file -> Json.object(
+                                        "backup", file.backup(), "bytes", file.bytes(), "sha256", file.sha256()))
+                                .toList(),
                         "access",
                         access == null
                                 ? null
@@ -192,7 +197,7 @@ final class ManifestJson {
     static Manifest parse(byte[] content) {
         var json = new Node(Json.parse(content, ManifestJson::compact));
         long format = json.number("format");
-        require(format == FORMAT || format == TIERED_FORMAT, "it was written by a newer version of thalweg");
+        require(format == FORMAT || format == EXTENDED_FORMAT, "it was written by a newer version of thalweg");
         Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
         json.at("groups").members().forEach((group, positions) -> groups.put(group, positions(positions)));
         Map<String, QueueCopy> queues = new TreeMap<>();
@@ -216,7 +221,21 @@ final class ManifestJson {
                 access.value() == null
                         ? null
                         : new ExportedAccess(AccessMode.valueOf(access.text("mode")), access.text("entries")),
-                new GroupSettings(settings));
+                new GroupSettings(settings),
+                // The backups of 0.3.0 have no such field.
+                json.at("schemas").value() == null
+                        ? List.of()
+                        : json.at("schemas").elements().stream()
+                                .map(ManifestJson::schemaFile)
+                                .toList());
+    }
+
+    private static Manifest.SchemaFile schemaFile(Node json) {
+        var file = new Manifest.SchemaFile(json.text("backup"), json.number("bytes"), json.text("sha256"));
+        require(
+                Backups.ID.matcher(file.backup()).matches() && file.sha256().matches("[0-9a-f]{64}"),
+                "a schema file has an invalid name");
+        return file;
     }
 
     private static Map<TopicPartition, CommittedOffset> positions(Node json) {

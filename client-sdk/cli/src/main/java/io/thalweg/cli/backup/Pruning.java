@@ -42,7 +42,9 @@ public record Pruning(List<String> kept, List<String> removed, Map<String, Long>
         });
         List<String> kept = ids.subList(first, ids.size());
         for (String id : kept) {
-            backups.manifest(id).logs().forEach(log -> log.segments().forEach(each -> unused.remove(log.key(each))));
+            Manifest manifest = backups.manifest(id);
+            manifest.schemas().forEach(file -> unused.remove(file.key()));
+            manifest.logs().forEach(log -> log.segments().forEach(each -> unused.remove(log.key(each))));
         }
         return new Pruning(kept, ids.subList(0, first), unused);
     }

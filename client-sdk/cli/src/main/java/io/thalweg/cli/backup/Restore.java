@@ -9,6 +9,7 @@ import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TargetQueues;
+import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.client.ThalwegClient;
@@ -27,8 +28,9 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import org.jspecify.annotations.Nullable;
 
-/** Writes the logs, groups and queues of a backup into a cluster, as far as it lacks them. Runs once. */
+/** Writes the schemas, logs, groups and queues of a backup into a cluster, as far as it lacks them. Runs once. */
 public final class Restore {
 
     /** A resumed restore reads the target from its last checkpoint. */
@@ -70,14 +72,17 @@ public final class Restore {
     }
 
     /** Returns whether all records were restored. */
-    public boolean run(Manifest manifest, boolean withGroups) {
-        backups.inventory().require(manifest);
+    public boolean run(Manifest manifest, boolean withGroups, @Nullable TargetSchemas schemas) {
+        backups.inventory().requireSegments(manifest);
         List<TopicShape> shapes =
                 manifest.topics().stream().map(Manifest.Topic::shape).toList();
         target.check(shapes);
         var queues = new TargetQueues(client, target.logs(), false, report);
         if (withGroups) {
             requireNoMembers(manifest, queues);
+        }
+        if (schemas != null) {
+            schemas.copy(source.schemas());
         }
         boolean holds = withGroups && !manifest.queues().isEmpty() && queues.acceptsStates();
         if (holds) {

@@ -4,9 +4,11 @@ import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierReplay;
+import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -26,9 +28,18 @@ public final class RestoreSource {
     private final Map<String, Set<String>> omissions = new HashMap<>();
     private final Manifest manifest;
 
+    /** The newer of the backup and the catalog is first. The older may have the schemas of a deleted topic. */
+    private final List<SchemaSource> schemas = new ArrayList<>();
+
     private RestoreSource(Backups backups, @Nullable Manifest backup, @Nullable TieredCluster tier, boolean latest) {
         this.backups = backups;
         this.tier = tier;
+        if (backup != null) {
+            schemas.add(parts -> backup.schemas().forEach(file -> parts.accept(backups.read(file))));
+        }
+        if (tier != null && latest) {
+            schemas.add(backup != null && backup.began().isAfter(tier.written()) ? 1 : 0, tier::readSchemas);
+        }
         if (tier == null) {
             manifest = requireNonNull(backup);
         } else if (backup == null) {
@@ -108,6 +119,10 @@ public final class RestoreSource {
 
     public Manifest manifest() {
         return manifest;
+    }
+
+    public SchemaSource schemas() {
+        return parts -> schemas.forEach(source -> source.read(parts));
     }
 
     Backups backups() {

@@ -45,7 +45,8 @@ final class TierMerge {
                 backup.groups(),
                 backup.queues(),
                 backup.access(),
-                backup.groupSettings());
+                backup.groupSettings(),
+                backup.schemas());
     }
 
     /** The topics of both, each with its latest settings and records. */
@@ -84,7 +85,8 @@ final class TierMerge {
                 groups,
                 QueueCopy.select(backup.queues(), topic -> !recreated.contains(topic), true),
                 newer.access() == null ? catalog.access() : newer.access(),
-                newer.groupSettings());
+                newer.groupSettings(),
+                backup.schemas());
     }
 
     private Manifest.Log latest(Manifest.Log either) {

@@ -10,12 +10,14 @@ import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierReplay;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.codec.SchemaExport;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -26,6 +28,7 @@ import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -92,7 +95,14 @@ record TieredCluster(TierStore store, Catalog catalog) {
                 Map.of(),
                 Map.of(),
                 access,
-                new GroupSettings(image.groupSettings()));
+                new GroupSettings(image.groupSettings()),
+                List.of());
+    }
+
+    void readSchemas(Consumer<SchemaSource.Part> parts) {
+        if (catalog.image().schemas().revision() > 0) {
+            SchemaExport.pages(catalog.image().schemas()).map(SchemaParts::of).forEachOrdered(parts);
+        }
     }
 
     private Manifest.Topic topic(Topic topic) {

@@ -45,6 +45,13 @@ public final class CopyReport implements AutoCloseable {
         }
     }
 
+    /** Adds a difference that lasts only while a continuous mirror has not been completed. */
+    void noteIfContinuous(String text) {
+        if (continuous) {
+            note(text);
+        }
+    }
+
     /** Copies records of a topic, and returns false if the run has to continue without that topic. */
     public boolean tryTopic(String topic, Runnable work) {
         try {

@@ -22,6 +22,13 @@ public final class TargetOptions {
     @Option(names = "--without-groups", description = "do not copy consumer group offsets and queues")
     private boolean withoutGroups;
 
+    @Option(names = "--without-schemas", description = "do not copy the schema registry")
+    private boolean withoutSchemas;
+
+    public boolean withSchemas() {
+        return !withoutSchemas;
+    }
+
     public boolean withGroups() {
         return !withoutGroups;
     }

@@ -6,6 +6,7 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
+import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options that choose topics. */
@@ -28,6 +29,19 @@ public final class TopicChoice {
     public boolean has(String topic) {
         return (included.isEmpty() || included.stream().anyMatch(pattern -> matches(pattern, topic)))
                 && excluded.stream().noneMatch(pattern -> matches(pattern, topic));
+    }
+
+    /** Any topic may use a subject that is not named after a topic, so only {@code --exclude} applies to those. */
+    public boolean hasSubject(String subject) {
+        String topic = topicOf(subject);
+        return (topic == null || has(topic)) && excluded.stream().noneMatch(pattern -> matches(pattern, subject));
+    }
+
+    /** Returns the topic of a subject that ends with {@code -key} or {@code -value}. */
+    static @Nullable String topicOf(String subject) {
+        return subject.endsWith("-key") || subject.endsWith("-value")
+                ? subject.substring(0, subject.lastIndexOf('-'))
+                : null;
     }
 
     /** What {@code --topic} names, sorted; empty for all. */

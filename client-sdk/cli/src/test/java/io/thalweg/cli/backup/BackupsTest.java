@@ -245,7 +245,8 @@ final class BackupsTest {
                 Map.of(),
                 Map.of(),
                 null,
-                GroupSettings.NONE);
+                GroupSettings.NONE,
+                List.of());
     }
 
     private String text(Manifest manifest) {

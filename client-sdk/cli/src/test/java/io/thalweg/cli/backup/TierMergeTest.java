@@ -108,7 +108,8 @@ final class TierMergeTest {
                 Map.of("group", Map.of(first, CommittedOffset.of(3))),
                 Map.of("queue", new QueueCopy(Map.of(), Map.of(first, 3L), Map.of())),
                 null,
-                GroupSettings.NONE);
+                GroupSettings.NONE,
+                List.of());
     }
 
     private static Stream<String> offsets(Manifest manifest) {

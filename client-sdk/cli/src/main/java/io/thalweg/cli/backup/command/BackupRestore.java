@@ -7,9 +7,11 @@ import io.thalweg.cli.backup.Restore;
 import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.SchemaIndex;
 import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetOptions;
+import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
@@ -57,7 +59,10 @@ final class BackupRestore implements Callable<Integer> {
             description = "leave out the records of missing or corrupt tier segments instead of failing")
     private boolean skipDamaged;
 
-    @Option(names = "--prefix", paramLabel = "TEXT", description = "add this prefix to the topic names")
+    @Option(
+            names = "--prefix",
+            paramLabel = "TEXT",
+            description = "add this prefix to the names of topics and their subjects")
     private String prefix = "";
 
     @Option(
@@ -97,7 +102,7 @@ final class BackupRestore implements Callable<Integer> {
         Manifest manifest = whole.only(topics::has);
         // Whoever brings back single topics does not want deleted users and revoked tokens back.
         ExportedAccess access = withoutAccess || !topics.named().isEmpty() || !prefix.isEmpty() ? null : whole.access();
-        requireContent(whole, manifest, access);
+        requireContent(source, manifest, access);
         warnOfRetention(manifest);
         try (var client = cluster.connect("restore");
                 var report = new CopyReport(terminal::note, false)) {
@@ -107,10 +112,12 @@ final class BackupRestore implements Callable<Integer> {
             var target = new TargetCluster(client, options, job(manifest), report::note);
             reportUnusedQueues(whole, manifest, report);
             source.omissions(manifest).forEach(report::note);
+            TargetSchemas schemas =
+                    options.withSchemas() ? TargetSchemas.forRestore(client.schemas(), topics, prefix, report) : null;
             boolean complete;
             try (Progress progress = terminal.progress("restore", source.bytes(manifest))) {
                 complete = new Restore(source, client, target, report, progress::to, terminal::note, skipDamaged)
-                        .run(manifest, options.withGroups());
+                        .run(manifest, options.withGroups(), schemas);
             }
             // Last, so that applications get in only when all is there.
             if (access != null && complete) {
@@ -142,8 +149,9 @@ final class BackupRestore implements Callable<Integer> {
         });
     }
 
-    /** Restoring no topic must not look like a success, unless the backup consists of users and ACLs only. */
-    private static void requireContent(Manifest whole, Manifest selected, @Nullable ExportedAccess access) {
+    /** Restoring no topic must not look like a success, unless the backup consists of users, ACLs or schemas only. */
+    private void requireContent(RestoreSource source, Manifest selected, @Nullable ExportedAccess access) {
+        Manifest whole = source.manifest();
         if (!selected.topics().isEmpty()) {
             return;
         }
@@ -151,7 +159,8 @@ final class BackupRestore implements Callable<Integer> {
             throw nothingSelected(
                     "--topic and --exclude select none of the topics of backup " + whole.id(), "check these options");
         }
-        if (access == null || access.encoded().isEmpty()) {
+        if ((access == null || access.encoded().isEmpty())
+                && (!options.withSchemas() || new SchemaIndex(source.schemas()).isEmpty())) {
             throw nothingSelected(
                     "backup " + whole.id() + " contains no topic",
                     "select another backup with --id; `thalweg backup list` shows them");

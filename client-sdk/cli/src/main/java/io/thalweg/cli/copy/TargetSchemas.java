@@ -1,0 +1,247 @@
+package io.thalweg.cli.copy;
+
+import static io.thalweg.client.api.schema.SchemaAdmin.GLOBAL;
+import static java.util.Objects.requireNonNull;
+import static java.util.Objects.requireNonNullElse;
+
+import io.thalweg.cli.copy.SchemaSource.VersionKey;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.schema.Compatibility;
+import io.thalweg.client.api.schema.SchemaAdmin;
+import io.thalweg.client.api.schema.SchemaMode;
+import io.thalweg.client.api.schema.SchemaVersion;
+import io.thalweg.client.api.schema.SubjectSummary;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+
+/**
+ * Imports the selected subjects of a registry into the target, with their ids and version numbers. A referenced version
+ * is imported even if its subject is not selected, and always under its original name, because references are part of
+ * a schema's identity. For one thread at a time.
+ */
+public final class TargetSchemas {
+
+    private final SchemaAdmin target;
+    private final TopicChoice choice;
+    private final String prefix;
+    private final boolean mirrors;
+    private final CopyReport report;
+
+    /** The versions, without texts and with the target's subjects, that the last copy has covered. */
+    private Set<SchemaVersion> copied = Set.of();
+
+    private Map<String, SubjectSummary> copiedSubjects = Map.of();
+
+    private TargetSchemas(SchemaAdmin target, TopicChoice choice, String prefix, boolean mirrors, CopyReport report) {
+        this.report = report;
+        this.target = target;
+        this.choice = choice;
+        this.prefix = prefix;
+        this.mirrors = mirrors;
+    }
+
+    /** A restore keeps the settings of the subjects that the target has. */
+    public static TargetSchemas forRestore(SchemaAdmin target, TopicChoice choice, String prefix, CopyReport report) {
+        return new TargetSchemas(target, choice, prefix, false, report);
+    }
+
+    /** A mirror overwrites levels, and sets the mode IMPORT, so that the target cannot take the source's next id. */
+    public static TargetSchemas forMirror(SchemaAdmin target, TopicChoice choice, CopyReport report) {
+        return new TargetSchemas(target, choice, "", true, report);
+    }
+
+    /** Imports what has changed since the last call. If nothing is selected, the target is not called. */
+    public void copy(SchemaSource source) {
+        var index = new SchemaIndex(source);
+        Set<VersionKey> referenced = index.dependencies(version -> choice.hasSubject(version.subject()));
+        Set<SchemaVersion> wanted = new HashSet<>();
+        index.versions().values().forEach(version -> wanted.addAll(copiesOf(version, referenced)));
+        Map<String, SubjectSummary> subjects = select(index, referenced);
+        if (wanted.equals(copied) && subjects.equals(copiedSubjects)) {
+            return;
+        }
+        Set<SchemaVersion> missing = new HashSet<>(wanted);
+        missing.removeAll(copied);
+        try {
+            Map<String, SubjectSummary> present = new HashMap<>();
+            new ClusterSchemas(target).subjects().forEach(subject -> present.put(subject.subject(), subject));
+            Map<String, SubjectSummary> settings = settings(index, subjects, present);
+            var run = new SchemaImport(target, settings, index.highestId(), report);
+            if (!missing.isEmpty()) {
+                source.read(part -> part.versions().forEach(version -> {
+                    SchemaVersion indexed = index.versions().get(VersionKey.of(version));
+                    if (indexed != null) {
+                        copiesOf(indexed, referenced).stream()
+                                .filter(missing::remove)
+                                .forEach(copy -> run.add(renamed(version, copy.subject())));
+                    }
+                }));
+            }
+            run.finish();
+            if (mirrors) {
+                unsetLevels(settings, present);
+                reportExtraVersions(index, subjects.keySet(), present.values());
+            }
+        } catch (ThalwegException e) {
+            throw explain(e);
+        }
+        report.noteIfContinuous(
+                "the target accepts no new schemas from applications until a run with --until-end completes");
+        wanted.removeAll(missing);
+        copied = wanted;
+        copiedSubjects = subjects;
+    }
+
+    private List<SchemaVersion> copiesOf(SchemaVersion version, Set<VersionKey> referenced) {
+        List<SchemaVersion> copies = new ArrayList<>();
+        if (referenced.contains(VersionKey.of(version))) {
+            copies.add(version);
+        }
+        if (choice.hasSubject(version.subject())) {
+            copies.add(renamed(version, targetName(version.subject())));
+        }
+        return copies;
+    }
+
+    private static SchemaVersion renamed(SchemaVersion version, String subject) {
+        return new SchemaVersion(subject, version.version(), version.id(), version.schema(), version.deleted());
+    }
+
+    private String targetName(String subject) {
+        return TopicChoice.topicOf(subject) == null ? subject : prefix + subject;
+    }
+
+    /** Returns the source's subjects by their names in the target. */
+    private Map<String, SubjectSummary> select(SchemaIndex index, Set<VersionKey> referenced) {
+        Map<String, SubjectSummary> selected = new HashMap<>();
+        referenced.forEach(key -> selected.computeIfAbsent(key.subject(), index.subjects()::get));
+        index.subjects().forEach((name, subject) -> {
+            if (!name.equals(GLOBAL) && choice.hasSubject(name)) {
+                selected.put(targetName(name), subject);
+            }
+        });
+        if (!selected.isEmpty() || choice.named().isEmpty()) {
+            selected.computeIfAbsent(GLOBAL, index.subjects()::get);
+        }
+        return selected;
+    }
+
+    private Map<String, SubjectSummary> settings(
+            SchemaIndex index, Map<String, SubjectSummary> subjects, Map<String, SubjectSummary> present) {
+        Map<String, SubjectSummary> settings = new HashMap<>();
+        subjects.forEach((name, source) -> {
+            SubjectSummary own = present.get(name);
+            boolean unused = own == null || (own.versions() == 0 && own.compatibility() == null && own.mode() == null);
+            // A subject's own READWRITE would override the global IMPORT.
+            boolean withMode = mirrors ? source.mode() == SchemaMode.READONLY : source.mode() != SchemaMode.IMPORT;
+            settings.put(
+                    name,
+                    SubjectSummary.forImport(
+                            name,
+                            unused || mirrors ? source.compatibility() : null,
+                            unused && withMode ? source.mode() : null,
+                            source.highestVersion()));
+        });
+        settings.put(GLOBAL, globalSettings(index, present));
+        return settings;
+    }
+
+    /** The global level is not copied if that would change the rules for the target's own subjects. */
+    private SubjectSummary globalSettings(SchemaIndex index, Map<String, SubjectSummary> present) {
+        SubjectSummary own = requireNonNull(present.get(GLOBAL));
+        SubjectSummary source = index.subjects().getOrDefault(GLOBAL, SubjectSummary.forImport(GLOBAL, null, null, 0));
+        boolean adopts = mirrors
+                ? index.subjects().keySet().containsAll(present.keySet())
+                : present.size() == 1 && own.compatibility() == null;
+        if (!adopts && level(source) != level(own)) {
+            report.note("the global compatibility level " + level(source) + " is not copied, because the target's"
+                    + " registry is already in use with " + level(own));
+        }
+        SchemaMode mode = null;
+        if (mirrors && own.mode() != SchemaMode.READONLY) {
+            mode = SchemaMode.IMPORT;
+        } else if (adopts && own.mode() == null && source.mode() == SchemaMode.READONLY) {
+            mode = SchemaMode.READONLY;
+        }
+        return SubjectSummary.forImport(GLOBAL, (adopts ? source : own).compatibility(), mode, 0);
+    }
+
+    private static Compatibility level(SubjectSummary global) {
+        return requireNonNullElse(global.compatibility(), Compatibility.BACKWARD);
+    }
+
+    /** An import can only set levels. */
+    private void unsetLevels(Map<String, SubjectSummary> settings, Map<String, SubjectSummary> present) {
+        settings.forEach((name, wanted) -> {
+            if (wanted.compatibility() == null
+                    && present.getOrDefault(name, wanted).compatibility() != null) {
+                try {
+                    Workers.await(target.setCompatibility(name, null));
+                } catch (ThalwegException e) {
+                    CopyReport.rethrowOutage(e);
+                    report.note("the target keeps a compatibility level that the source has unset: " + e.getMessage());
+                }
+            }
+        });
+    }
+
+    private void reportExtraVersions(SchemaIndex index, Set<String> selected, Collection<SubjectSummary> present) {
+        for (SubjectSummary own : present) {
+            if (own.versions() > 0
+                    && selected.contains(own.subject())
+                    && !index.versions().containsKey(new VersionKey(own.subject(), own.latestVersion()))) {
+                report.note("version " + own.latestVersion() + " of subject " + Words.printable(own.subject())
+                        + " exists only in the target, and is kept");
+            }
+        }
+    }
+
+    /** Whether this run has imported anything. */
+    public boolean isInUse() {
+        return !copiedSubjects.isEmpty();
+    }
+
+    /** Sets the mode IMPORT again, which the last run of another mirror may have ended. */
+    public void keepImporting() {
+        if (isInUse() && mode() == SchemaMode.READWRITE) {
+            Workers.await(target.setMode(GLOBAL, SchemaMode.IMPORT, true));
+        }
+    }
+
+    /** Lets applications register schemas in the target. */
+    public void endImport() {
+        if (isInUse() && mode() == SchemaMode.IMPORT) {
+            Workers.await(target.setMode(GLOBAL, null, false));
+        }
+    }
+
+    private SchemaMode mode() {
+        return Workers.await(target.config(GLOBAL)).effectiveMode();
+    }
+
+    private static RuntimeException explain(ThalwegException failure) {
+        String remedy = switch (failure.reason()) {
+            case FEATURE_LEVEL_UNSUPPORTED ->
+                "upgrade the target's brokers, then run `thalweg cluster features --finalise 4` there";
+            case SCHEMA_CONFLICT ->
+                "records contain schema ids, so the ids cannot change; use another target, or delete the target's schema permanently if no record needs it";
+            case SCHEMA_INVALID -> "skip the subject or its topic with --exclude";
+            default -> null;
+        };
+        return remedy == null
+                ? failure
+                : new CommandFailure(
+                        ExitCode.REFUSED,
+                        failure.reason().name(),
+                        "cannot copy the schemas: " + failure.getMessage(),
+                        remedy + "; or copy only the records with --without-schemas");
+    }
+}
