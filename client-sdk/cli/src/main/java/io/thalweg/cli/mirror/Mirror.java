@@ -36,6 +36,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Keeps topics, logs and groups of the target in step with the source. Runs once. */
@@ -61,6 +62,7 @@ final class Mirror {
     private final SourceCluster source;
     private final TargetCluster target;
     private final @Nullable Readers readers;
+    private final @Nullable MirroredSchemas schemas;
     private final TopicChoice choice;
     private final MirroredLog.Rules rules;
     private final Terminal terminal;
@@ -78,6 +80,7 @@ final class Mirror {
             SourceCluster source,
             TargetCluster target,
             @Nullable Readers readers,
+            @Nullable MirroredSchemas schemas,
             TopicChoice choice,
             MirroredLog.Rules rules,
             CopyReport report,
@@ -86,6 +89,7 @@ final class Mirror {
         this.source = source;
         this.target = target;
         this.readers = readers;
+        this.schemas = schemas;
         this.choice = choice;
         this.rules = rules;
         this.terminal = terminal;
@@ -106,7 +110,7 @@ final class Mirror {
 
     /** Copies all that was acknowledged or committed before this call. */
     Outcome copyToEnd() {
-        List<MirroredLog> logs = adopt(source.topics(choice));
+        List<MirroredLog> logs = start();
         // With the start time of new copies, in case this run is interrupted.
         target.saveCheckpoints();
         Positions positions = positions(true);
@@ -123,10 +127,12 @@ final class Mirror {
             });
         }
         target.saveCheckpoints();
+        withSchemas(MirroredSchemas::copy);
         failed.forEach(id -> target.forget(requireNonNull(topics.get(id))));
         place(positions, true);
         target.retrySettings(report);
         report.requireComplete();
+        withSchemas(MirroredSchemas::endImport);
         return new Outcome(topics.size(), records.get(), positions.size());
     }
 
@@ -134,7 +140,7 @@ final class Mirror {
     void follow() throws InterruptedException {
         ScheduledExecutorService pool = Executors.newScheduledThreadPool(THREADS);
         try {
-            adopt(source.topics(choice)).forEach(log -> schedule(pool, log, 0));
+            start().forEach(log -> schedule(pool, log, 0));
             terminal.note(
                     "mirroring " + topics.size() + " topics; if stopped, the next run resumes from the same position");
             for (long round = 1; ; round++) {
@@ -143,7 +149,8 @@ final class Mirror {
                 if (thorough || round == 1) {
                     patiently(target::saveCheckpoints);
                 }
-                patiently(() -> adopt(changedTopics(thorough)).forEach(log -> schedule(pool, log, 0)));
+                patiently(() -> withSchemas(each -> each.follow(thorough)));
+                patiently(() -> followTopics(pool, thorough));
                 boolean withSettings = thorough || round == 1;
                 patiently(() -> place(positions(thorough || statesAreCheap), withSettings));
                 if (thorough) {
@@ -153,6 +160,26 @@ final class Mirror {
             }
         } finally {
             pool.shutdownNow();
+        }
+    }
+
+    private List<MirroredLog> start() {
+        List<MirroredLog> logs = adopt(source.topics(choice));
+        withSchemas(MirroredSchemas::copy);
+        return logs;
+    }
+
+    private void followTopics(ScheduledExecutorService pool, boolean thorough) {
+        List<TopicShape> changed = changedTopics(thorough);
+        // A new ACL reveals a topic and its subjects without a new revision of the registry.
+        if (!changed.isEmpty() && (schemas == null || schemas.tryCopy())) {
+            adopt(changed).forEach(log -> schedule(pool, log, 0));
+        }
+    }
+
+    private void withSchemas(Consumer<MirroredSchemas> work) {
+        if (schemas != null) {
+            work.accept(schemas);
         }
     }
 
@@ -264,7 +291,7 @@ final class Mirror {
 
     private long stepUnlessDeleted(MirroredLog log) {
         try {
-            return log.step();
+            return log.step(() -> schemas == null || schemas.coverRead());
         } catch (ThalwegException e) {
             if (e instanceof RetriableException || !source.isDeleted(log.name())) {
                 throw e;

@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.connection.Connection;
 import io.thalweg.cli.connection.Invocation;
+import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetAccess;
@@ -9,6 +10,7 @@ import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.cli.copy.TargetQueues;
+import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.mirror.kafka.KafkaAccess;
 import io.thalweg.cli.mirror.kafka.KafkaCluster;
@@ -121,7 +123,8 @@ public final class MirrorCommand implements Callable<Integer> {
     }
 
     private void mirrorKafka(CopyReport report) throws InterruptedException {
-        var rules = new KafkaMirror.Rules(topics, options, losses(report), kafka.compression());
+        var rules = new KafkaMirror.Rules(
+                topics, options, losses(report), kafka.compression(), kafka.registry(options, timeout));
         try (KafkaCluster source = kafka.connect(timeout);
                 ThalwegClient writer = connect(to);
                 var mirror = new KafkaMirror(source, writer, rules, report, terminal)) {
@@ -161,7 +164,12 @@ public final class MirrorCommand implements Callable<Integer> {
                             writer.admin())
                     : null;
             var rules = new MirroredLog.Rules(losses(report), !noCompaction, System::currentTimeMillis, terminal::note);
-            var mirror = new Mirror(source, target, readers, topics, rules, report, terminal);
+            MirroredSchemas schemas = options.withSchemas()
+                    ? new MirroredSchemas(
+                            new ClusterSchemas(reader.schemas()),
+                            TargetSchemas.forMirror(writer.schemas(), topics, report))
+                    : null;
+            var mirror = new Mirror(source, target, readers, schemas, topics, rules, report, terminal);
             if (untilEnd) {
                 print(mirror.copyToEnd(), target.shifted(), report);
             } else {

@@ -14,6 +14,7 @@ import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Instant;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -92,6 +93,11 @@ final class MirroredLog {
 
     /** Copies some batches, and returns how many new records they have. After a failure it may be called again. */
     long step() {
+        return step(() -> true);
+    }
+
+    /** @param mayWrite is called between the read and the write; if it returns false, the next step reads again */
+    long step(BooleanSupplier mayWrite) {
         if (next == UNKNOWN) {
             locate();
         }
@@ -106,6 +112,9 @@ final class MirroredLog {
                 throw e;
             }
             next = UNKNOWN;
+            return 0;
+        }
+        if (!batches.isEmpty() && !mayWrite.getAsBoolean()) {
             return 0;
         }
         int pause = rules.compactsTarget() && topic.isCompacted() ? cleaning.pauseIndex(batches) : batches.size();

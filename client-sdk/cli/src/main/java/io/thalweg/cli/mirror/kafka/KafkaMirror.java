@@ -9,6 +9,7 @@ import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.cli.copy.TargetQueues;
+import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.mirror.kafka.KafkaCluster.Bounds;
@@ -32,6 +33,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -51,7 +53,12 @@ public final class KafkaMirror implements AutoCloseable {
     private static final int ROUNDS_PER_CHECKPOINT = 15;
 
     /** The options of the command. */
-    public record Rules(TopicChoice topics, TargetOptions target, Losses losses, Compression compression) {}
+    public record Rules(
+            TopicChoice topics,
+            TargetOptions target,
+            Losses losses,
+            Compression compression,
+            @Nullable RegistryConnection registry) {}
 
     /** What a run has done. */
     public record Outcome(int topics, long records, int groups) {}
@@ -61,6 +68,7 @@ public final class KafkaMirror implements AutoCloseable {
     private final TargetCluster target;
     private final MirroredTopics topics;
     private final Admin targetAdmin;
+    private final @Nullable RegistryMirror schemas;
     private final KafkaPump pump;
     private final TrimFollower trims;
     private final KafkaGroups kafkaGroups;
@@ -89,12 +97,31 @@ public final class KafkaMirror implements AutoCloseable {
         groups = rules.target().withGroups()
                 ? new TargetGroups(writer.copying(), target.logs(), TargetGroups.History.UNKNOWN, report)
                 : null;
-        pump = new KafkaPump(source, topics, report, trouble::set);
+        RegistryConnection registry = rules.registry();
+        schemas = registry == null
+                ? null
+                : new RegistryMirror(
+                        new RegistryReader(registry::get, rules.topics()::hasSubject, report::note),
+                        TargetSchemas.forMirror(writer.schemas(), rules.topics(), report));
+        if (registry == null
+                && rules.target().withSchemas()
+                && source.topicNames().contains("_schemas")) {
+            report.note(
+                    "Kafka has the topic _schemas of a schema registry, whose schemas are imported only with --from-registry");
+        }
+        pump = new KafkaPump(source, topics, schemas, report, trouble::set);
+    }
+
+    private void withSchemas(Consumer<RegistryMirror> work) {
+        if (schemas != null) {
+            work.accept(schemas);
+        }
     }
 
     /** Copies all records and group offsets that Kafka had committed before this call. */
     public Outcome copyToEnd() throws InterruptedException {
         topics.start();
+        withSchemas(RegistryMirror::copy);
         // Before the ends, so that no group is ahead of the copy.
         Readers readers = readers(true);
         queues.hold(readers.queues());
@@ -108,10 +135,12 @@ public final class KafkaMirror implements AutoCloseable {
         topics.refresh(false);
         trims.follow(topics, kafka);
         target.saveCheckpoints();
+        withSchemas(RegistryMirror::copy);
         place(readers);
         target.retrySettings(report);
         reportDifferences(positions, kafka);
         report.requireComplete();
+        withSchemas(RegistryMirror::endImport);
         return new Outcome(
                 topics.topics().size(),
                 pump.records(),
@@ -198,6 +227,7 @@ public final class KafkaMirror implements AutoCloseable {
      */
     public void follow(boolean json) throws InterruptedException {
         topics.start();
+        withSchemas(RegistryMirror::copy);
         terminal.note("mirroring " + topics.topics().size()
                 + " topics; if stopped, the next run resumes from the same position");
         MirrorStatus printed = null;
@@ -205,6 +235,7 @@ public final class KafkaMirror implements AutoCloseable {
             boolean checkpoint = round % ROUNDS_PER_CHECKPOINT == 0;
             Map<TopicPartition, Bounds> kafka = new HashMap<>();
             Map<String, Map<TopicPartition, CommittedOffset>> positions = new HashMap<>();
+            patiently(() -> withSchemas(RegistryMirror::poll));
             patiently(() -> topics.refresh(checkpoint));
             patiently(() -> kafka.putAll(survey()));
             if (checkpoint || round == 1) {

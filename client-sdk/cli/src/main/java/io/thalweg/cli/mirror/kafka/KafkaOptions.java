@@ -3,6 +3,7 @@ package io.thalweg.cli.mirror.kafka;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
+import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.client.api.producer.Compression;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -31,6 +32,18 @@ public final class KafkaOptions {
                     + " none, gzip (default), snappy, lz4 or zstd")
     private @Nullable Compression compression;
 
+    @Option(
+            names = "--from-registry",
+            paramLabel = "URL",
+            description = "the schema registry of the Kafka cluster, whose schema ids are kept")
+    private @Nullable String registryUrl;
+
+    @Option(
+            names = "--registry-config",
+            paramLabel = "FILE",
+            description = "a properties file with the registry's login and TLS settings")
+    private @Nullable Path registryFile;
+
     public boolean isSource() {
         return bootstrap != null;
     }
@@ -40,6 +53,25 @@ public final class KafkaOptions {
         if (propertiesFile != null || compression != null) {
             throw new IllegalArgumentException("--kafka-config and --compression require --from-kafka");
         }
+        if (registryUrl != null || registryFile != null) {
+            throw new IllegalArgumentException(
+                    "--from-registry and --registry-config require --from-kafka; --from copies the cluster's own registry");
+        }
+    }
+
+    /** Returns null if no registry is to be copied. */
+    public @Nullable RegistryConnection registry(TargetOptions target, @Nullable Duration timeout) {
+        if (registryUrl == null) {
+            if (registryFile != null) {
+                throw new IllegalArgumentException("--registry-config requires --from-registry");
+            }
+            return null;
+        }
+        if (!target.withSchemas()) {
+            throw new IllegalArgumentException("specify only one of --from-registry and --without-schemas");
+        }
+        return new RegistryConnection(
+                registryUrl, registryFile, requireNonNullElse(timeout, KafkaProperties.DEFAULT_REQUEST_TIMEOUT));
     }
 
     /** The default is gzip because it is the only codec that every Kafka client can read. */

@@ -16,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Moves records from Kafka into the logs of a mirror. A partition that meets a transient failure is stopped, and later
@@ -27,6 +28,7 @@ final class KafkaPump implements AutoCloseable {
     private final MirroredTopics topics;
     private final Consumer<RetriableException> trouble;
     private final KafkaReader reader;
+    private final @Nullable RegistryMirror schemas;
     private final CopyReport report;
     private final AtomicLong records = new AtomicLong();
 
@@ -34,10 +36,16 @@ final class KafkaPump implements AutoCloseable {
     private final Map<TopicPartition, KafkaLog> running = new HashMap<>();
 
     /** @param trouble is called from any thread */
-    KafkaPump(KafkaCluster source, MirroredTopics topics, CopyReport report, Consumer<RetriableException> trouble) {
+    KafkaPump(
+            KafkaCluster source,
+            MirroredTopics topics,
+            @Nullable RegistryMirror schemas,
+            CopyReport report,
+            Consumer<RetriableException> trouble) {
         this.report = report;
         this.source = source;
         this.topics = topics;
+        this.schemas = schemas;
         this.trouble = trouble;
         this.reader = source.newReader();
     }
@@ -78,6 +86,7 @@ final class KafkaPump implements AutoCloseable {
         KafkaReader.Read read = reader.read();
         Map<TopicPartition, KafkaReader.Chunk> chunks = read.chunks();
         try {
+            chunks.values().forEach(this::copySchemas);
             confirm(chunks.keySet());
         } catch (RetriableException e) {
             reader.stop(chunks.keySet());
@@ -94,6 +103,15 @@ final class KafkaPump implements AutoCloseable {
                 log.truncated(truncatedAt);
             }
         });
+    }
+
+    private void copySchemas(KafkaReader.Chunk chunk) {
+        if (schemas != null) {
+            for (var record : chunk.records()) {
+                schemas.cover(record.key());
+                schemas.cover(record.value());
+            }
+        }
     }
 
     private void confirm(Collection<TopicPartition> partitions) {
