@@ -35,7 +35,7 @@ import picocli.CommandLine.Option;
 /** {@code thalweg apply}: validates the whole file, plans the changes, and applies them with {@code --yes}. */
 @Command(name = "apply", description = ApplyCommand.DESCRIPTION)
 public final class ApplyCommand implements Callable<Integer> {
-    public static final String DESCRIPTION = "Make topics, queues, users, ACLs and quotas match a YAML file.";
+    public static final String DESCRIPTION = "Make topics, queues, schemas, users, ACLs and quotas match a YAML file.";
 
     private static final String STANDARD_INPUT = "-";
 
@@ -90,6 +90,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 new GroupChanges(GroupSettings.read(client.admin()), prune.contains(Prune.SETTINGS), plan, problems)
                         .planGroups(file.groups());
             }
+            new SchemaChanges(client.schemas(), plan, problems).plan(file.schemas());
             planAccess(client, file, plan, problems);
             problems.check();
             showAndApply(client, plan);

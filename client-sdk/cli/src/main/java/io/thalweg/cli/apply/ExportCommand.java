@@ -31,7 +31,8 @@ import picocli.CommandLine.Mixin;
 /** {@code thalweg export}. */
 @Command(name = "export", description = ExportCommand.DESCRIPTION)
 public final class ExportCommand implements Callable<Integer> {
-    public static final String DESCRIPTION = "Print topics, queues, users, ACLs and quotas as a YAML file for apply.";
+    public static final String DESCRIPTION =
+            "Print topics, queues, schemas, users, ACLs and quotas as a YAML file for apply.";
 
     private final Terminal terminal;
 
@@ -52,14 +53,15 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ThalwegClient client = cluster.connect("export")) {
-            Declaration declaration = read(client);
+            List<Declaration.Schema> schemas = ExistingSchemas.read(client.schemas());
+            Declaration declaration = read(client, !schemas.isEmpty()).withSchemas(schemas);
             output.print(
                     terminal, () -> DeclarationWriter.tree(declaration), () -> DeclarationWriter.yaml(declaration));
         }
         return 0;
     }
 
-    private Declaration read(ThalwegClient client) {
+    private Declaration read(ThalwegClient client, boolean hasSchemas) {
         var existing = new ExistingTopics(client);
         List<Declaration.Topic> topics = Workers.map(existing.names(), name -> {
             TopicDescription topic = existing.describe(name);
@@ -85,7 +87,8 @@ public final class ExportCommand implements Callable<Integer> {
             return withAccess(topics, queues, groups, unsecured);
         }
         terminal.note("only topics" + (queues.isEmpty() ? "" : " and queues")
-                + (groups.isEmpty() ? "" : " and group settings") + " are exported: "
+                + (groups.isEmpty() ? "" : " and group settings") + (hasSchemas ? " and schemas" : "")
+                + " are exported: "
                 + ExistingAccess.obstacle(caller));
         boolean complete = caller == null || caller.mode() != AccessMode.ENFORCE;
         if (!complete) {
@@ -99,7 +102,8 @@ public final class ExportCommand implements Callable<Integer> {
                 List.of(),
                 sections(queues, groups, Declaration.TOPICS),
                 complete,
-                groups);
+                groups,
+                List.of());
     }
 
     private Declaration withAccess(
@@ -130,7 +134,8 @@ public final class ExportCommand implements Callable<Integer> {
                         .toList(),
                 sections(queues, groups, Declaration.TOPICS, Declaration.USERS, Declaration.ACLS, Declaration.QUOTAS),
                 true,
-                groups);
+                groups,
+                List.of());
     }
 
     /** Omits an empty list of queues or groups, which earlier releases could not read. */

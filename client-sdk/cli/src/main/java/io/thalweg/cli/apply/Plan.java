@@ -41,7 +41,8 @@ final class Plan {
     /** Returns the changes in the order in which they are applied. */
     synchronized List<Change> changes() {
         return changes.stream()
-                .sorted(Comparator.comparing(Change::step).thenComparing(Change::name))
+                .sorted(Comparator.comparing(Change::step)
+                        .thenComparing(change -> change.step().isSequential() ? "" : change.name()))
                 .toList();
     }
 

@@ -14,6 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Consumer;
 
 /**
  * Applies changes step by step, and stops at the first failure. It keeps no state between runs: the next plan consists
@@ -59,10 +60,13 @@ final class PlanRun {
                 rules.add(acl.rule());
             }
         }
-        Workers.each(
-                requests,
-                request -> await(
-                        request.send().apply(client), step.action() + " " + step.kind() + " " + request.name(), 1));
+        Consumer<Change.Request> send = request ->
+                await(request.send().apply(client), step.action() + " " + step.kind() + " " + request.name(), 1);
+        if (step.isSequential()) {
+            requests.forEach(send);
+        } else {
+            Workers.each(requests, send);
+        }
         boolean adds = step == Step.ADD_ALLOW_ACL || step == Step.ADD_DENY_ACL;
         for (int from = 0; from < rules.size(); from += AccessLimits.MAX_RULES_AT_ONCE) {
             List<AccessRule> batch = rules.subList(from, Math.min(rules.size(), from + AccessLimits.MAX_RULES_AT_ONCE));

@@ -16,6 +16,9 @@ enum Step {
     SET_PASSWORD("update", "user"),
     CREATE_QUOTA("create", "quota"),
     UPDATE_QUOTA("update", "quota"),
+    ALTER_SUBJECT("update", "subject"),
+    /** Precedes the topic settings that require a schema. */
+    REGISTER_SCHEMA("create", "schema"),
     CREATE_TOPIC("create", "topic"),
     ALTER_TOPIC("update", "topic"),
     /** A queue changes after its new dead-letter topic is ready, and before its old one is deleted. */
@@ -41,6 +44,11 @@ enum Step {
     Step(String action, String kind) {
         this.action = action;
         this.kind = kind;
+    }
+
+    /** Whether the changes depend on each other, and are applied one at a time, in the order of the file. */
+    boolean isSequential() {
+        return this == REGISTER_SCHEMA;
     }
 
     String action() {

@@ -3,6 +3,9 @@ package io.thalweg.cli.apply.file;
 import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.schema.Compatibility;
+import io.thalweg.client.api.schema.SchemaDefinition;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -22,13 +25,24 @@ public record Declaration(
         List<UserQuota> quotas,
         Set<String> sections,
         boolean terminated,
-        List<Group> groups) {
+        List<Group> groups,
+        List<Schema> schemas) {
     public static final String TOPICS = "topics";
     public static final String QUEUES = "queues";
     public static final String GROUPS = "groups";
     public static final String USERS = "users";
     public static final String ACLS = "acls";
     public static final String QUOTAS = "quotas";
+    public static final String SCHEMAS = "schemas";
+
+    /** Omits an empty list, which earlier releases could not read. */
+    public Declaration withSchemas(List<Schema> entries) {
+        Set<String> extended = new HashSet<>(sections);
+        if (!entries.isEmpty()) {
+            extended.add(SCHEMAS);
+        }
+        return new Declaration(topics, queues, users, acls, quotas, extended, terminated, groups, entries);
+    }
 
     /**
      * A topic.
@@ -70,6 +84,35 @@ public record Declaration(
 
     /** A consumer group, with the canonical values of its settings. */
     public record Group(int line, String name, Map<String, String> config) {}
+
+    /**
+     * A schema that a subject must contain, the subject's compatibility level, or both.
+     *
+     * @param definition has no references, because their versions depend on the cluster
+     * @param label the name by which later entries reference this one
+     */
+    public record Schema(
+            int line,
+            String subject,
+            @Nullable Compatibility compatibility,
+            @Nullable SchemaDefinition definition,
+            List<Reference> references,
+            @Nullable String label) {
+
+        /** The subject of the entry with the global level. */
+        public static final String ALL_SUBJECTS = "*";
+    }
+
+    /**
+     * A reference to the entry with a label, or else to a version of a subject.
+     *
+     * @param version 0 for the subject's last entry or, if the file has none, its latest version
+     */
+    public record Reference(
+            String name,
+            String subject,
+            int version,
+            @Nullable String label) {}
 
     /** One ACL. An entry of the file has one for each operation. */
     public record Acl(int line, AccessRule rule) {}

@@ -40,7 +40,8 @@ public final class DeclarationReader {
             Declaration.USERS,
             Declaration.ACLS,
             Declaration.QUOTAS,
-            Declaration.GROUPS);
+            Declaration.GROUPS,
+            Declaration.SCHEMAS);
     private static final List<String> TOPIC_KEYS = List.of("name", "partitions", "replicas", "config");
     private static final List<String> QUEUE_KEYS = List.of("name", "config");
     private static final int MAX_GROUP_BYTES = 249;
@@ -73,10 +74,11 @@ public final class DeclarationReader {
     public static Declaration read(InputStream in, Path directory, Map<String, String> environment, Problems problems)
             throws IOException {
         var text = new YamlText(in.readNBytes(YamlText.MAX_BYTES + 1), problems);
-        return new DeclarationReader(problems, new PasswordReader(directory, environment)).read(text);
+        return new DeclarationReader(problems, new PasswordReader(directory, environment))
+                .read(text, new SchemaReader(directory, problems));
     }
 
-    private Declaration read(YamlText text) {
+    private Declaration read(YamlText text, SchemaReader schemas) {
         Fields root = Fields.of(text.document(), SECTIONS, problems);
         section(root, Declaration.TOPICS, TOPIC_KEYS, this::topic);
         section(root, Declaration.QUEUES, QUEUE_KEYS, this::queue);
@@ -84,12 +86,14 @@ public final class DeclarationReader {
         section(root, Declaration.USERS, USER_KEYS, this::user);
         section(root, Declaration.ACLS, AclReader.KEYS, this::acl);
         section(root, Declaration.QUOTAS, QUOTA_KEYS, this::quota);
+        section(root, Declaration.SCHEMAS, SchemaReader.KEYS, schemas::read);
         if (!problems.isEmpty()) {
             // The cluster, which may be newer than this command, decides about settings. It is not asked about an
             // invalid file, so this check completes the report.
             topics.forEach(this::checkSettings);
         }
-        return new Declaration(topics, queues, users, acls, quotas, sections, text.isTerminated(), groups);
+        return new Declaration(
+                topics, queues, users, acls, quotas, sections, text.isTerminated(), groups, schemas.entries());
     }
 
     private void section(Fields root, String key, List<String> entryKeys, Consumer<Fields> reader) {

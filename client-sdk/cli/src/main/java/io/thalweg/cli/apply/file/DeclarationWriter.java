@@ -1,5 +1,6 @@
 package io.thalweg.cli.apply.file;
 
+import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
@@ -64,6 +65,9 @@ public final class DeclarationWriter {
         tree.put(
                 Declaration.QUOTAS,
                 declaration.quotas().stream().map(entry -> quota(entry.quota())).toList());
+        tree.put(
+                Declaration.SCHEMAS,
+                declaration.schemas().stream().map(DeclarationWriter::schema).toList());
         tree.keySet().retainAll(declaration.sections());
         return tree;
     }
@@ -97,6 +101,35 @@ public final class DeclarationWriter {
         entry.put("name", name);
         putConfig(entry, config);
         return entry;
+    }
+
+    private static Map<String, Object> schema(Declaration.Schema schema) {
+        Map<String, Object> entry = new LinkedHashMap<>();
+        entry.put("subject", schema.subject());
+        if (schema.compatibility() != null) {
+            entry.put("compatibility", schema.compatibility().name());
+        }
+        if (schema.label() != null) {
+            entry.put("label", schema.label());
+        }
+        if (!schema.references().isEmpty()) {
+            entry.put(
+                    "references",
+                    schema.references().stream()
+                            .map(DeclarationWriter::reference)
+                            .toList());
+        }
+        if (schema.definition() != null) {
+            entry.put("type", schema.definition().type().name());
+            entry.put("schema", schema.definition().text().strip() + "\n");
+        }
+        return entry;
+    }
+
+    private static Object reference(Declaration.Reference reference) {
+        return reference.label() == null
+                ? Json.object("name", reference.name(), "subject", reference.subject(), "version", reference.version())
+                : Json.object("name", reference.name(), "label", reference.label());
     }
 
     private static void putConfig(Map<String, Object> entry, Map<String, String> settings) {
@@ -199,6 +232,13 @@ public final class DeclarationWriter {
                     words ? FlowStyle.FLOW : FlowStyle.BLOCK);
         }
         if (value instanceof String text) {
+            // The reader changes tabs and removes comment lines, even within a block.
+            if (text.endsWith("\n")
+                    && text.lines()
+                            .noneMatch(
+                                    line -> line.contains("\t") || line.strip().startsWith("#"))) {
+                return new ScalarNode(Tag.STR, text, ScalarStyle.LITERAL);
+            }
             // Helm reads YAML 1.1, in which these words are booleans, and text such as 1_000 is a number.
             boolean plain =
                     text.matches("[A-Za-z][\\w.,-]*|\\d+([dhms]|[KMG]iB)") && !text.matches("(?i)y|n|yes|no|on|off");

@@ -232,6 +232,7 @@ final class DeclarationReaderTest {
                 List.of(new Declaration.UserQuota(0, quota)),
                 Set.of(Declaration.TOPICS, Declaration.QUOTAS),
                 true,
+                List.of(),
                 List.of());
 
         Declaration file = read(DeclarationWriter.yaml(written));
