@@ -25,6 +25,7 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/deploy/compatibility/transactions.sh"
 . "$home/deploy/compatibility/queues.sh"
 . "$home/deploy/compatibility/tiering.sh"
+. "$home/deploy/compatibility/schemas.sh"
 
 check_release() {
   local started=$SECONDS

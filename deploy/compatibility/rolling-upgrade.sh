@@ -133,6 +133,7 @@ check_kafka_records() {
 
 check_rolling_upgrade() {
   if since 0.2.0; then up old rolling 3 --kafka; else up old rolling 3; fi
+  check_backup_without_registry
   if since 0.3.0; then
     write_queues
     open_transactions
@@ -154,10 +155,12 @@ check_rolling_upgrade() {
   fi
   check_demotion_is_refused
   check_tiering_is_refused
+  check_schemas_are_refused
   check_feature_level
   check_kafka_records
   check_transactions
   check_demotion
+  check_schemas
   check_tiering
   down
 }

@@ -14,6 +14,8 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.listener.FinishedOffsets;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.schema.Compatibility;
+import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.image.ClusterImage;
@@ -65,27 +67,37 @@ final class RoundTripIT {
             + " share.record.lock.duration.ms=1h share.renew.acknowledge.enable=false share.session.timeout.ms=9s";
 
     /** Kinds of state, and a view of them that must be equal in the copy. */
-    private static final Map<String, Function<CopiedCluster, Object>> COPIED = Map.of(
-            "ClusterImage.topics ClusterImage.topicNames Topic.name Topic.config",
-            cluster -> declared(cluster, "topics"),
-            "ClusterImage.partitions Topic.partitions",
-            cluster -> cluster.records("all", 0),
-            "ClusterImage.access AccessImage.users",
-            cluster -> cluster.run("export").json().get("users"),
-            "AccessImage.tokens AccessImage.tokenIds",
-            cluster -> cluster.run("token list").ended(0).json().findValues("id"),
-            "AccessImage.rules AccessImage.ruleCount",
-            cluster -> cluster.run("export").json().get("acls"),
-            "AccessImage.quotas",
-            cluster -> cluster.run("export").json().get("quotas"),
-            "ClusterImage.groupSettings",
-            cluster -> cluster.run("export").json().get("groups"),
-            "OFFSET",
-            RoundTripIT::unfinishedByListener,
-            "SHARE_GROUP",
-            cluster -> declared(cluster, "queues"),
-            "SHARE_HEAD SHARE_PAGE",
-            RoundTripIT::queueProgress);
+    private static final Map<String, Function<CopiedCluster, Object>> COPIED = Map.ofEntries(
+            Map.entry(
+                    "ClusterImage.topics ClusterImage.topicNames Topic.name Topic.config",
+                    cluster -> declared(cluster, "topics")),
+            Map.entry("ClusterImage.partitions Topic.partitions", cluster -> cluster.records("all", 0)),
+            Map.entry(
+                    "ClusterImage.access AccessImage.users",
+                    cluster -> cluster.run("export").json().get("users")),
+            Map.entry(
+                    "AccessImage.tokens AccessImage.tokenIds",
+                    cluster -> cluster.run("token list").ended(0).json().findValues("id")),
+            Map.entry(
+                    "AccessImage.rules AccessImage.ruleCount",
+                    cluster -> cluster.run("export").json().get("acls")),
+            Map.entry(
+                    "ClusterImage.schemas",
+                    cluster -> List.of(
+                            cluster.client()
+                                    .schemas()
+                                    .versions("all-value", true)
+                                    .join(),
+                            cluster.run("export").json().get("schemas"))),
+            Map.entry(
+                    "AccessImage.quotas",
+                    cluster -> cluster.run("export").json().get("quotas")),
+            Map.entry(
+                    "ClusterImage.groupSettings",
+                    cluster -> cluster.run("export").json().get("groups")),
+            Map.entry("OFFSET", RoundTripIT::unfinishedByListener),
+            Map.entry("SHARE_GROUP", cluster -> declared(cluster, "queues")),
+            Map.entry("SHARE_HEAD SHARE_PAGE", RoundTripIT::queueProgress));
 
     /** Kinds of state, and why a copy does not need them. */
     private static final Map<String, String> LEFT_BEHIND = Map.of(
@@ -162,6 +174,9 @@ final class RoundTripIT {
                         "topics: []\ngroups: [{name: listener}]\n...\n",
                         target.command("apply --yes --prune settings -f -"))
                 .ended(0, "50000 -> default");
+        target.client().schemas().deleteSubject("all-value", false).join();
+        target.client().schemas().deleteSubject("all-value", true).join();
+        target.client().schemas().setCompatibility(SchemaAdmin.GLOBAL, null).join();
         mirror("all* --with-access").ended(0, "\"notCopied\":[]");
         assertEqualState();
 
@@ -202,6 +217,10 @@ final class RoundTripIT {
                         "groups: [{name: listener, config: {consumer.session.timeout.ms: 50s}}]",
                         source.command("apply --yes -f -"))
                 .ended(0);
+        SchemaAdmin schemas = source.client().schemas();
+        schemas.register("all-value", SchemaCopyIT.avro("All", "a")).join();
+        schemas.setCompatibility("all-value", Compatibility.FORWARD).join();
+        schemas.setCompatibility(SchemaAdmin.GLOBAL, Compatibility.FULL).join();
         source.run("user create ann").ended(0);
         source.run("token create ann --file", directory.resolve("token")).ended(0);
         source.run("acl allow ann --topic all --operation read").ended(0);

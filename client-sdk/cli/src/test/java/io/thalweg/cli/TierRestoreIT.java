@@ -17,6 +17,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.listener.FinishedOffsets;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.Partition;
@@ -53,6 +54,7 @@ final class TierRestoreIT {
     private static NavigableMap<Long, String> orders;
     private static NavigableMap<Long, String> table;
     private static NavigableMap<Long, String> mirrored;
+    private static SchemaVersion schema;
     private static CommandRun drill;
     private static CommandRun tails;
     private static CommandRun complete;
@@ -68,6 +70,15 @@ final class TierRestoreIT {
             fresh = start("new");
             fill(old);
             workOnQueue(old);
+            schema = old.client()
+                    .schemas()
+                    .register("orders-value", SchemaCopyIT.avro("Order", "a"))
+                    .join();
+            await().atMost(PATIENCE)
+                    .until(() -> requireNonNull(Catalog.newest(store, tierId))
+                            .image()
+                            .schemas()
+                            .hasId("orders-value", schema.id()));
             orders = old.records("orders", 0);
             table = old.records("table", 0);
             declaration = old.run("export").ended(0).out();
@@ -163,6 +174,12 @@ final class TierRestoreIT {
     @Test
     void shouldRestoreTheUploadedRecordsWithoutAnyBackup() {
         drill.ended(0, "no backup covers topic orders");
+        assertThat(fresh.client()
+                        .schemas()
+                        .find("drill-orders-value", SchemaCopyIT.avro("Order", "a"))
+                        .join()
+                        .id())
+                .isEqualTo(schema.id());
 
         NavigableMap<Long, String> restored = fresh.records("drill-orders", 0);
         assertThat(restored)
