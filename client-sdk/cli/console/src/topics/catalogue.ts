@@ -72,6 +72,16 @@ export const CATALOGUE: Record<string, Description> = {
     section: "advanced",
     choices: { false: "No", true: "Yes" },
   },
+  "key.schema.validation": {
+    label: "Require a schema id in keys",
+    section: "advanced",
+    choices: { none: "No", id: "Yes" },
+  },
+  "value.schema.validation": {
+    label: "Require a schema id in values",
+    section: "advanced",
+    choices: { none: "No", id: "Yes" },
+  },
 };
 
 /** The given settings in the order of the catalogue. One that it lacks becomes a text field among the advanced ones. */

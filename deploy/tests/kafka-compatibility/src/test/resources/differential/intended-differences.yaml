@@ -173,6 +173,8 @@
     and Thalweg's is 1 MiB, which is the largest batch that the Java client sends by default.
   differences:
     - "* | *.configs[durability]: absent -> present"
+    - "* | *.configs[key.schema.validation]: absent -> present"
+    - "* | *.configs[value.schema.validation]: absent -> present"
     - "* | *.configs[max.message.bytes].value: 1048588 -> 1048576"
     - "* | *.configs[message.timestamp.after.max.ms].value: 3600000 -> 9223372036854775807"
     - "Produce v# | timestamp in the far future | *.errorCode: INVALID_TIMESTAMP -> NONE"

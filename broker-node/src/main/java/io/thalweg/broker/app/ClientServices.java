@@ -28,6 +28,7 @@ import io.thalweg.broker.rpc.produce.ProduceEndpoint;
 import io.thalweg.broker.rpc.produce.ProduceParts;
 import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.rpc.produce.RewriteQueues;
+import io.thalweg.broker.rpc.produce.SchemaIdCheck;
 import io.thalweg.broker.rpc.queue.admin.GuardedGroups;
 import io.thalweg.broker.rpc.schema.SchemaEndpoint;
 import io.thalweg.broker.runtime.access.PartitionAccess;
@@ -80,7 +81,10 @@ final class ClientServices {
             SchemaPool schemaPool,
             int consumerSessionMillis) {
         ProduceParts produceParts(String listenerName, RequestListener listener) {
-            return new ProduceParts(view, partitions, new LeaderHints(view, listenerName), listener, appends, rewrites);
+            var images = new FreshImages(new MetadataChanges(membership.proposer(), view));
+            var hints = new LeaderHints(view, listenerName);
+            return new ProduceParts(
+                    view, partitions, hints, listener, appends, rewrites, new SchemaIdCheck(view, images::next));
         }
 
         CoordinatorTopic coordinatorTopic() {

@@ -68,10 +68,20 @@ final class BatchFuzzTest implements FuzzRules {
                 bytes += batch.length();
                 BatchValidator.validateStored(batch, BatchFixtures.SEED);
                 asControl(batch);
+                readSchemaIds(batch);
             }
             assertThat(bytes).isEqualTo(input.length);
         } catch (MalformedBatchException e) {
             assertThat(bytes).isLessThan(input.length);
+        }
+    }
+
+    private static void readSchemaIds(RecordBatch batch) {
+        try {
+            SchemaIds.firstViolation(batch, id -> true, null);
+            SchemaIds.firstViolation(batch, null, id -> true);
+        } catch (MalformedBatchException e) {
+            assertThat(e.getMessage()).isNotEmpty();
         }
     }
 

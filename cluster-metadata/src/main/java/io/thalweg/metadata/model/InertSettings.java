@@ -126,7 +126,11 @@ public final class InertSettings {
     }
 
     public static boolean isDeclaration(String name) {
-        return name.startsWith(DECLARED) && TopicSetting.exists(name.substring(DECLARED.length()));
+        return name.startsWith(DECLARED) && TopicSetting.exists(declaredBy(name));
+    }
+
+    static String declaredBy(String declaration) {
+        return declaration.substring(DECLARED.length());
     }
 
     /** Whether software below {@link FeatureLevel#KAFKA_RUNBOOKS} rejects this valid value. */

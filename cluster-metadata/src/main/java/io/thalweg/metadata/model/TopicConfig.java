@@ -22,6 +22,7 @@ public record TopicConfig(
         TopicCompression compression,
         TimestampType timestampType,
         boolean acceptsDeadLetters,
+        SchemaValidation schemaValidation,
         Map<String, String> inert) {
 
     public static final String RETENTION_MS = "retention.ms";
@@ -65,6 +66,7 @@ public record TopicConfig(
                 TopicSetting.COMPRESSION_TYPE.read(settings),
                 TopicSetting.TIMESTAMP_TYPE.read(settings),
                 TopicSetting.DEAD_LETTERS.read(settings),
+                TopicConfigParser.schemaValidation(settings),
                 TopicConfigParser.inert(settings));
     }
 
@@ -130,6 +132,7 @@ public record TopicConfig(
                 compression,
                 timestampType,
                 acceptsDeadLetters,
+                schemaValidation,
                 inert);
     }
 }

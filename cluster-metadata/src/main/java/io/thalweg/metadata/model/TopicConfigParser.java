@@ -15,8 +15,13 @@ final class TopicConfigParser {
     private TopicConfigParser() {}
 
     static TopicConfigParse parse(Map<String, String> settings) {
-        Map<String, String> sorted = new TreeMap<>(settings);
+        Map<String, String> sorted = resolveAliases(settings);
         for (String key : sorted.keySet()) {
+            if (SchemaValidation.isAlias(key)) {
+                String name = SchemaValidation.canonicalName(key);
+                String message = "topic setting '" + key + "' is an alias of '" + name + "'; set only one of them";
+                return new TopicConfigParse.Invalid(new InvalidSetting(key, name, message));
+            }
             if (!TopicSetting.exists(key) && !InertSettings.has(key)) {
                 InvalidSetting foreign = ForeignTopicSettings.of(key, sorted.getOrDefault(key, ""));
                 if (foreign != null) {
@@ -35,10 +40,23 @@ final class TopicConfigParser {
         }
     }
 
-    static TopicConfigParse parse(TopicConfig before, Map<String, String> changes, Set<String> reset) {
+    /** An alias remains only if its setting is also present. */
+    private static Map<String, String> resolveAliases(Map<String, String> settings) {
+        Map<String, String> resolved = new TreeMap<>();
+        settings.forEach((key, value) -> {
+            String name = SchemaValidation.canonicalName(key);
+            resolved.put(settings.containsKey(name) ? key : name, value);
+        });
+        return resolved;
+    }
+
+    static TopicConfigParse parse(TopicConfig before, Map<String, String> newValues, Set<String> resetNames) {
+        Map<String, String> changes = resolveAliases(newValues);
+        Set<String> reset = new TreeSet<>();
+        resetNames.forEach(name -> reset.add(SchemaValidation.canonicalName(name)));
         Map<String, String> settings = new TreeMap<>(before.everySetting());
         settings.putAll(before.inert());
-        for (String key : new TreeSet<>(reset)) {
+        for (String key : reset) {
             if (changes.containsKey(key)) {
                 String message = "topic setting '" + key + "' cannot be both changed and reset to its default";
                 return new TopicConfigParse.Invalid(new InvalidSetting(key, key, message));
@@ -65,6 +83,18 @@ final class TopicConfigParser {
                             + " in a compacted topic, because compaction cannot remove a larger record");
         }
         return bytes;
+    }
+
+    static SchemaValidation schemaValidation(Map<String, String> settings) {
+        var validation = new SchemaValidation(
+                TopicSetting.KEY_VALIDATION.read(settings), TopicSetting.VALUE_VALIDATION.read(settings));
+        if (validation.isEnabled() && TopicSetting.DEAD_LETTERS.read(settings)) {
+            throw new BadValue(
+                    validation.keys() ? SchemaValidation.KEY : SchemaValidation.VALUE,
+                    "must be none with " + TopicConfig.DEAD_LETTERS
+                            + "=true, because a dead-letter topic must accept any record");
+        }
+        return validation;
     }
 
     static Map<String, String> inert(Map<String, String> settings) {

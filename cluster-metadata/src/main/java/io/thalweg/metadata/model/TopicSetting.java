@@ -130,6 +130,24 @@ public record TopicSetting<T>(
             TopicConfig::acceptsDeadLetters,
             "Whether share groups may write their dead letters to the topic."));
 
+    static final TopicSetting<Boolean> KEY_VALIDATION = add(new TopicSetting<>(
+            SchemaValidation.KEY,
+            SchemaValidation.KEY,
+            FeatureLevel.SCHEMAS,
+            SchemaValidation.SYNTAX,
+            false,
+            config -> config.schemaValidation().keys(),
+            "id rejects a key without a schema id of the subject TOPIC-key; none accepts any key."));
+
+    static final TopicSetting<Boolean> VALUE_VALIDATION = add(new TopicSetting<>(
+            SchemaValidation.VALUE,
+            SchemaValidation.VALUE,
+            FeatureLevel.SCHEMAS,
+            SchemaValidation.SYNTAX,
+            false,
+            config -> config.schemaValidation().values(),
+            "id rejects a value without a schema id of the subject TOPIC-value; none accepts any value."));
+
     private static <T> TopicSetting<T> add(TopicSetting<T> setting) {
         BY_NAME.put(setting.name, setting);
         return setting;
@@ -145,9 +163,12 @@ public record TopicSetting<T>(
 
     /** Software below this feature level rejects a command that names the setting. 1 for an unknown name. */
     public static int levelOf(String name) {
-        TopicSetting<?> setting = BY_NAME.get(name);
+        TopicSetting<?> setting = BY_NAME.get(SchemaValidation.canonicalName(name));
         if (setting != null) {
             return setting.level;
+        }
+        if (InertSettings.isDeclaration(name)) {
+            return Math.max(FeatureLevel.KAFKA_TOPICS, levelOf(InertSettings.declaredBy(name)));
         }
         return InertSettings.has(name) ? FeatureLevel.KAFKA_TOPICS : 1;
     }

@@ -7,6 +7,7 @@ import io.thalweg.broker.record.KafkaHeader;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.produce.Appender;
+import io.thalweg.broker.rpc.produce.SchemaIdCheck;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
@@ -178,6 +179,11 @@ final class ProduceAnswer {
                     .dispatch(positions -> result.setLogStartOffset(positions.logStart()), refusal -> {});
             Failure failure = outcome.failure();
             if (failure != null) {
+                String index = failure.details().get(SchemaIdCheck.RECORD_INDEX);
+                if (index != null) {
+                    heldBytes.addAndGet(ENTRY_BYTES);
+                    result.recordErrors().add(new BatchIndexAndErrorMessage().setBatchIndex(Integer.parseInt(index)));
+                }
                 refuse(error(failure), failure.message());
                 return;
             }

@@ -13,6 +13,7 @@ import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.TransactionNumbers;
 import io.thalweg.broker.transaction.TransactionalWrite;
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
@@ -41,6 +42,8 @@ public final class Appender {
             return new Outcome(ProduceResponse.getDefaultInstance(), failure);
         }
     }
+
+    private static final long UNREACHABLE_LOG_END = Long.MAX_VALUE;
 
     private final ProduceParts parts;
     private final BatchIntake intake;
@@ -118,9 +121,8 @@ public final class Appender {
             answer.accept(Outcome.failed(Failure.of(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, message)));
         } else if (parts.budget().take(batch.length())) {
             Topic topic = image.topic(request.partition().topic());
-            TopicConfig config = topic == null ? TopicConfig.DEFAULT : topic.config();
-            Completion completion = new Completion(request, config, answer, nanos.getAsLong());
-            parts.rewrites().run(request.partition(), StoredForm.needsRewrite(batch, config), completion);
+            Completion completion = new Completion(request, topic, answer, nanos.getAsLong());
+            parts.rewrites().run(request.partition(), completion.isSlow(), completion);
         } else {
             answer.accept(Outcome.failed(parts.budget().exhausted()));
         }
@@ -159,20 +161,40 @@ public final class Appender {
         private final TopicConfig config;
         private final Consumer<Outcome> answer;
         private final long startNanos;
+
+        /** The topic, if the batch needs schema ids. */
+        private final @Nullable Topic validating;
+
+        private final long refreshesAtArrival;
+        private @Nullable CompletableFuture<Boolean> refresh;
+        private @Nullable Failure schemaFailure;
         private int growthBytes;
         private boolean logAppendTime;
 
-        Completion(AppendRequest request, TopicConfig config, Consumer<Outcome> answer, long startNanos) {
+        Completion(AppendRequest request, @Nullable Topic topic, Consumer<Outcome> answer, long startNanos) {
             this.request = request;
-            this.config = config;
+            this.config = topic == null ? TopicConfig.DEFAULT : topic.config();
+            RecordBatch batch = request.batch();
+            this.validating =
+                    config.schemaValidation().isEnabled() && !batch.isCopy() && !batch.isControl() ? topic : null;
+            this.refreshesAtArrival = validating == null ? 0 : parts.schemaIds().refreshes();
             this.answer = answer;
             this.startNanos = startNanos;
+        }
+
+        boolean isSlow() {
+            return StoredForm.needsRewrite(request.batch(), config)
+                    || (validating != null && request.batch().codecId() != Codec.NONE.id());
         }
 
         @Override
         public void run() {
             AppendRequest prepared;
             try {
+                requireTimeLeft();
+                if (validating != null && !checkSchemaIds(validating)) {
+                    return;
+                }
                 prepared = prepare();
             } catch (RejectedException e) {
                 fail(e.failure());
@@ -181,17 +203,44 @@ public final class Appender {
                 fail(Failure.of(ErrorReason.ERROR_REASON_INTERNAL, "The batch could not be encoded again."));
                 throw e;
             }
-            parts.partitions().append(prepared, this);
+            parts.partitions().append(schemaFailure == null ? prepared : prepared.atLogEnd(UNREACHABLE_LOG_END), this);
+        }
+
+        /**
+         * Returns false if the batch waits for a newer image, and will run again.
+         *
+         * <p>An invalid batch of an idempotent producer may be the retry of one that was stored before the topic or its
+         * subject changed. It therefore goes to the leader, with a precondition that cannot hold: the leader
+         * acknowledges a duplicate, and rejects any other batch.
+         */
+        private boolean checkSchemaIds(Topic topic) throws RejectedException {
+            var problem = parts.schemaIds().check(topic, request.batch(), refresh != null && refresh.getNow(false));
+            if (problem == null) {
+                return true;
+            }
+            if (problem.needsRefresh() && refresh == null) {
+                refresh = parts.schemaIds().refreshAfter(refreshesAtArrival);
+                parts.rewrites().suspend(request.partition(), this, refresh);
+                return false;
+            }
+            if (!request.batch().hasProducer()) {
+                throw new RejectedException(problem.failure());
+            }
+            schemaFailure = problem.failure();
+            return true;
+        }
+
+        private void requireTimeLeft() throws RejectedException {
+            if (isSlow() && waitedMillis() >= request.timeoutMillis()) {
+                throw new RejectedException(Failure.of(
+                        ErrorReason.ERROR_REASON_OVERLOADED,
+                        "The batch waited too long for the broker to apply the topic's compression.type,"
+                                + " message.timestamp.type or schema validation; send it again later."));
+            }
         }
 
         private AppendRequest prepare() throws RejectedException {
             RecordBatch sent = request.batch();
-            if (StoredForm.needsRewrite(sent, config) && waitedMillis() >= request.timeoutMillis()) {
-                throw new RejectedException(Failure.of(
-                        ErrorReason.ERROR_REASON_OVERLOADED,
-                        "The batch waited too long for the broker to apply the topic's compression.type or"
-                                + " message.timestamp.type; send it again later."));
-            }
             RecordBatch stored = StoredForm.of(sent, BatchIntake.seed(request.partition()), config);
             logAppendTime = stored.hasLogAppendTime();
             int growth = stored.length() - sent.length();
@@ -243,7 +292,9 @@ public final class Appender {
 
         @Override
         public void refused(Refusal refusal) {
-            fail(RefusalMapper.failure(refusal, request.partition(), parts.hints()));
+            Failure failure = RefusalMapper.failure(refusal, request.partition(), parts.hints());
+            boolean isNew = failure.reason() == ErrorReason.ERROR_REASON_LOG_END_MISMATCH;
+            fail(schemaFailure != null && isNew ? schemaFailure : failure);
         }
     }
 }

@@ -14,6 +14,7 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
  * @param listener hears of batches and errors
  * @param budget bounds what is not answered yet
  * @param rewrites where batches wait that must be encoded again
+ * @param schemaIds for topics with schema validation
  */
 public record ProduceParts(
         ImageView view,
@@ -21,4 +22,5 @@ public record ProduceParts(
         LeaderHints hints,
         RequestListener listener,
         AppendBudget budget,
-        RewriteQueues rewrites) {}
+        RewriteQueues rewrites,
+        SchemaIdCheck schemaIds) {}

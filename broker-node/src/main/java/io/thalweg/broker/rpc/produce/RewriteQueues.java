@@ -3,8 +3,9 @@ package io.thalweg.broker.rpc.produce;
 import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
-import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -28,8 +29,9 @@ public final class RewriteQueues {
     static final long MAX_GROWTH_BYTES = 4 << 20;
 
     private static final class Waiting {
-        private final Queue<Runnable> tasks = new ArrayDeque<>();
+        private final Deque<Runnable> tasks = new ArrayDeque<>();
         private boolean running;
+        private int suspended;
         private long growthBytes;
     }
 
@@ -52,6 +54,15 @@ public final class RewriteQueues {
         change(partition, queue -> queue.tasks.add(task));
     }
 
+    /** Called by a running task: runs it again when the future completes, and before the partition's later tasks. */
+    void suspend(PartitionId partition, Runnable task, CompletableFuture<?> until) {
+        change(partition, queue -> {
+            queue.tasks.addFirst(task);
+            queue.suspended++;
+        });
+        until.whenComplete((result, problem) -> change(partition, queue -> queue.suspended--));
+    }
+
     /** Counts bytes by which a batch has grown; negative when that batch has its outcome. */
     void grow(PartitionId partition, long bytes) {
         change(partition, queue -> queue.growthBytes += bytes);
@@ -71,7 +82,7 @@ public final class RewriteQueues {
 
     @GuardedBy("lock")
     private @Nullable Runnable next(PartitionId partition, Waiting queue) {
-        if (queue.running || queue.growthBytes > MAX_GROWTH_BYTES) {
+        if (queue.running || queue.suspended > 0 || queue.growthBytes > MAX_GROWTH_BYTES) {
             return null;
         }
         Runnable next = queue.tasks.poll();

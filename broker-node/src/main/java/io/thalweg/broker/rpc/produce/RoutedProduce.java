@@ -1,6 +1,8 @@
 package io.thalweg.broker.rpc.produce;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
@@ -118,14 +120,46 @@ final class RoutedProduce {
             Topic topic = PartitionLookup.topic(image, request.getTopicId(), request.getTopic());
             List<Record> records = request.getRecords().getRecordsList();
             int[] chosen = partitions.choose(image, topic, records.size(), index -> key(records.get(index)));
-            Map<Integer, CompletableFuture<ProduceResponse>> appends = new TreeMap<>();
-            for (AppendRequest batch : split(request, topic, chosen)) {
-                appends.put(batch.partition().index(), forward(batch, patienceNanos, abandoned));
-            }
-            return SplitOutcome.of(chosen, appends);
+            List<AppendRequest> batches = split(request, topic, chosen);
+            return checkSchemaIds(topic, request, batches).thenCompose(valid -> {
+                Map<Integer, CompletableFuture<ProduceResponse>> appends = new TreeMap<>();
+                for (AppendRequest batch : batches) {
+                    appends.put(batch.partition().index(), forward(batch, patienceNanos, abandoned));
+                }
+                return SplitOutcome.of(chosen, appends);
+            });
         } catch (RejectedException e) {
             return CompletableFuture.failedFuture(e);
         }
+    }
+
+    /** Each leader checks its own batch, but an invalid record must also keep the other batches from being stored. */
+    private CompletableFuture<Void> checkSchemaIds(Topic topic, ProduceRequest request, List<AppendRequest> batches)
+            throws RejectedException {
+        if (batches.size() == 1 || !topic.config().schemaValidation().isEnabled()) {
+            return outcome(null);
+        }
+        ByteBuffer records = request.getRecords().toByteString().asReadOnlyByteBuffer();
+        RecordBatch all =
+                BatchBuilder.ofRecordSet(BatchIntake.seed(batches.get(0).partition()), records, 0);
+        SchemaIdCheck ids = parts.schemaIds();
+        SchemaIdCheck.Problem problem = ids.check(topic, all, false);
+        if (problem == null || !problem.needsRefresh()) {
+            return outcome(problem);
+        }
+        if (!parts.budget().take(all.length())) {
+            throw new RejectedException(parts.budget().exhausted());
+        }
+        return ids.refreshAfter(ids.refreshes()).thenCompose(refreshed -> {
+            parts.budget().giveBack(all.length());
+            return outcome(ids.check(topic, all, refreshed));
+        });
+    }
+
+    private static CompletableFuture<Void> outcome(SchemaIdCheck.@Nullable Problem problem) {
+        return problem == null
+                ? CompletableFuture.allOf()
+                : CompletableFuture.failedFuture(new RejectedException(problem.failure()));
     }
 
     private static @Nullable ByteBuffer key(Record record) {

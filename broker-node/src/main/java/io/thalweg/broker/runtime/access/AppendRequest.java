@@ -65,6 +65,19 @@ public record AppendRequest(
                 partition, other, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, transaction);
     }
 
+    /** The same request with an expected log end. */
+    public AppendRequest atLogEnd(long offset) {
+        return new AppendRequest(
+                partition,
+                batch,
+                acks,
+                OptionalLong.of(offset),
+                timeoutMillis,
+                predecessor,
+                mayUseReserve,
+                transaction);
+    }
+
     /** The same request as part of a transaction. */
     public AppendRequest in(TransactionalWrite write) {
         return new AppendRequest(

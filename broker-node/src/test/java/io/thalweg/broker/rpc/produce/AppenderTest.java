@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchRewrite;
 import io.thalweg.broker.record.CopiedBatches;
+import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
@@ -21,28 +22,38 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.schema.CompressedText;
+import io.thalweg.metadata.model.schema.SchemaType;
+import io.thalweg.metadata.model.schema.StoredSchema;
 import io.thalweg.proto.v1.CopyBatchesRequest;
 import io.thalweg.proto.v1.ErrorReason;
 import java.lang.reflect.InvocationHandler;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
-/** How batches get the codec and the timestamps of their topic. */
+/** How batches get the codec and the timestamps of their topic, and how their schema ids are checked. */
 final class AppenderTest {
 
     private static final PartitionId PARTITION = new PartitionId(new TopicId(new UUID(7, 7)), 0);
@@ -53,6 +64,8 @@ final class AppenderTest {
     private final List<RecordBatch> stored = new ArrayList<>();
     private final List<AppendListener> uncommitted = new ArrayList<>();
     private final List<ErrorReason> errors = new ArrayList<>();
+    private final List<CompletableFuture<ClusterImage>> refreshes = new ArrayList<>();
+    private final ImageView view = new ImageView(ClusterImage.empty(new UUID(1, 1)));
     private long nanos;
 
     @Test
@@ -137,6 +150,131 @@ final class AppenderTest {
         assertThat(stored).containsExactly(copy);
     }
 
+    @Test
+    void shouldKeepTheOrderAndShareOneRefreshWhileAnIdIsUnknown() {
+        Appender appender = validating("value");
+        register("t-value", 1);
+        List<RecordBatch> valid = List.of(withIds(2), withIds(1), withIds(1, 2));
+
+        valid.forEach(batch -> append(appender, batch));
+        for (int id = 3; id < 103; id++) {
+            append(appender, withIds(1, id));
+        }
+        work();
+        assertThat(stored).isEmpty();
+
+        register("t-value", 2);
+        refreshes.get(0).complete(view.image());
+        work();
+        assertThat(stored).isEqualTo(valid);
+        assertThat(errors)
+                .as("the first refresh began before the other ids arrived")
+                .isEmpty();
+
+        refreshes.get(1).complete(view.image());
+        work();
+        assertThat(errors).hasSize(100).containsOnly(ErrorReason.ERROR_REASON_INVALID_REQUEST);
+        assertThat(refreshes).hasSize(2);
+        uncommitted.forEach(listener -> listener.appended(new Appended(0, 1, 1, false)));
+        assertThat(budget.held()).isZero();
+    }
+
+    @Test
+    void shouldAcceptKnownIdsAndLetOthersBeRetriedWithoutAQuorum() {
+        Appender appender = validating("value");
+        register("t-value", 1);
+
+        append(appender, withIds(2));
+        append(appender, withIds(1));
+        refreshes.get(0).completeExceptionally(new IllegalStateException("no quorum"));
+        work();
+
+        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_OVERLOADED);
+        assertThat(stored).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "0000000001, 1",
+        "0000000001ff, 1",
+        ", 1",
+        "'', 0",
+        "00000000, 0",
+        "0100000001, 0",
+        "00ffffffff, 0",
+        "0000000002, 0"
+    })
+    void shouldCheckKeysAgainstTheKeySubjectOnAWorker(@Nullable String hex, int accepted) {
+        Appender appender = validating("key");
+        register("t-key", 1);
+        register("t-value", 2);
+        ByteBuffer key = hex == null ? null : ByteBuffer.wrap(HexFormat.of().parseHex(hex));
+        var record = new PlainRecord(key, ByteBuffer.allocate(1_000), List.of(), 5);
+
+        append(
+                appender,
+                new BatchBuilder(BatchIntake.seed(PARTITION))
+                        .codec(Codec.ZSTD)
+                        .add(record)
+                        .build());
+        assertThat(stored.size() + errors.size()).isZero();
+        work();
+        refreshes.forEach(refresh -> refresh.complete(view.image()));
+        work();
+
+        assertThat(stored).hasSize(accepted);
+        assertThat(errors).hasSize(1 - accepted);
+    }
+
+    @Test
+    void shouldAcceptTombstonesAndCopiesWithoutIds() {
+        Appender appender = validating("value");
+        var tombstone = new PlainRecord(ByteBuffer.allocate(1), null, List.of(), 5);
+
+        append(
+                appender,
+                new BatchBuilder(BatchIntake.seed(PARTITION)).add(tombstone).build());
+        append(appender, CopiedBatches.copy(batch(1), BatchIntake.seed(PARTITION)));
+
+        assertThat(stored).hasSize(2);
+    }
+
+    @Test
+    void shouldRejectABatchThatIsTooLargeToCheck() {
+        append(validating("value"), batch(17 << 20));
+        work();
+
+        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_INVALID_REQUEST);
+    }
+
+    private Appender validating(String part) {
+        return appender(FeatureLevel.SCHEMAS, Map.of(part + ".schema.validation", "id"));
+    }
+
+    /** The ids must be registered in order. */
+    private void register(String subject, int id) {
+        UUID hash = new UUID(0, id);
+        var schema = new StoredSchema(SchemaType.AVRO, CompressedText.of(""), List.of(), hash, hash, 0);
+        var schemas = view.image().schemas();
+        long revision = schemas.subject(subject).revision();
+        publish(
+                view.image(),
+                new SchemaChange.Register(subject, revision, schemas.compatibility(subject), schema).command());
+    }
+
+    private void publish(ClusterImage image, Command command) {
+        var applied = CommandApply.apply(image, command, image.index() + 1);
+        view.publish(applied.image(), applied.changes());
+    }
+
+    private static RecordBatch withIds(int... ids) {
+        BatchBuilder builder = new BatchBuilder(BatchIntake.seed(PARTITION));
+        for (int id : ids) {
+            builder.add(new byte[1], new byte[] {0, 0, 0, 0, (byte) id}, 5);
+        }
+        return builder.build();
+    }
+
     private static RecordBatch batch(int valueBytes) {
         return new BatchBuilder(BatchIntake.seed(PARTITION))
                 .codec(Codec.ZSTD)
@@ -164,8 +302,11 @@ final class AppenderTest {
         ClusterImage image = new LaggingMetadata(2, level).image();
         List<List<BrokerId>> replicas = List.of(List.of(new BrokerId(1), new BrokerId(2)));
         Command creation = new Command.CreateTopic(PARTITION.topic(), "t", false, settings, replicas);
-        ImageView view = new ImageView(
-                CommandApply.apply(image, creation, image.index() + 1).image());
+        publish(image, creation);
+        var schemaIds = new SchemaIdCheck(view, () -> {
+            refreshes.add(new CompletableFuture<>());
+            return refreshes.get(refreshes.size() - 1);
+        });
         PartitionAccess partitions = port(PartitionAccess.class, (proxy, method, arguments) -> {
             stored.add(((AppendRequest) arguments[0]).batch());
             uncommitted.add((AppendListener) arguments[1]);
@@ -174,7 +315,7 @@ final class AppenderTest {
         RequestListener listener = port(RequestListener.class, (proxy, method, arguments) -> null);
         LeaderHints hints = new LeaderHints(view, "client");
         return Appender.of(
-                new ProduceParts(view, partitions, hints, listener, budget, new RewriteQueues(workers::add)),
+                new ProduceParts(view, partitions, hints, listener, budget, new RewriteQueues(workers::add), schemaIds),
                 () -> 0,
                 () -> nanos);
     }

@@ -14,6 +14,7 @@ import io.thalweg.proto.v1.ProduceResponse;
 import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
 final class ProduceStreamTest {
@@ -88,7 +89,8 @@ final class ProduceStreamTest {
                 new LeaderHints(view, "client"),
                 nothing(RequestListener.class),
                 budget,
-                new RewriteQueues(Runnable::run));
+                new RewriteQueues(Runnable::run),
+                new SchemaIdCheck(view, CompletableFuture::new));
         return new Appender(parts, new BatchIntake(view, () -> 0), () -> 0);
     }
 

@@ -187,7 +187,8 @@ final class RoutedProduceTest {
                 new LeaderHints(view, "client"),
                 unused(RequestListener.class),
                 budget,
-                new RewriteQueues(Runnable::run));
+                new RewriteQueues(Runnable::run),
+                new SchemaIdCheck(view, CompletableFuture::new));
         return new RoutedProduce(parts, forwarder, () -> NOW);
     }
 

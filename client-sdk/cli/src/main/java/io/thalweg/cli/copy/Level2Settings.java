@@ -29,6 +29,9 @@ final class Level2Settings {
             "max.compaction.lag.ms",
             "min.cleanable.dirty.ratio");
 
+    private static final Map<String, String> LEVEL_4 =
+            Map.of("remote.storage.enable", "true", "key.schema.validation", "id", "value.schema.validation", "id");
+
     private final Consumer<String> notes;
     private final Set<String> reported = new HashSet<>();
 
@@ -61,14 +64,16 @@ final class Level2Settings {
         return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), kept);
     }
 
-    /** For a target at feature level 3, which rejects the request for tiering. */
+    /** For a target at feature level 3, which rejects the requests for tiering and schema validation. */
     TopicShape withoutTiering(TopicShape topic) {
         Map<String, String> kept = new HashMap<>(topic.config());
-        String note = "topic " + topic.name()
-                + ": the setting remote.storage.enable=true is not copied, because the target is below feature level 4";
-        if (kept.remove("remote.storage.enable", "true") && reported.add(note)) {
-            notes.accept(note);
-        }
+        LEVEL_4.forEach((name, value) -> {
+            String note = "topic " + topic.name() + ": the setting " + name + "=" + value
+                    + " is not copied, because the target is below feature level 4";
+            if (kept.remove(name, value) && reported.add(note)) {
+                notes.accept(note);
+            }
+        });
         return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), kept);
     }
 

@@ -68,6 +68,13 @@ final class Level2SettingsTest {
         assertThat(notes).singleElement().asString().contains("remote.storage.enable=true is not copied");
     }
 
+    @Test
+    void shouldLeaveOutSchemaValidationAtLevel3() {
+        assertThat(settings.withoutTiering(topic(Map.of("value.schema.validation", "id"))))
+                .isEqualTo(topic(Map.of()));
+        assertThat(notes).singleElement().asString().contains("value.schema.validation=id is not copied");
+    }
+
     private static TopicShape topic(Map<String, String> config) {
         return new TopicShape("orders", new UUID(1, 2), 3, 2, config);
     }

@@ -4,6 +4,7 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.SchemaValidation;
 import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
@@ -51,7 +52,7 @@ public final class ConfigChanges {
         if (InertSettings.isDeclaration(name)) {
             throw invalid("unknown topic setting '" + name + "'");
         }
-        changed.put(name, DeclaredValues.translated(name, text, replicas));
+        changed.put(SchemaValidation.canonicalName(name), DeclaredValues.translated(name, text, replicas));
         declare(name, text, changed);
     }
 
@@ -59,7 +60,7 @@ public final class ConfigChanges {
     public static void declare(String name, @Nullable String value, Map<String, String> settings) {
         String declared = value == null ? null : DeclaredValues.toStore(name, value.strip());
         if (declared != null) {
-            settings.put(InertSettings.declarationOf(name), declared);
+            settings.put(InertSettings.declarationOf(SchemaValidation.canonicalName(name)), declared);
         }
     }
 
@@ -71,7 +72,7 @@ public final class ConfigChanges {
         once(name);
         if (name.equals(TopicConfig.MIN_INSYNC_REPLICAS) && replicas < TopicConfig.DEFAULT.minInsyncReplicas()) {
             changed.put(name, Integer.toString(replicas));
-        } else if (before.containsKey(name) && !isUnusedCompactionSetting(name)) {
+        } else if (before.containsKey(SchemaValidation.canonicalName(name)) && !isUnusedCompactionSetting(name)) {
             reset.add(name);
         }
     }
@@ -153,7 +154,7 @@ public final class ConfigChanges {
     }
 
     private void once(String name) throws RejectedException {
-        if (!named.add(name)) {
+        if (!named.add(SchemaValidation.canonicalName(name))) {
             throw new RejectedException(Failure.invalid("topic setting '" + name + "' is specified twice"));
         }
     }

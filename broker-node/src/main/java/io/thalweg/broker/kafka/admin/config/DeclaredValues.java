@@ -1,6 +1,7 @@
 package io.thalweg.broker.kafka.admin.config;
 
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.SchemaValidation;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicConfigParse;
 import java.util.Map;
@@ -43,6 +44,9 @@ final class DeclaredValues {
 
     /** The declaration to store; null if none is needed, or the text is no valid value of one of our settings. */
     static @Nullable String toStore(String name, String text) {
+        if (SchemaValidation.isAlias(name)) {
+            return Boolean.toString("id".equals(inEffect(SchemaValidation.canonicalName(name), text, 1)));
+        }
         String value = DEFAULTS.containsKey(name) ? inEffect(name, text, Short.MAX_VALUE) : null;
         if (value == null) {
             return null;

@@ -8,6 +8,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.SchemaValidation;
 import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
@@ -86,6 +87,12 @@ public final class ShownConfigs {
         String value = stored.getOrDefault(name, defaultValue);
         String declared = stored.get(InertSettings.declarationOf(name));
         if (declared != null && value.equals(DeclaredValues.inEffect(name, declared, replicas))) {
+            // Only an alias is declared as true or false.
+            if (SchemaValidation.isSetting(name) && !declared.equals(value)) {
+                String alias = SchemaValidation.ALIAS_PREFIX + name;
+                var aliasKey = new ConfigKey(alias, alias, ValueType.BOOLEAN, "An alias of " + name + ".");
+                return new ShownConfig(aliasKey, declared, "false", Source.TOPIC, false);
+            }
             return new ShownConfig(key, declared, defaultValue, Source.TOPIC, false);
         }
         String unset = DeclaredValues.translated(name, defaultValue, replicas);

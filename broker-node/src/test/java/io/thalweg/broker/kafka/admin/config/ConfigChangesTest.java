@@ -31,6 +31,10 @@ final class ConfigChangesTest {
         "message.timestamp.after.max.ms, 9223372036854775807, 3",
         "compression.type, producer, 3",
         "compression.type, zstd, 3",
+        "key.schema.validation, none, 3",
+        "value.schema.validation, id, 3",
+        "confluent.key.schema.validation, false, 3",
+        "confluent.value.schema.validation, true, 3",
         "unclean.leader.election.enable, false, 3",
         "leader.replication.throttled.replicas, '', 3",
         "message.format.version, 3.0-IV1, 3",
@@ -108,6 +112,7 @@ final class ConfigChangesTest {
                         "max.message.bytes",
                         "compression.type",
                         "message.timestamp.type",
+"key.schema.validation", "value.schema.validation",
                         "errors.deadletterqueue.group.enable");
     }
 

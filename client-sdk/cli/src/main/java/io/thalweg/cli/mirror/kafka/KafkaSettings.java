@@ -61,7 +61,23 @@ record KafkaSettings(Map<String, String> required, Map<String, String> optional,
             settings.required.put(RETENTION_MS, UNLIMITED);
         }
         settings.limitBatchSize();
+        settings.translateValidation("key");
+        settings.translateValidation("value");
         return settings;
+    }
+
+    /** With another subject name strategy, the copy would reject the records of every producer. */
+    private void translateValidation(String part) {
+        String name = part + ".schema.validation";
+        String strategy = optional.remove("confluent." + part + ".subject.name.strategy");
+        if (!Boolean.parseBoolean(optional.remove("confluent." + name))) {
+            return;
+        }
+        if (strategy == null || strategy.endsWith(".TopicNameStrategy")) {
+            optional.put(name, "id");
+        } else {
+            adjusted.put("confluent." + name + "=true", "is not copied: Thalweg validates only with TopicNameStrategy");
+        }
     }
 
     private void limitBatchSize() {

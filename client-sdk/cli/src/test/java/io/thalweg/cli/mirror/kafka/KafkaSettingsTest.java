@@ -73,6 +73,17 @@ final class KafkaSettingsTest {
                 .isEmpty();
     }
 
+    @Test
+    void shouldCopySchemaValidationOnlyForSubjectsThatAreNamedAfterTheTopic() {
+        KafkaSettings settings = of(
+                entry("confluent.key.schema.validation", "true", DYNAMIC_TOPIC_CONFIG),
+                entry("confluent.value.schema.validation", "true", DYNAMIC_TOPIC_CONFIG),
+                entry("confluent.value.subject.name.strategy", "subject.RecordNameStrategy", DYNAMIC_TOPIC_CONFIG));
+
+        assertThat(settings.optional()).isEqualTo(Map.of("key.schema.validation", "id"));
+        assertThat(settings.adjusted()).containsOnlyKeys("confluent.value.schema.validation=true");
+    }
+
     private static KafkaSettings of(ConfigEntry... entries) {
         return KafkaSettings.of(List.of(entries));
     }
