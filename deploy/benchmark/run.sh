@@ -9,6 +9,8 @@
 #   run.sh --systems secured,kafka-tls --scenarios large-1kb-12p       both systems with TLS
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems
 #   run.sh --systems tiered,tiered-small --tries 1     tiered storage: write rate, cold reads, requests, heap and restart
+#   run.sh --systems thalweg,validated --scenarios large-100b-12p      the cost of schema id validation
+#   run.sh --systems thalweg,full-registry --scenarios kill-controller failover with a full schema registry
 #   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
 #   run.sh compare ../old '. NAME=VALUE'               compares two builds or settings of Thalweg in alternating pairs
 #   run.sh regression                                  compares this build with the latest release; takes ten minutes

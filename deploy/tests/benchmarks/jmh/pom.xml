@@ -40,6 +40,43 @@
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-codec</artifactId>
     </dependency>
+    <!-- Without the shaded client, whose classes would clash with the unshaded ones. -->
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-serde-avro</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>io.thalweg</groupId>
+          <artifactId>thalweg-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-serde-json</artifactId>
+      <exclusions>
+        <exclusion>
+          <groupId>io.thalweg</groupId>
+          <artifactId>thalweg-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-serde-protobuf</artifactId>
+      <version>${project.version}</version>
+      <exclusions>
+        <exclusion>
+          <groupId>io.thalweg</groupId>
+          <artifactId>thalweg-client</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.apache.avro</groupId>
+      <artifactId>avro</artifactId>
+    </dependency>
     <dependency>
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>

@@ -3,6 +3,7 @@ package io.thalweg.benchmark.app;
 import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
 import io.thalweg.benchmark.cluster.NatsSystem;
+import io.thalweg.benchmark.cluster.SchemaSystem;
 import io.thalweg.benchmark.cluster.SecuredKafkaSystem;
 import io.thalweg.benchmark.cluster.SecuredSystem;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
@@ -45,7 +46,8 @@ final class BenchmarkCommand implements Callable<Integer> {
             names = "--systems",
             paramLabel = "S",
             split = ",",
-            description = "any of thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered, tiered-small"
+            description = "any of thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered, tiered-small,"
+                    + " validated, full-registry"
                     + " (default: thalweg,kafka)")
     private @Nullable List<String> systems;
 
@@ -132,10 +134,12 @@ final class BenchmarkCommand implements Callable<Integer> {
                     case "kafka-tls" -> new SecuredKafkaSystem(kafka);
                     case "tiered" -> TieredSystem.withDefaults();
                     case "tiered-small" -> TieredSystem.withSmallSegments();
+                    case "validated" -> SchemaSystem.validating(thalweg);
+                    case "full-registry" -> SchemaSystem.withFullRegistry();
                     default ->
                         throw new IllegalArgumentException("unknown system " + name
-                                + "; the systems are thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered"
-                                + " and tiered-small");
+                                + "; the systems are thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered,"
+                                + " tiered-small, validated and full-registry");
                 })
                 .toList();
     }

@@ -29,7 +29,7 @@ import java.util.function.Supplier;
 import org.awaitility.Awaitility;
 
 /** Thalweg's client library. */
-final class ThalwegDriver implements Driver {
+class ThalwegDriver implements Driver {
     private static final Duration PATIENCE = Duration.ofMinutes(1);
 
     private final Supplier<ThalwegClient> connect;
@@ -38,6 +38,10 @@ final class ThalwegDriver implements Driver {
     ThalwegDriver(Supplier<ThalwegClient> connect) {
         this.connect = connect;
         this.client = connect.get();
+    }
+
+    ThalwegClient client() {
+        return client;
     }
 
     /** For a client that waits for brokers which have just been started. */

@@ -14,6 +14,8 @@ final class ArchitectureTest implements ArchitectureRules {
                         REST,
                         "io.thalweg.client.api..",
                         "io.thalweg.client.internal.batching",
+                        "io.thalweg.client.testing",
+                        "io.thalweg.serde..",
                         "io.thalweg.broker.record",
                         "io.thalweg.broker.log",
                         "io.thalweg.broker.storage.rocksdb",
