@@ -73,7 +73,9 @@ final class SchemaValidationIT {
         assertThatThrownBy(sent.get(0)::get).hasCauseInstanceOf(InvalidRecordException.class);
         assertThatThrownBy(sent.get(3)::get)
                 .hasMessageContaining("id 256, which is not in subject " + codec + "-value");
-        assertThat(List.of(1, 2, 4)).map(index -> sent.get(index).get().offset()).containsExactly(0L, 1L, 2L);
+        assertThat(List.of(1, 2, 4))
+                .map(index -> sent.get(index).get().offset())
+                .containsExactly(0L, 1L, 2L);
         assertThat(leader(codec).values(codec, 0, 0)).containsExactly(id + "a", id + "b", id + "c");
     }
 

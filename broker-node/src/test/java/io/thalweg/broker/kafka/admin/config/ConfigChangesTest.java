@@ -112,7 +112,8 @@ final class ConfigChangesTest {
                         "max.message.bytes",
                         "compression.type",
                         "message.timestamp.type",
-"key.schema.validation", "value.schema.validation",
+                        "key.schema.validation",
+                        "value.schema.validation",
                         "errors.deadletterqueue.group.enable");
     }
 
