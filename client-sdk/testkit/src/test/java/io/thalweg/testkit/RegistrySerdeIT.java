@@ -1,83 +1,51 @@
 package io.thalweg.testkit;
 
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
-import io.thalweg.client.api.consumer.ConsumerRecord;
-import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.api.Timeout;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.AfterAll;
-import java.util.stream.IntStream;
-import java.util.function.Supplier;
-import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.atomic.AtomicInteger;
-import java.util.concurrent.CompletableFuture;
-import java.util.Set;
-import java.util.Objects;
-import java.util.Map;
-import java.util.List;
-import java.util.LinkedHashMap;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.security.spec.ECGenParameterSpec;
-import java.security.KeyPairGenerator;
-import java.nio.file.StandardCopyOption;
-import java.nio.file.Path;
-import java.nio.file.Files;
-import io.thalweg.client.api.serde.Serdes;
-import io.thalweg.client.api.security.Credentials;
-import io.thalweg.client.api.producer.RecordMetadata;
-import io.thalweg.client.api.producer.ProducerRecord;
-import io.thalweg.client.api.producer.ProducerBuilder;
-import io.thalweg.client.api.producer.Producer;
-import io.thalweg.client.api.consumer.RebalanceListener;
-import io.thalweg.client.api.consumer.Consumer;
-import io.thalweg.client.api.admin.group.GroupSummary;
-import io.thalweg.client.api.admin.NewTopic;
-import io.thalweg.client.api.access.rule.Resource;
-import io.thalweg.client.api.access.rule.Operation;
-import io.thalweg.client.api.access.rule.AccessRule;
-import io.thalweg.client.api.access.UserDescription;
-import io.thalweg.client.api.access.TokenDescription;
-import io.thalweg.client.api.access.Quota;
-import io.thalweg.client.api.access.NewUser;
-import io.thalweg.client.api.access.NewToken;
-import io.thalweg.client.api.access.Identity;
-import io.thalweg.client.api.access.CreatedToken;
-import io.thalweg.client.api.access.BrokerSecurity;
-import io.thalweg.client.api.access.AccessStatus;
-import io.thalweg.client.api.access.AccessMode;
-import io.thalweg.client.api.access.AccessDecision;
-import io.thalweg.client.api.access.AccessAdmin;
-import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.api.RejectedException;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.ThalwegClientBuilder;
-import io.thalweg.client.ThalwegClient;
-import io.thalweg.broker.net.certificate.LocalAuthority;
-import io.thalweg.broker.net.certificate.CertificateRequest;
-import static org.awaitility.Awaitility.await;
-import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.assertj.core.api.Assertions.assertThat;
-import io.thalweg.client.api.schema.SchemaFormat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.access.NewToken;
+import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.access.rule.Operation;
+import io.thalweg.client.api.access.rule.Resource;
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaFormat;
+import io.thalweg.client.api.serde.Serdes;
+import java.net.Proxy;
+import java.net.URI;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.security.KeyStore;
 import java.security.cert.CertificateFactory;
-import javax.net.ssl.TrustManagerFactory;
-import javax.net.ssl.SSLContext;
+import java.time.Duration;
+import java.util.List;
 import javax.net.ssl.HttpsURLConnection;
-import java.net.URI;
-import java.net.Proxy;
-import java.nio.charset.StandardCharsets;
+import javax.net.ssl.SSLContext;
+import javax.net.ssl.TrustManagerFactory;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.Timeout;
 
 /** Registry serdes against a real broker that enforces ACLs. */
 @Timeout(120)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
 final class RegistrySerdeIT {
-    private final ThalwegCluster cluster = ThalwegCluster.builder().brokers(1).registryPort().user("shop").user("alice").user("auditor")
-            .rules(AccessRule.allow("shop", Operation.WRITE, Resource.topic("orders")), AccessRule.allow("alice", Operation.READ, Resource.topic("orders"))).start();
+    private final ThalwegCluster cluster = ThalwegCluster.builder()
+            .brokers(1)
+            .registryPort()
+            .user("shop")
+            .user("alice")
+            .user("auditor")
+            .rules(
+                    AccessRule.allow("shop", Operation.WRITE, Resource.topic("orders")),
+                    AccessRule.allow("alice", Operation.READ, Resource.topic("orders")))
+            .start();
 
     @AfterAll
     void stop() {
@@ -85,7 +53,9 @@ final class RegistrySerdeIT {
     }
 
     private static void assertFails(ErrorReason reason, Runnable call) {
-        assertThatThrownBy(call::run).satisfies(thrown -> assertThat(ThalwegException.from(thrown).reason()).isEqualTo(reason));
+        assertThatThrownBy(call::run)
+                .satisfies(thrown ->
+                        assertThat(ThalwegException.from(thrown).reason()).isEqualTo(reason));
     }
 
     private static RegistrySerde<String> registered(ThalwegClient client, String type) {
@@ -100,25 +70,35 @@ final class RegistrySerdeIT {
 
         assertFails(ErrorReason.FORBIDDEN, () -> serde.preload("orders"));
         assertFails(ErrorReason.REGISTRY_UNAVAILABLE, () -> serde.deserialize("auditor", ByteBuffer.wrap(value)));
-        assertFails(ErrorReason.SCHEMA_NOT_FOUND, () -> serde.deserialize("auditor", ByteBuffer.wrap(new byte[] {0, -1, 0, 0, 0})));
-        assertThat(registered(cluster.client("alice"), "integer").deserialize("orders", ByteBuffer.wrap(value))).isEqualTo("7");
+        assertFails(
+                ErrorReason.SCHEMA_NOT_FOUND,
+                () -> serde.deserialize("auditor", ByteBuffer.wrap(new byte[] {0, -1, 0, 0, 0})));
+        assertThat(registered(cluster.client("alice"), "integer").deserialize("orders", ByteBuffer.wrap(value)))
+                .isEqualTo("7");
     }
 
     @Test
     void shouldAbortATransactionWhoseSchemaIsIncompatible() {
         cluster.client().admin().createTopic(NewTopic.named("totals")).join();
         ThalwegClient client = cluster.client();
-        var producer = client.producer(Serdes.string(), registered(client, "number")).transactional("totals");
+        var producer =
+                client.producer(Serdes.string(), registered(client, "number")).transactional("totals");
 
-        assertFails(ErrorReason.SCHEMA_INCOMPATIBLE, () -> producer.inTransaction(tx -> {
-            tx.send("totals", "k", "1");
-            tx.using(Serdes.string(), registered(client, "boolean")).send("totals", "k", "true");
-        }));
+        assertFails(
+                ErrorReason.SCHEMA_INCOMPATIBLE,
+                () -> producer.inTransaction(tx -> {
+                    tx.send("totals", "k", "1");
+                    tx.using(Serdes.string(), registered(client, "boolean")).send("totals", "k", "true");
+                }));
 
         producer.inTransaction(tx -> tx.send("totals", "k", "2"));
-        try (var reader = client.<String, String>consumer(Serdes.string(), registered(client, "number")).group("totals").build()) {
+        try (var reader = client.<String, String>consumer(Serdes.string(), registered(client, "number"))
+                .group("totals")
+                .build()) {
             reader.subscribe(List.of("totals"));
-            assertThat(reader.poll(Duration.ofMinutes(1))).extracting(ConsumerRecord::value).containsExactly("2");
+            assertThat(reader.poll(Duration.ofMinutes(1)))
+                    .extracting(ConsumerRecord::value)
+                    .containsExactly("2");
         }
     }
 
@@ -127,16 +107,25 @@ final class RegistrySerdeIT {
         KeyStore trusted = KeyStore.getInstance(KeyStore.getDefaultType());
         trusted.load(null, null);
         try (var pem = Files.newInputStream(cluster.ca())) {
-            trusted.setCertificateEntry("ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
+            trusted.setCertificateEntry(
+                    "ca", CertificateFactory.getInstance("X.509").generateCertificate(pem));
         }
         var trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
         trust.init(trusted);
         SSLContext tls = SSLContext.getInstance("TLS");
         tls.init(null, trust.getTrustManagers(), null);
-        var call = (HttpsURLConnection) URI.create(cluster.registryUrl() + "/config").toURL().openConnection(Proxy.NO_PROXY);
+        var call = (HttpsURLConnection)
+                URI.create(cluster.registryUrl() + "/config").toURL().openConnection(Proxy.NO_PROXY);
         call.setSSLSocketFactory(tls.getSocketFactory());
         call.setRequestProperty("Connection", "close");
-        call.setRequestProperty("Authorization", "Bearer " + cluster.client().access().createToken(NewToken.of("shop")).join().token());
+        call.setRequestProperty(
+                "Authorization",
+                "Bearer "
+                        + cluster.client()
+                                .access()
+                                .createToken(NewToken.of("shop"))
+                                .join()
+                                .token());
 
         try (var body = call.getInputStream()) {
             assertThat(body).asString(StandardCharsets.UTF_8).contains("BACKWARD");

@@ -40,7 +40,8 @@ final class SchemaRegistryPropertyTest {
 
     /** What the Avro compiler generates for a record without fields. */
     public static final class Ping implements SpecificRecord {
-        public static final Schema SCHEMA$ = Schema.createRecord("Ping", null, Ping.class.getPackageName(), false, List.of());
+        public static final Schema SCHEMA$ =
+                Schema.createRecord("Ping", null, Ping.class.getPackageName(), false, List.of());
 
         @Override
         public Schema getSchema() {

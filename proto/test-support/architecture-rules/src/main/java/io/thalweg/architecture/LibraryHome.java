@@ -40,7 +40,8 @@ record LibraryHome(String library, List<String> homes) {
                     "org.apache.avro..",
                     List.of(
                             "io.thalweg.broker.schema.avro..",
-                            "io.thalweg.serde.avro..", "io.thalweg.spring.autoconfigure..",
+                            "io.thalweg.serde.avro..",
+                            "io.thalweg.spring.autoconfigure..",
                             "io.thalweg.cli.payload..",
                             "io.thalweg.example..",
                             "io.thalweg.benchmark..")),
