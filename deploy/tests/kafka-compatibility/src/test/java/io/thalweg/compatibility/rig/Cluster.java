@@ -2,6 +2,7 @@ package io.thalweg.compatibility.rig;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.net.FreePorts;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.ThalwegClientBuilder;
 import io.thalweg.client.api.Position;
@@ -39,12 +40,14 @@ public final class Cluster implements AutoCloseable {
 
     private final BrokerSet brokers;
     private final ThalwegClient client;
+    private final List<Integer> registryPorts = FreePorts.find(BrokerSet.SIZE);
 
     private Cluster(
             String name, IntFunction<Map<String, String>> variables, UnaryOperator<ThalwegClientBuilder> access) {
         brokers = BrokerSet.of(HOME, Scratch.path(name), "9s", BrokerSet.SIZE, NetworkKind.LOOPBACK)
                 .withKafkaPort();
         brokers.all().forEach(broker -> variables.apply(broker.id()).forEach(broker::setVariable));
+        brokers.all().forEach(broker -> broker.setVariable("THALWEG_LISTENER_REGISTRY_BIND", registry(broker.id())));
         heal();
         client = access.apply(ThalwegClient.builder()
                         .bootstrap(brokers.bootstrap())
@@ -91,6 +94,11 @@ public final class Cluster implements AutoCloseable {
     /** For Kafka's clients. */
     public String bootstrap() {
         return brokers.kafkaBootstrap();
+    }
+
+    /** Returns the address of a broker's schema registry port. */
+    public String registry(int broker) {
+        return "127.0.0.1:" + registryPorts.get(broker - 1);
     }
 
     public ThalwegClient client() {
