@@ -36,8 +36,9 @@ final class ProtoOptions {
 
     /** Returns the options of the declaration {@code scope}, with the custom options as unknown fields. */
     static Message interpret(Message options, String scope, ExtensionRegistry extensions) {
+        String owner = scope.isEmpty() ? "The file" : scope;
         if (options.getSerializedSize() > MAX_BYTES) {
-            throw SchemaException.invalid(scope + ": the options exceed " + MAX_BYTES + " bytes.");
+            throw SchemaException.invalid(owner + ": the options exceed " + MAX_BYTES + " bytes.");
         }
         FieldDescriptor uninterpreted = uninterpretedField(options);
         Message.Builder result = options.toBuilder().clearField(uninterpreted);
@@ -54,7 +55,7 @@ final class ProtoOptions {
                 result.mergeFrom(single.buildPartial().toByteString());
             } catch (IOException e) {
                 throw SchemaException.invalid(
-                        scope + ": the option " + name(option) + " is invalid: " + e.getMessage());
+                        owner + ": the option " + name(option) + " is invalid: " + e.getMessage());
             }
         }
         return result.build();

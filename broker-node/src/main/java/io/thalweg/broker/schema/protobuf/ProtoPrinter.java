@@ -212,9 +212,14 @@ final class ProtoPrinter {
         for (MethodDescriptorProto method : service.getMethodList()) {
             String input = (method.getClientStreaming() ? "stream " : "") + method.getInputType();
             String output = (method.getServerStreaming() ? "stream " : "") + method.getOutputType();
-            open("rpc " + method.getName() + "(" + input + ") returns (" + output + ")");
-            optionLines(method.getOptions());
-            close();
+            String header = "rpc " + method.getName() + "(" + input + ") returns (" + output + ")";
+            if (method.getOptions().getSerializedSize() == 0) {
+                line(header + ";");
+            } else {
+                open(header);
+                optionLines(method.getOptions());
+                close();
+            }
         }
         close();
     }
