@@ -59,6 +59,7 @@ final class RoundTripIT {
             + " max.compaction.lag.ms=900000 max.message.bytes=5000 min.cleanable.dirty.ratio=0.3"
             + " min.compaction.lag.ms=7 min.insync.replicas=1 retention.bytes=1GB retention.ms=9d"
             + " compression.type=lz4 message.timestamp.type=LogAppendTime errors.deadletterqueue.group.enable=true";
+    private static final String VALIDATION = " key.schema.validation=id value.schema.validation=id";
     private static final String QUEUE_SETTINGS = "errors.deadletterqueue.copy.record.enable=false order=key"
             + " errors.deadletterqueue.topic.name=all.dead retry.backoff.max.ms=2h retry.backoff.ms=1h"
             + " schedule=timestamp share.assignment.interval.ms=0 share.assignor.offload.enable=false"
@@ -148,7 +149,7 @@ final class RoundTripIT {
                 .containsExactlyInAnyOrder(
                         names(String.join(" ", COPIED.keySet()) + " " + String.join(" ", LEFT_BEHIND.keySet())));
         assertThat(TopicSetting.all().stream().map(TopicSetting::name))
-                .containsExactlyInAnyOrder(names(TOPIC_SETTINGS));
+                .containsExactlyInAnyOrder(names(TOPIC_SETTINGS + VALIDATION));
         assertThat(ShareSettingCatalogue.ALL.stream().map(setting -> setting.name()))
                 .containsExactlyInAnyOrder(names(QUEUE_SETTINGS));
     }
@@ -167,6 +168,7 @@ final class RoundTripIT {
                         "topic delete all",
                         "topic delete all.dead",
                         "topic delete all.settings",
+                        "topic delete all.validated",
                         "quota delete --client-id web",
                         "user delete ann")
                 .forEach(command -> target.run(command).ended(0));
@@ -190,6 +192,11 @@ final class RoundTripIT {
 
     private void fillEveryKind(Path directory) {
         source.run("topic create all.settings" + (" " + TOPIC_SETTINGS).replace(" ", " --config "))
+                .ended(0);
+        // A copy must also accept the records that precede the validation.
+        source.run("topic create all.validated --partitions 1").ended(0);
+        CommandRun.withInput("plain\n", source.command("produce all.validated")).ended(0);
+        source.run("topic alter all.validated" + VALIDATION.replace(" ", " --config "))
                 .ended(0);
         source.run("topic create all --partitions 1 --config leader.replication.throttled.replicas=0:1")
                 .ended(0);

@@ -9,6 +9,7 @@ import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.metadata.model.GroupSetting;
+import io.thalweg.metadata.model.SchemaValidation;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicConfigParse;
 import io.thalweg.metadata.model.TopicLimits;
@@ -123,8 +124,11 @@ public final class DeclarationReader {
             for (String key : settings.keys()) {
                 List<String> values = settings.texts(key);
                 if (!values.isEmpty()) {
-                    config.put(key, portable(key, String.join(",", values)));
-                    lines.put(key, settings.line(key));
+                    String setting = SchemaValidation.canonicalName(key);
+                    if (config.put(setting, portable(key, String.join(",", values))) != null) {
+                        settings.invalid(key, setting + " and its alias are both set; remove one of them");
+                    }
+                    lines.put(setting, settings.line(key));
                 }
             }
         }

@@ -65,6 +65,14 @@ final class DeclarationReaderTest {
     }
 
     @Test
+    void shouldResolveTheAliasOfASetting() throws IOException {
+        String start = "topics: [{name: t, config: {confluent.key.schema.validation: true";
+
+        assertThat(read(start + "}}]").topics().get(0).spec().config()).containsOnlyKeys("key.schema.validation");
+        assertInvalid(start + ", key.schema.validation: none}}]").hasMessageContaining("both set");
+    }
+
+    @Test
     void shouldReadEverySection() throws IOException {
         Declaration file = read(SAMPLE);
 
