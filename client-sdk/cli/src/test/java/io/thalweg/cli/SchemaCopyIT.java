@@ -139,7 +139,9 @@ final class SchemaCopyIT {
         }
         source.run("backup create --without-access --topic large", store).ended(0);
         List<Path> parts = schemaFiles(store);
-        source.run("backup create --without-access --topic large", store).ended(0);
+        CommandRun second = source.run("backup create --without-access --topic large", store)
+                .ended(0, "\"newBytes\":0");
+        assertThat(second.json().get("bytes").asLong()).isGreaterThan(600 * 2_000);
         CommandRun.of("backup", "prune", store.toString(), "--keep", "1").ended(0);
         assertThat(schemaFiles(store)).hasSizeGreaterThan(2).isEqualTo(parts);
 

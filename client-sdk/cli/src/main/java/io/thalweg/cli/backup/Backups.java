@@ -173,7 +173,7 @@ public final class Backups {
     public void verify(Manifest manifest, LongConsumer progress) {
         inventory().require(manifest);
         manifest.schemas().forEach(this::read);
-        var bytes = new AtomicLong();
+        var bytes = new AtomicLong(manifest.schemaBytes());
         Workers.each(
                 manifest.logs(),
                 log -> log.segments().forEach(segment -> progress.accept(bytes.addAndGet(read(log, segment).length))));

@@ -93,17 +93,26 @@ public record Manifest(
         return topics.stream().flatMap(topic -> topic.logs().stream()).toList();
     }
 
-    /** Of all its segments. */
+    /** Of all its segments and schema files. */
     public long bytes() {
-        return segments().mapToLong(Segment::bytes).sum();
+        return segments().mapToLong(Segment::bytes).sum() + schemaBytes();
     }
 
-    /** Of the segments that it did not take over from an earlier backup. */
+    long schemaBytes() {
+        return schemas.stream().mapToLong(SchemaFile::bytes).sum();
+    }
+
+    /** Of the objects that it did not take over from an earlier backup. */
     public long newBytes() {
-        return segments()
-                .filter(segment -> segment.backup().equals(id))
-                .mapToLong(Segment::bytes)
+        long newSchemaBytes = schemas.stream()
+                .filter(file -> file.backup().equals(id))
+                .mapToLong(SchemaFile::bytes)
                 .sum();
+        return newSchemaBytes
+                + segments()
+                        .filter(segment -> segment.backup().equals(id))
+                        .mapToLong(Segment::bytes)
+                        .sum();
     }
 
     private Stream<Segment> segments() {

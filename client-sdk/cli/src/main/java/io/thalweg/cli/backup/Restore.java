@@ -84,6 +84,7 @@ public final class Restore {
         if (schemas != null) {
             schemas.copy(source.schemas());
         }
+        progress.accept(bytes.addAndGet(manifest.schemaBytes()));
         boolean holds = withGroups && !manifest.queues().isEmpty() && queues.acceptsStates();
         if (holds) {
             target.prepare(shapes);
