@@ -43,6 +43,8 @@ public final class SeaweedServer implements AutoCloseable {
                 "-master.telemetry=false",
                 "-master.peers=none",
                 "-master.volumeSizeLimitMB=8192",
+                // Compacting a volume stalls requests, which would be a fault that no test has injected.
+                "-master.garbageThreshold=1.1",
                 "-volume.max=32",
                 "-volume.minFreeSpace=256MiB",
                 "-filer.localSocket=filer.sock",
