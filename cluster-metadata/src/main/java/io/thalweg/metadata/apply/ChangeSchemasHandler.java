@@ -92,6 +92,10 @@ final class ChangeSchemasHandler {
             }
         }
         int id = base.ids(schema.hash()).findFirst().orElse(base.highestId() + 1);
+        if (id > base.highestId() && base.mode(Subject.GLOBAL) == SchemaConfig.Mode.IMPORT) {
+            return SchemaError.NOT_PERMITTED.rejection("The registry is in the mode IMPORT, and a new id could conflict"
+                    + " with an imported one. Register the schema in the source, or end the import first.");
+        }
         return add(new SubjectVersion(name, subject.highestVersion() + 1, id, false, 0), schema);
     }
 
@@ -147,7 +151,9 @@ final class ChangeSchemasHandler {
             }
         }
         versions.forEach(change.permanent() ? edit::remove : edit::softDelete);
-        update(subject, all ? SchemaConfig.UNSET : subject.config(), 0);
+        // Ending an import needs more permissions than a deletion.
+        boolean resets = all && subject.config().mode() != SchemaConfig.Mode.IMPORT;
+        update(subject, resets ? SchemaConfig.UNSET : subject.config(), 0);
         return CommandReply.done();
     }
 
@@ -222,7 +228,8 @@ final class ChangeSchemasHandler {
 
     private static CommandReply conflict(SubjectVersion version, String cause) {
         return SchemaError.NOT_PERMITTED.rejection("Cannot import " + version.describe() + ": " + cause
-                + ". Import into an empty registry, or permanently delete the conflicting version.");
+                + ". Import into an empty registry, or permanently delete the conflicting version if no record"
+                + " and no running client uses it.");
     }
 
     private static CommandReply stale(String subject) {

@@ -132,6 +132,34 @@ final class ChangeSchemasTest {
         assertThat(effective).containsExactlyInAnyOrder(SchemaChange.class.getPermittedSubclasses());
     }
 
+    @Test
+    void shouldKeepTheImportModeOfADeletedSubject() {
+        register("a", schema(1));
+        setMode("a", SchemaConfig.Mode.IMPORT);
+
+        erase("a");
+
+        assertThat(image().mode("a")).isEqualTo(SchemaConfig.Mode.IMPORT);
+    }
+
+    @Test
+    void shouldAssignNoIdWhileTheRegistryImports() {
+        int known = register("a", schema(1)).id();
+        setMode("b", SchemaConfig.Mode.READWRITE);
+        setMode(Subject.GLOBAL, SchemaConfig.Mode.IMPORT);
+
+        cluster.reject(registration("b", schema(2)));
+
+        assertThat(register("b", schema(1)).id()).isEqualTo(known);
+        assertThat(image().highestId()).isEqualTo(known);
+    }
+
+    private void setMode(String subject, SchemaConfig.Mode mode) {
+        cluster.accept(
+                new SchemaChange.Configure(subject, image().subject(subject).revision(), new SchemaConfig(null, mode))
+                        .command());
+    }
+
     private SchemaImage image() {
         return cluster.image().schemas();
     }
