@@ -15,6 +15,8 @@ public final class CatalogWriter {
 
     private final TierStore store;
     private @Nullable ClusterImage written;
+    /** The index of the last changed catalog, until a later catalog records that it was committed. */
+    private long unconfirmedIndex = Long.MAX_VALUE;
 
     public CatalogWriter(TierStore store) {
         this.store = store;
@@ -25,7 +27,8 @@ public final class CatalogWriter {
      * index, which permits the deletions that were decided up to that index. Blocks, and throws {@link TierFailure}.
      */
     public void write(ClusterImage image, long nowMillis) {
-        if (written != null && restoresAlike(written, image)) {
+        boolean unchanged = written != null && restoresAlike(written, image);
+        if (unchanged && requireNonNull(image.tiering()).catalogIndex() < unconfirmedIndex) {
             written = image;
             return;
         }
@@ -39,12 +42,14 @@ public final class CatalogWriter {
                 keys.stream().filter(key -> key.compareTo(catalog.key()) < 0).toList();
         // The previous catalog stays for a reader that has just listed it.
         older.subList(0, Math.max(0, older.size() - 1)).forEach(store::delete);
+        unconfirmedIndex = unchanged ? Long.MAX_VALUE : image.index();
         written = image;
     }
 
     /**
      * A cluster that was started from disk snapshots would take the original's later segments for garbage. Such a
      * cluster commits no catalog, so it still lacks the original's commits when its own index has caught up.
+     * That is why a changed catalog is written once more after its commit.
      */
     private void requireSameHistory(Catalog next, List<String> keys) {
         long committed = committedIndex(next);
@@ -56,7 +61,10 @@ public final class CatalogWriter {
             stored = Catalog.newest(store, next.tierId());
         } catch (TierFailure e) {
             if (e.kind() == TierFailure.Kind.CORRUPT) {
-                return; // The next catalog replaces it.
+                throw new TierFailure(
+                        e.kind(),
+                        e.getMessage() + ". Unless this cluster was started from disk snapshots, delete that object.",
+                        e);
             }
             throw e;
         }

@@ -39,6 +39,7 @@ final class CatalogPassTest {
 
     @Test
     void shouldCommitAnUnchangedClusterWithoutARequest() {
+        run(first);
         int requests = store.requests();
         long index = metadata.image().index();
 
@@ -91,8 +92,6 @@ final class CatalogPassTest {
     @Test
     void shouldPermitNoDeletionsInAClusterThatWasStartedFromASnapshot() {
         run(first);
-        createTopic("after-the-snapshot");
-        run(first);
         List<String> catalogs = List.copyOf(store.objects().keySet());
         var copy = new LaggingMetadata(2, FeatureLevel.TIERING);
         copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
@@ -109,6 +108,11 @@ final class CatalogPassTest {
         assertThat(requireNonNull(copy.image().tiering()).catalogIndex()).isZero();
         assertThat(store.objects().keySet()).containsExactlyElementsOf(catalogs);
         assertThat(pass.overdueMillis()).isPositive();
+
+        store.objects().lastEntry().getValue()[10] ^= 1;
+        now += INTERVAL_MILLIS;
+        pass.run(copy.image(), now);
+        assertThat(requireNonNull(copy.image().tiering()).catalogIndex()).isZero();
 
         store.objects().clear();
         now += INTERVAL_MILLIS;

@@ -51,7 +51,9 @@ final class CatalogTakeoverTest {
 
     @Test
     void shouldStandInByRankUntilTheFirstBrokerWritesAgain() {
-        assertThat(store.requests(MemoryTierStore.Request.PUT)).isOne();
+        assertThat(store.requests(MemoryTierStore.Request.PUT))
+                .as("the catalog, and the record of its commit")
+                .isEqualTo(2);
 
         cutOffUpTo = 1;
         assertCatalogedWithin(95, 2);
