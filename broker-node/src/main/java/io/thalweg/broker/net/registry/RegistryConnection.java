@@ -53,14 +53,16 @@ final class RegistryConnection extends SimpleChannelInboundHandler<HttpObject> {
     static final long TIMEOUT_SECONDS = 60;
 
     /**
-     * @param memory one permit for each byte
+     * @param requestMemory one permit for each byte; clients take them before they have logged in
+     * @param responseMemory separate permits, so that unfinished requests cannot block reads
      * @param halfFull whether idle connections would soon keep other clients out
      */
     record Shared(
             Function<RestRequest, CompletableFuture<RestResponse>> serve,
             Function<RestException, CompletableFuture<RestResponse>> reject,
             Predicate<String> allowsHost,
-            Semaphore memory,
+            Semaphore requestMemory,
+            Semaphore responseMemory,
             BooleanSupplier halfFull) {}
 
     private final Channel channel;
@@ -77,8 +79,8 @@ final class RegistryConnection extends SimpleChannelInboundHandler<HttpObject> {
     RegistryConnection(Channel channel, Shared shared) {
         this.channel = channel;
         this.shared = shared;
-        this.requestMemory = new Reservation(shared.memory());
-        this.responseMemory = new Reservation(shared.memory());
+        this.requestMemory = new Reservation(shared.requestMemory());
+        this.responseMemory = new Reservation(shared.responseMemory());
     }
 
     @Override

@@ -26,7 +26,8 @@ public final class RegistryPort {
     private static final int MAX_HEADER_BYTES = 32 << 10;
     private static final int MAX_CHUNK_BYTES = 8 << 10;
 
-    private final Semaphore memory = new Semaphore(MAX_HELD_BYTES);
+    private final Semaphore requestMemory = new Semaphore(MAX_HELD_BYTES / 4);
+    private final Semaphore responseMemory = new Semaphore(MAX_HELD_BYTES / 4 * 3);
     private final ConnectionBound connections;
     private final Channel listening;
     private volatile boolean open;
@@ -48,7 +49,8 @@ public final class RegistryPort {
                 api::serve,
                 api::reject,
                 hosts::isOwnOrPrivate,
-                memory,
+                requestMemory,
+                responseMemory,
                 () -> connections.open() > connections.most() / 2);
         ChannelFuture bound = new ServerBootstrap()
                 .group(loops.group())
@@ -87,7 +89,7 @@ public final class RegistryPort {
     }
 
     public long heldBytes() {
-        return MAX_HELD_BYTES - (long) memory.availablePermits();
+        return MAX_HELD_BYTES - (long) requestMemory.availablePermits() - responseMemory.availablePermits();
     }
 
     public void open() {

@@ -31,7 +31,8 @@ final class RegistryConnectionTest {
         var rejection = CompletableFuture.completedFuture(new RestResponse(503, ByteString.EMPTY));
         RegistryPort.addHandlers(
                 channel,
-                new RegistryConnection.Shared(this::serve, error -> rejection, host -> true, memory, () -> halfFull));
+                new RegistryConnection.Shared(
+                        this::serve, error -> rejection, host -> true, memory, memory, () -> halfFull));
         return channel;
     }
 
