@@ -16,6 +16,7 @@ import io.thalweg.proto.v1.Error;
 import io.thalweg.proto.v1.Fetch;
 import io.thalweg.proto.v1.Group;
 import io.thalweg.proto.v1.Metadata;
+import io.thalweg.proto.v1.MetadataSchema;
 import io.thalweg.proto.v1.PeerQueue;
 import io.thalweg.proto.v1.PeerShare;
 import io.thalweg.proto.v1.PeerStatistics;
@@ -26,6 +27,7 @@ import io.thalweg.proto.v1.Queue;
 import io.thalweg.proto.v1.QueueAdmin;
 import io.thalweg.proto.v1.RecordOuterClass;
 import io.thalweg.proto.v1.Replication;
+import io.thalweg.proto.v1.Schema;
 import io.thalweg.proto.v1.Statistics;
 import io.thalweg.proto.v1.Stream;
 import io.thalweg.proto.v1.Transaction;
@@ -48,6 +50,7 @@ final class ReleasedMessagesTest {
             Fetch.getDescriptor(),
             Group.getDescriptor(),
             Metadata.getDescriptor(),
+            MetadataSchema.getDescriptor(),
             PeerQueue.getDescriptor(),
             PeerShare.getDescriptor(),
             PeerStatistics.getDescriptor(),
@@ -58,6 +61,7 @@ final class ReleasedMessagesTest {
             QueueAdmin.getDescriptor(),
             RecordOuterClass.getDescriptor(),
             Replication.getDescriptor(),
+            Schema.getDescriptor(),
             Statistics.getDescriptor(),
             Stream.getDescriptor(),
             Transaction.getDescriptor());
