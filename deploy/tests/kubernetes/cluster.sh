@@ -3,7 +3,7 @@
 #   release    the version of the manifests and the image; empty for this checkout
 #   replicas   the number of brokers
 #   external   empty, tls-routes or load-balancers
-#   chart      not empty to enable the jobs and the console of the chart
+#   chart      not empty to enable the jobs, the console, the schema registry and tiering in the chart
 # minReadySeconds is 0, which shortens the test and makes rollouts rely on the readiness probe alone.
 
 k() { kubectl --namespace "$namespace" "$@"; }
@@ -77,7 +77,7 @@ deploy_with_helm() { # SOURCES TAG
   helm template "${arguments[@]}" >"$work/objects.yaml" 2>"$work/output" || fail "$(cat "$work/output")"
   issue_certificate "$work/objects.yaml"
   # --reuse-values is the harder case, because Helm then ignores the defaults of the new chart.
-  quietly helm upgrade --install --reuse-values "${arguments[@]}"
+  quietly helm upgrade --install --reuse-values --timeout 15m "${arguments[@]}"
 }
 
 helm_values() { # TAG
@@ -100,6 +100,8 @@ helm_values() { # TAG
     echo "console: {service: {enabled: true}}"
   fi
   [ -n "$chart" ] || return 0
+  echo "schemaRegistry: {enabled: true}"
+  echo "tiering: {s3Url: 's3://tier/$namespace', endpoint: 'http://$node_address:9000', secretName: tier}"
   echo "backup: {enabled: true, claimName: backups, schedule: 0 0 29 2 *}"
   echo "apply: {document: {topics: [{name: declared, partitions: 2, config: {retention.ms: 604800001}}]}, extraArgs: [--prune, settings]}"
   [ -z "$tls" ] || echo "console: {ingress: {enabled: true, host: console.$domain," \

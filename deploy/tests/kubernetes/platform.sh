@@ -21,6 +21,15 @@ start_platform() {
     >"$work/traefik.log" 2>&1 &)
 }
 
+# Serves the bucket `tier` until the node ends, and creates the Secret with its credentials.
+provide_bucket() {
+  local directory=$NODE_STATE/buckets
+  quietly k create secret generic tier --from-literal=AWS_{ACCESS_KEY_ID=tier,SECRET_ACCESS_KEY=tier-secret}
+  [ ! -d "$directory" ] || return 0
+  mkdir -p "$directory/tier"
+  (rclone serve s3 "$directory" --addr $node_address:9000 --auth-key tier,tier-secret >"$NODE_STATE/log/rclone.log" 2>&1 &)
+}
+
 define_kind() { # GROUP KIND
   quietly kubectl create -f - <<END
 apiVersion: apiextensions.k8s.io/v1

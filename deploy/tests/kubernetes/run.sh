@@ -5,7 +5,7 @@
 # The first scenario creates the cluster: install or upgrade-VERSION (0.1.0: kustomize-plain only). Any of these may follow:
 # restart, eviction, lost-volume, scale, external (TLS only), chart (Helm only), second-cluster (kustomize-plain only).
 # By default, the scenarios are distributed over the variants. --all runs each scenario with every variant that supports it.
-# The default image is the result of `mvn package -DskipTests -Pdist`. Requires kcat, curl, and the requirements of node.sh.
+# The default image is the result of `mvn package -DskipTests -Pdist`. Requires kcat, curl, rclone, and the requirements of node.sh.
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
 shopt -s inherit_errexit

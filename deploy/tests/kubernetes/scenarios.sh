@@ -124,8 +124,11 @@ scenario_chart() {
 {apiVersion: v1, kind: PersistentVolumeClaim, metadata: {name: backups},
  spec: {accessModes: [ReadWriteOnce], resources: {requests: {storage: 1Gi}}}}
 END
+  provide_bucket
   chart=yes
   deploy
+  check_schema_registry
+  check_tiering
   quietly k create job backup --from=cronjob/thalweg-backup
   thalweg topic describe declared --output json | grep -q 604800001 || fail "the Job did not create the declared topic"
   quietly helm --namespace "$namespace" test thalweg --logs
@@ -133,6 +136,24 @@ END
   k logs job/backup | grep -q verified || fail "the backup was not verified"
   await "the console" console_responds
 }
+
+check_schema_registry() {
+  local host=thalweg.$namespace.svc:8081 options=()
+  [ -z "$tls" ] || options=(--cacert "$NODE_STATE/ca.crt" --user "admin:$admin_secret")
+  quietly curl -fsS "${options[@]}" --resolve "$host:$(k get service thalweg -o 'jsonpath={.spec.clusterIP}')" \
+    --json '{"schema": "\"string\""}' "http${tls:+s}://$host/subjects/history-value/versions"
+  quietly thalweg schema get history-value
+}
+
+check_tiering() {
+  quietly thalweg topic create history --partitions 1 --config local.retention.ms=0
+  openssl rand -base64 3000000 >"$work/history"
+  quietly k exec -i thalweg-1 -c broker -- thalweg produce history <"$work/history"
+  await "a segment in the bucket" has_segment
+  k exec thalweg-1 -c broker -- thalweg consume history --until-end | cmp - "$work/history" || fail "the tiered records differ"
+}
+
+has_segment() { [ -n "$(find "$NODE_STATE/buckets/tier/$namespace" -type f -size +1M)" ]; }
 
 console_responds() {
   local address
