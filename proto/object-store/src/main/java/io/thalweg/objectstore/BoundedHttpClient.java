@@ -10,6 +10,7 @@ import java.io.SequenceInputStream;
 import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Enumeration;
+import java.util.function.LongFunction;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -19,10 +20,17 @@ import software.amazon.awssdk.http.SdkHttpClient;
 /**
  * Gives each HTTP request a deadline, from name resolution to the last byte of the response. The timeout restarts after
  * each MiB, so a large object can cross a slow link. The SDK's own timeouts cannot end a blocked write to a TLS socket.
+ *
+ * <p>The timeout of an upload also grows with the bytes sent. Sockets, proxies and the server can buffer a whole
+ * object, so a slow server that is making progress can be silent for as long as it needs to store it.
  */
 record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements SdkHttpClient {
     private static final int RENEWAL_BYTES = 1 << 20;
     private static final int CHUNK_BYTES = 64 << 10;
+    private static final int SENT_MEBIBYTES_PER_TIMEOUT = 16;
+
+    /** Below the read timeout of the socket. */
+    private static final Duration MAX_UPLOAD_TIMEOUT = Duration.ofSeconds(75);
 
     /** Has no I/O exception as its cause, which the SDK would retry as often as a failure that takes no time. */
     static final class StalledException extends RuntimeException {
@@ -34,7 +42,8 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
         var call = BoundedCall.withoutInterrupt(timeout);
         HttpExecuteRequest.Builder metered = HttpExecuteRequest.builder().request(request.httpRequest());
         request.contentStreamProvider()
-                .ifPresent(body -> metered.contentStreamProvider(() -> new RenewingStream(body.newStream(), call)));
+                .ifPresent(body -> metered.contentStreamProvider(
+                        () -> new RenewingStream(body.newStream(), call, this::uploadTimeout)));
         ExecutableHttpRequest prepared = delegate.prepareRequest(metered.build());
         return new ExecutableHttpRequest() {
             @Override
@@ -53,14 +62,19 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
         };
     }
 
+    private Duration uploadTimeout(long sentMebibytes) {
+        Duration grown = timeout.plus(timeout.multipliedBy(sentMebibytes).dividedBy(SENT_MEBIBYTES_PER_TIMEOUT));
+        return grown.compareTo(MAX_UPLOAD_TIMEOUT) < 0 ? grown : MAX_UPLOAD_TIMEOUT;
+    }
+
     /** The returned body releases each chunk once it is read, so that the heap holds no further copy of the object. */
     @SuppressWarnings("JdkObsolete") // SequenceInputStream requires an Enumeration.
-    private static HttpExecuteResponse buffered(HttpExecuteResponse response, BoundedCall call) throws IOException {
+    private HttpExecuteResponse buffered(HttpExecuteResponse response, BoundedCall call) throws IOException {
         if (response.responseBody().isEmpty()) {
             return response;
         }
         var chunks = new ArrayDeque<InputStream>();
-        try (var body = new RenewingStream(response.responseBody().get(), call)) {
+        try (var body = new RenewingStream(response.responseBody().get(), call, mebibytes -> timeout)) {
             int length;
             do {
                 byte[] chunk = new byte[CHUNK_BYTES];
@@ -93,11 +107,14 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
     /** Renews the deadline after each MiB, and ends an abandoned transfer that resumes. */
     private static final class RenewingStream extends FilterInputStream {
         private final BoundedCall call;
+        private final LongFunction<Duration> timeoutAfterMebibytes;
         private int bytesSinceRenewal;
+        private long mebibytes;
 
-        RenewingStream(InputStream in, BoundedCall call) {
+        RenewingStream(InputStream in, BoundedCall call, LongFunction<Duration> timeoutAfterMebibytes) {
             super(in);
             this.call = call;
+            this.timeoutAfterMebibytes = timeoutAfterMebibytes;
         }
 
         @Override
@@ -109,7 +126,7 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
             bytesSinceRenewal += Math.max(count, 0);
             if (bytesSinceRenewal >= RENEWAL_BYTES) {
                 bytesSinceRenewal = 0;
-                call.renew();
+                call.renew(timeoutAfterMebibytes.apply(++mebibytes));
             }
             return count;
         }

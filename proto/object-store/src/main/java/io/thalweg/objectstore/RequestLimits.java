@@ -5,7 +5,7 @@ import java.time.Duration;
 /**
  * When a request to an S3 server is given up.
  *
- * @param timeout the time in which an attempt must finish, or transfer another MiB
+ * @param timeout the time in which an attempt must finish, or transfer another MiB; a large upload gets up to 75 s
  * @param attempts how often a request is sent that fails with a transient error
  * @param stalledAttempts how often a request is sent that times out
  */

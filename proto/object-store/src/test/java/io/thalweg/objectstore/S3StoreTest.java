@@ -8,8 +8,10 @@ import com.sun.net.httpserver.Headers;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpHandler;
 import com.sun.net.httpserver.HttpServer;
+import io.thalweg.harness.Slow;
 import io.thalweg.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
+import java.io.OutputStream;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.ProxySelector;
@@ -21,6 +23,7 @@ import java.util.List;
 import java.util.Locale;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -120,6 +123,27 @@ final class S3StoreTest {
         store.put("b", "2".getBytes(UTF_8));
 
         assertThat(bodies).containsExactly("1", "1", "2");
+    }
+
+    @Test
+    @Slow
+    void shouldWaitLongerForAServerThatHasBufferedALargeUpload() {
+        var limits = new RequestLimits(Duration.ofSeconds(3), 1, 1);
+        server.createContext("/", exchange -> {
+            try (exchange) {
+                exchange.getRequestBody().transferTo(OutputStream.nullOutputStream());
+                LockSupport.parkNanos(limits.timeout().plusSeconds(1).toNanos());
+                requests.incrementAndGet();
+                respond(exchange, 200, "");
+            }
+        });
+        server.start();
+        URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        var store = new S3Store(endpoint, "r", () -> AwsBasicCredentials.create("key", "secret"), "bucket", "", limits);
+
+        store.put("a", new byte[48 << 20]);
+
+        assertThat(requests).hasValue(1);
     }
 
     @Test

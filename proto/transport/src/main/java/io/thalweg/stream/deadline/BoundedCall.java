@@ -16,9 +16,9 @@ import java.util.concurrent.TimeUnit;
  * caller abandons at the deadline.
  */
 public final class BoundedCall {
-    private final Duration timeout;
     private final Semaphore progress = new Semaphore(0);
     private final boolean interrupts;
+    private volatile Duration timeout;
     private volatile boolean abandoned;
 
     /** The blocking work. */
@@ -56,8 +56,9 @@ public final class BoundedCall {
         return abandoned;
     }
 
-    /** Restarts the timeout. A transfer calls this after each fixed amount, so that its deadline follows its size. */
-    public void renew() {
+    /** Starts a new timeout. A transfer calls this after each fixed amount, so that its deadline follows its size. */
+    public void renew(Duration next) {
+        timeout = next;
         progress.release();
     }
 

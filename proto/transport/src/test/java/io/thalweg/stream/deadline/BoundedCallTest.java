@@ -35,7 +35,7 @@ final class BoundedCallTest {
 
         assertThatThrownBy(() -> call.run(
                         () -> {
-                            call.renew();
+                            call.renew(Duration.ofMinutes(1));
                             throw failure;
                         },
                         () -> {}))
