@@ -3,10 +3,12 @@ package io.thalweg.system.chaos;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.system.chaos.bucket.BucketProxy.Fault;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.BrokerSet;
+import io.thalweg.system.chaos.cluster.Patience;
 import io.thalweg.system.chaos.disk.SmallDisk;
 import io.thalweg.system.chaos.load.Topic;
 import io.thalweg.system.chaos.storage.KeptTopic;
@@ -39,6 +41,7 @@ final class TieringSoakIT {
     private final long beganNanos = System.nanoTime();
     private long minFreeBytes = Long.MAX_VALUE;
     private long writtenMebibytes;
+    private long uploadedMebibytes;
 
     @TempDir(cleanup = CleanupMode.ON_SUCCESS)
     private Path directory;
@@ -74,6 +77,7 @@ final class TieringSoakIT {
                 for (int round = 0; round < rounds; round++) {
                     failBucketAndBroker(cluster, topic, round, (long) diskMebibytes << 20);
                     while (writtenMebibytes < totalMebibytes * (round + 1) / rounds) {
+                        awaitUploads(cluster, topic, diskMebibytes);
                         write(topic);
                     }
                     cluster.awaitInSync();
@@ -95,6 +99,7 @@ final class TieringSoakIT {
             throws Exception {
         long limit = writtenMebibytes + 2 * (diskBytes >> 20);
         while (freeBytes() < diskBytes / 2) {
+            awaitUploads(cluster, topic, diskBytes >> 20);
             write(topic);
             assertThat(writtenMebibytes)
                     .as("MiB written before half of each disk is free")
@@ -110,6 +115,26 @@ final class TieringSoakIT {
         victim.kill();
         cluster.proxy.inject(Fault.NONE);
         victim.start();
+    }
+
+    /**
+     * A bucket that is slower than the writer fills any disk, and SeaweedFS shares its CPUs with the brokers. Between
+     * faults, the writer therefore stays at most a quarter of a disk ahead of the uploads.
+     */
+    private void awaitUploads(TieredCluster cluster, KeptTopic topic, long diskMebibytes) {
+        long required = writtenMebibytes - diskMebibytes / 4;
+        if (uploadedMebibytes >= required) {
+            return;
+        }
+        Patience.await("the upload of " + required + " MiB", TieredCluster.PATIENCE, () -> {
+            var tiers =
+                    cluster.client().admin().describeTiers(topic.topic().name()).join();
+            long bytes = tiers.values().stream()
+                    .mapToLong(PartitionTiers::remoteBytes)
+                    .sum();
+            uploadedMebibytes = bytes >> 20;
+            return uploadedMebibytes >= required;
+        });
     }
 
     /** Keeps to the rate, and does not make up for a delay with a burst. */
