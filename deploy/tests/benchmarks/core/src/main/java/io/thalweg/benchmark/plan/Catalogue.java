@@ -282,15 +282,15 @@ public final class Catalogue {
                 BIG,
                 new Records(KB, 0, 1, 0, 3 * consumedBytes / 2, 0),
                 null));
-        // Each record fills a segment.
+        // Two records fill a segment.
         int recordBytes = 16 * KB;
-        for (long segments : quick ? List.of(300L) : List.of(300L, 10_000L)) {
+        for (long segments : quick ? List.of(150L) : List.of(150L, 5_000L)) {
             other(
                     "tier-segments-" + segments,
                     String.format(Locale.ROOT, "%,d segments", segments),
                     Section.TIER_SEGMENTS,
                     Kind.TIER_SEGMENTS,
-                    new Records(recordBytes, 0, 1, 0, segments * recordBytes, 0),
+                    new Records(recordBytes, 0, 1, 0, 2 * segments * recordBytes, 0),
                     1);
         }
     }
