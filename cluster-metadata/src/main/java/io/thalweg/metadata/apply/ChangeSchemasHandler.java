@@ -201,7 +201,11 @@ final class ChangeSchemasHandler {
         SchemaImage now = current();
         StoredSchema owner = now.schema(version.id());
         if (owner != null && !owner.hash().equals(schema.hash())) {
-            return conflict(version, "the id " + version.id() + " belongs to another schema");
+            return idConflict(version, "belongs to another schema");
+        }
+        if (owner == null && now.mayHaveHadAnother(version.id(), schema)) {
+            String verb = now.tombstones().containsKey(version.id()) ? "belonged" : "may have belonged";
+            return idConflict(version, verb + " to another schema, which was permanently deleted");
         }
         SubjectVersion existing = now.version(version.subject(), version.number());
         if (existing == null) {
@@ -230,6 +234,11 @@ final class ChangeSchemasHandler {
         return SchemaError.NOT_PERMITTED.rejection("Cannot import " + version.describe() + ": " + cause
                 + ". Import into an empty registry, or permanently delete the conflicting version if no record"
                 + " and no running client uses it.");
+    }
+
+    private static CommandReply idConflict(SubjectVersion version, String cause) {
+        return SchemaError.NOT_PERMITTED.rejection("Cannot import " + version.describe() + ": the id " + version.id()
+                + " " + cause + ". Import into a cluster that has never used this id.");
     }
 
     private static CommandReply stale(String subject) {

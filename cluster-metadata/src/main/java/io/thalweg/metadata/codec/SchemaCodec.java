@@ -26,6 +26,7 @@ import java.util.UUID;
 final class SchemaCodec {
     private static final int PART_BYTES = 256 << 10;
     private static final int HASH_BYTES = 16;
+    private static final int TOMBSTONE_BYTES = 17;
 
     private SchemaCodec() {}
 
@@ -80,11 +81,12 @@ final class SchemaCodec {
         };
     }
 
-    /** Encodes the registry on demand, in parts of less than 1 MiB: first schemas, then versions, then subjects. */
+    /** Encodes the registry on demand, in parts of less than 1 MiB: schemas, versions, subjects, tombstones. */
     static Iterator<ByteString> parts(SchemaImage image) {
         var schemas = image.schemas().entrySet().iterator();
         var versions = image.createdAfter(0).iterator();
         var subjects = image.subjects().iterator();
+        var tombstones = image.tombstones().entrySet().iterator();
         return new Iterator<>() {
             private boolean more = image.revision() != 0;
 
@@ -95,7 +97,7 @@ final class SchemaCodec {
 
             @Override
             public ByteString next() {
-                StoredSchemas.Builder part = StoredSchemas.newBuilder().setHighestId(image.highestId());
+                StoredSchemas.Builder part = StoredSchemas.newBuilder().setHighestId(image.highestId()).setForgottenBelow(image.forgottenBelow());
                 int bytes = 0;
                 while (more && bytes < PART_BYTES) {
                     if (schemas.hasNext()) {
@@ -110,6 +112,10 @@ final class SchemaCodec {
                         Subject subject = subjects.next();
                         part.addSubjects(write(subject));
                         bytes += SchemaLimits.bytes(subject.name());
+                    } else if (tombstones.hasNext()) {
+                        var entry = tombstones.next();
+                        part.addTombstonesBuilder().setId(entry.getKey()).setFingerprint(entry.getValue());
+                        bytes += TOMBSTONE_BYTES;
                     } else {
                         more = false;
                     }
@@ -121,12 +127,13 @@ final class SchemaCodec {
 
     /** Adds the next of the {@link #parts}. */
     static void read(ByteString part, SchemaEdit edit) {
-        SchemaChange.Import entries;
+        StoredSchemas message;
         try {
-            entries = entries(StoredSchemas.parseFrom(part));
+            message = StoredSchemas.parseFrom(part);
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("a part of the schema registry is malformed", e);
         }
+        SchemaChange.Import entries = entries(message);
         entries.schemas().forEach(edit::add);
         for (SubjectVersion version : entries.versions()) {
             SchemaImage before = edit.image(0);
@@ -139,6 +146,8 @@ final class SchemaCodec {
         }
         entries.subjects().forEach(edit::put);
         edit.reserveIds(entries.highestId());
+        message.getTombstonesList().forEach(each -> edit.addTombstone(each.getId(), each.getFingerprint()));
+        edit.forgetBelow(message.getForgottenBelow());
     }
 
     private static SchemaChange.Import entries(StoredSchemas message) {

@@ -250,6 +250,7 @@ final class EntityHash {
                 : new EntityHash(16)
                                 .add(schemas.revision())
                                 .add(schemas.highestId())
+                                .add(schemas.forgottenBelow())
                                 .value()
                         + schemas.entriesHash;
     }
@@ -265,6 +266,19 @@ final class EntityHash {
                 .add(schema.normalizedHash())
                 .add(schema.depth())
                 .value();
+    }
+
+    /** Includes the ids of the references, because a subject and version can later name another schema. */
+    static long fingerprint(StoredSchema schema) {
+        long sum = new EntityHash(20).add(schema.hash()).value();
+        for (SchemaLink link : schema.references()) {
+            sum += new EntityHash(21).add(link.name()).add(link.id()).value();
+        }
+        return sum;
+    }
+
+    static long ofTombstone(int id, long fingerprint) {
+        return new EntityHash(22).add(id).add(fingerprint).value();
     }
 
     static long of(SubjectVersion version) {

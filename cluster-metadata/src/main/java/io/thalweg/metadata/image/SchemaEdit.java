@@ -26,6 +26,8 @@ public final class SchemaEdit {
     TreePSet<SubjectVersion> bySequence;
     TreePSet<Identity> identities;
     TreePSet<Edge> edges;
+    TreePMap<Integer, Long> tombstones;
+    int forgottenBelow;
     long entriesHash;
     long bytes;
     int highestId;
@@ -37,6 +39,7 @@ public final class SchemaEdit {
     SchemaEdit() {
         schemas = TreePMap.empty();
         subjects = TreePMap.empty();
+        tombstones = TreePMap.empty();
         byName = TreePSet.empty(BY_NAME);
         byId = TreePSet.empty(Comparator.comparingInt(SubjectVersion::id).thenComparing(BY_NAME));
         bySequence = TreePSet.empty(Comparator.comparingLong(SubjectVersion::sequence));
@@ -54,6 +57,8 @@ public final class SchemaEdit {
         bySequence = base.bySequence;
         identities = base.identities;
         edges = base.edges;
+        tombstones = base.tombstones;
+        forgottenBelow = base.forgottenBelow();
         entriesHash = base.entriesHash;
         bytes = base.bytes();
         highestId = base.highestId();
@@ -77,6 +82,7 @@ public final class SchemaEdit {
             entriesHash += EntityHash.of(id, schema);
             bytes += SchemaLimits.bytes(schema);
             reserveIds(id);
+            removeTombstone(id);
         }
     }
 
@@ -105,6 +111,31 @@ public final class SchemaEdit {
             schema.references().forEach(link -> edges = edges.minus(new Edge(link, id)));
             entriesHash -= EntityHash.of(id, schema);
             bytes -= SchemaLimits.bytes(schema);
+            addTombstone(id, EntityHash.fingerprint(schema));
+        }
+    }
+
+    /** Records the id of a deleted schema. Above the limit, the lowest id loses its tombstone. */
+    public void addTombstone(int id, long fingerprint) {
+        removeTombstone(id);
+        tombstones = tombstones.plus(id, fingerprint);
+        entriesHash += EntityHash.ofTombstone(id, fingerprint);
+        if (tombstones.size() > SchemaLimits.MAX_TOMBSTONES) {
+            int lowest = tombstones.firstKey();
+            removeTombstone(lowest);
+            forgetBelow(lowest + 1);
+        }
+    }
+
+    public void forgetBelow(int id) {
+        forgottenBelow = Math.max(forgottenBelow, id);
+    }
+
+    private void removeTombstone(int id) {
+        Long fingerprint = tombstones.get(id);
+        if (fingerprint != null) {
+            tombstones = tombstones.minus(id);
+            entriesHash -= EntityHash.ofTombstone(id, fingerprint);
         }
     }
 

@@ -35,7 +35,9 @@ public final class SchemaImage {
     final TreePSet<SubjectVersion> bySequence;
     final TreePSet<SchemaEdit.Identity> identities;
     final TreePSet<SchemaEdit.Edge> edges;
+    final TreePMap<Integer, Long> tombstones;
     final long entriesHash;
+    private final int forgottenBelow;
     private final long bytes;
     private final int highestId;
     private final long revision;
@@ -48,6 +50,8 @@ public final class SchemaImage {
         this.bySequence = edit.bySequence;
         this.identities = edit.identities;
         this.edges = edit.edges;
+        this.tombstones = edit.tombstones;
+        this.forgottenBelow = edit.forgottenBelow;
         this.entriesHash = edit.entriesHash;
         this.bytes = edit.bytes;
         this.highestId = edit.highestId;
@@ -62,6 +66,22 @@ public final class SchemaImage {
     /** The highest id ever. It never decreases, because records may outlive their schema. */
     public int highestId() {
         return highestId;
+    }
+
+    /** The fingerprints of permanently deleted schemas, by id. */
+    public Map<Integer, Long> tombstones() {
+        return tombstones;
+    }
+
+    /** A lower id may have belonged to a deleted schema although it has no tombstone. */
+    public int forgottenBelow() {
+        return forgottenBelow;
+    }
+
+    /** Whether records and caches may know this id, which has no schema now, as that of a different schema. */
+    public boolean mayHaveHadAnother(int id, StoredSchema schema) {
+        Long fingerprint = tombstones.get(id);
+        return fingerprint == null ? id >= 0 && id < forgottenBelow : fingerprint != EntityHash.fingerprint(schema);
     }
 
     /** The size according to {@link SchemaLimits}. */
@@ -197,6 +217,7 @@ public final class SchemaImage {
         return other instanceof SchemaImage that
                 && revision == that.revision
                 && highestId == that.highestId
+                && forgottenBelow == that.forgottenBelow
                 && entriesHash == that.entriesHash
                 && schemas.equals(that.schemas)
                 && subjects.equals(that.subjects)

@@ -1,5 +1,7 @@
 package io.thalweg.metadata.apply;
 
+import io.thalweg.metadata.image.ImageEdit;
+import io.thalweg.metadata.image.SchemaEdit;
 import static io.thalweg.metadata.apply.SchemaFixture.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -83,6 +85,47 @@ final class ChangeSchemasTest {
     }
 
     @Test
+    void shouldImportADeletedIdOnlyWithItsSchema() {
+        cluster.accept(importing("a", 5, schema(5)));
+        erase("a");
+
+        assertThat(cluster.apply(importing("a", 5, schema(6))).toString()).contains("5 belonged to another schema");
+        cluster.accept(importing("gap", 3, schema(3)));
+        cluster.accept(importing("b", 5, schema(5)));
+        assertThat(image().tombstones()).isEmpty();
+    }
+
+    @Test
+    void shouldNotImportADeletedIdWhoseReferenceNowNamesAnotherSchema() {
+        StoredSchema old = schema(2, register("target", schema(1)));
+        int id = register("a", old).id();
+        erase("a");
+        erase("target");
+        var links = schema(2, register("target", schema(3))).references();
+        var sameText = new StoredSchema(old.type(), old.compressed(), links, old.hash(), old.hash(), 1);
+
+        assertThat(cluster.reject(importing("a", id, sameText))).isEqualTo(RejectionReason.SCHEMA_CONFLICT);
+    }
+
+    @Test
+    void shouldCloseTheLowestIdsWhenTheTombstonesReachTheirLimit() throws Exception {
+        cluster.accept(importing("a", 5, schema(5)));
+        erase("a");
+        var schemas = new SchemaEdit(image());
+        for (int i = 0; i < SchemaLimits.MAX_TOMBSTONES; i++) {
+            schemas.addTombstone(10 + i, i);
+        }
+        ImageEdit edit = ImageEdit.restoring(cluster.image().clusterId(), 1);
+        edit.schemas(schemas.image(1));
+
+        SchemaImage restored = ImageCodec.decode(ImageCodec.encode(edit.restored())).schemas();
+
+        assertThat(restored).isEqualTo(schemas.image(1));
+        assertThat(restored.tombstones().size()).isEqualTo(SchemaLimits.MAX_TOMBSTONES);
+        assertThat(List.of(4, 5, 6, 10)).filteredOn(id -> restored.mayHaveHadAnother(id, schema(6))).containsExactly(4, 5, 10);
+    }
+
+    @Test
     void shouldImportNothingIfOneVersionConflicts() {
         register("a", schema(1));
         var schemas = Map.of(1, schema(2), 7, schema(7));
@@ -158,6 +201,11 @@ final class ChangeSchemasTest {
         cluster.accept(
                 new SchemaChange.Configure(subject, image().subject(subject).revision(), new SchemaConfig(null, mode))
                         .command());
+    }
+
+    private static Command importing(String subject, int id, StoredSchema schema) {
+        var version = new SubjectVersion(subject, 1, id, false, 0);
+        return new SchemaChange.Import(Map.of(id, schema), List.of(version), List.of(), 0).command();
     }
 
     private SchemaImage image() {

@@ -13,6 +13,9 @@ public final class SchemaLimits {
     public static final long MAX_BYTES = 64L << 20;
     public static final int MAX_IMPORT_ENTRIES = 500;
 
+    /** Tombstones do not count toward {@link #MAX_BYTES}, because no deletion could free their space. */
+    public static final int MAX_TOMBSTONES = MAX_VERSIONS;
+
     private static final int ENTRY_BYTES = 200;
 
     private SchemaLimits() {}
