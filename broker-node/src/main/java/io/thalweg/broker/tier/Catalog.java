@@ -1,5 +1,7 @@
 package io.thalweg.broker.tier;
 
+import io.thalweg.metadata.codec.ImageDecoder;
+import com.google.protobuf.UnsafeByteOperations;
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.codec.MalformedImageException;
 import io.thalweg.metadata.image.ClusterImage;
@@ -16,15 +18,19 @@ import org.jspecify.annotations.Nullable;
  * A copy of the cluster metadata in the bucket, from which a restore finds the segments of a lost cluster.
  *
  * <p>The key is {@code catalogs/TIERID/INDEX-TIME}, so that one short listing finds all clusters at a location.
- * The object consists of a CRC-32C of the remainder, a format number, the time and the image.
+ * The object consists of a CRC-32C of the remainder, a format number, the time, the revision and digest of its
+ * {@link CatalogSchemas}, and the rest of the image.
  */
 public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
 
     private static final String PREFIX = "catalogs/";
     private static final Pattern KEY = Pattern.compile(PREFIX + "[^/]+/(\\d{20})-\\d+");
-    private static final int FORMAT = 1;
-    private static final int HEADER_BYTES = 2 * Integer.BYTES + Long.BYTES;
+    private static final int FORMAT = 2;
+    private static final int HEADER_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
     private static final int PAGE_KEYS = 1_000;
+
+    /** An operator creates this object to restore the records although the registry's object is lost. */
+    private static final String WITHOUT_SCHEMAS = "without-schemas";
 
     /** The ids of the tiers that have a catalog at this location. */
     public static List<String> tierIds(TierStore store) {
@@ -42,8 +48,12 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
 
     /** Returns null if the tier has no catalog. Blocks, and throws {@link TierFailure}. */
     public static @Nullable Catalog newest(TierStore store, String tierId) {
-        List<String> keys =
-                keys(store, tierId).stream().filter(KEY.asMatchPredicate()).toList();
+        List<String> keys = keys(store, tierId);
+        return newest(store, tierId, keys, !keys.contains(prefix(tierId) + WITHOUT_SCHEMAS));
+    }
+
+    static @Nullable Catalog newest(TierStore store, String tierId, List<String> listed, boolean withSchemas) {
+        List<String> keys = listed.stream().filter(KEY.asMatchPredicate()).toList();
         if (keys.isEmpty()) {
             return null;
         }
@@ -57,17 +67,38 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
         if (bytes.getInt() != FORMAT) {
             throw new TierFailure(TierFailure.Kind.CORRUPT, unknown);
         }
+        long writtenMillis = bytes.getLong();
+        long revision = bytes.getLong();
+        long digest = bytes.getLong();
+        var decoder = new ImageDecoder();
+        decoder.addHead(UnsafeByteOperations.unsafeWrap(bytes));
+        if (withSchemas && revision != 0) {
+            readSchemas(store, tierId, revision, digest, decoder);
+        }
         try {
-            return new Catalog(
-                    tierId,
-                    bytes.getLong(),
-                    ImageCodec.decode(Arrays.copyOfRange(content, HEADER_BYTES, content.length)));
+            return new Catalog(tierId, writtenMillis, decoder.finish());
         } catch (MalformedImageException e) {
             throw new TierFailure(TierFailure.Kind.CORRUPT, unknown, e);
         }
     }
 
-    /** The keys of a tier's catalogs and of the drafts that a crash has left in a directory, oldest first. */
+    private static void readSchemas(TierStore store, String tierId, long revision, long digest, ImageDecoder decoder) {
+        String key = CatalogSchemas.key(tierId, revision, digest);
+        String damaged = key + " is missing or corrupt. If the cluster still runs, delete that object, and the next"
+                + " catalog replaces it. To restore without it, create the empty object " + prefix(tierId) + WITHOUT_SCHEMAS;
+        try {
+            CatalogSchemas.decode(store.get(key), decoder);
+        } catch (MalformedImageException e) {
+            throw new TierFailure(TierFailure.Kind.CORRUPT, damaged, e);
+        } catch (TierFailure e) {
+            throw e.isDamage() ? new TierFailure(e.kind(), damaged, e) : e;
+        }
+        if (decoder.schemaDigest(revision) != digest) {
+            throw new TierFailure(TierFailure.Kind.CORRUPT, damaged);
+        }
+    }
+
+    /** The keys of a tier's catalogs, oldest first, and then of their registries. Includes the drafts of a crash. */
     static List<String> keys(TierStore store, String tierId) {
         return list(store, prefix(tierId));
     }
@@ -93,9 +124,10 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
     }
 
     byte[] encode() {
-        byte[] encoded = ImageCodec.encode(image);
+        byte[] encoded = ImageCodec.head(image);
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + encoded.length);
-        bytes.putInt(0).putInt(FORMAT).putLong(writtenMillis).put(encoded);
+        bytes.putInt(0).putInt(FORMAT).putLong(writtenMillis);
+        bytes.putLong(image.schemas().revision()).putLong(image.schemas().digest()).put(encoded);
         return bytes.putInt(0, checksum(bytes.array())).array();
     }
 

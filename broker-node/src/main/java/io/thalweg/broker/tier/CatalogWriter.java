@@ -9,7 +9,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the newest {@link Catalog} up to date. A deposed writer is harmless: readers take the highest index, and a
- * writer deletes only catalogs below its own. One thread at a time may use it.
+ * writer deletes only catalogs and registries below its own. One thread at a time may use it.
  */
 public final class CatalogWriter {
 
@@ -37,11 +37,18 @@ public final class CatalogWriter {
         var catalog = new Catalog(requireNonNull(image.tiering()).id().toString(), nowMillis, image);
         List<String> keys = Catalog.keys(store, catalog.tierId());
         requireSameHistory(catalog, keys);
+        long revision = image.schemas().revision();
+        String schemas = CatalogSchemas.key(catalog.tierId(), revision, image.schemas().digest());
+        if (revision != 0 && !keys.contains(schemas)) {
+            store.put(schemas, new CatalogSchemas(image));
+        }
         store.put(catalog.key(), catalog.encode());
         List<String> older =
                 keys.stream().filter(key -> key.compareTo(catalog.key()) < 0).toList();
         // The previous catalog stays for a reader that has just listed it.
         older.subList(0, Math.max(0, older.size() - 1)).forEach(store::delete);
+        long previousIndex = older.stream().mapToLong(Catalog::indexOf).max().orElse(revision);
+        CatalogSchemas.superseded(keys, Math.min(previousIndex, revision)).forEach(store::delete);
         unconfirmedIndex = unchanged ? Long.MAX_VALUE : image.index();
         written = image;
     }
@@ -58,7 +65,7 @@ public final class CatalogWriter {
         }
         Catalog stored;
         try {
-            stored = Catalog.newest(store, next.tierId());
+            stored = Catalog.newest(store, next.tierId(), Catalog.keys(store, next.tierId()), false);
         } catch (TierFailure e) {
             if (e.kind() == TierFailure.Kind.CORRUPT) {
                 throw new TierFailure(

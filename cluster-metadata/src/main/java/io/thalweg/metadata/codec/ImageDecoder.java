@@ -26,6 +26,11 @@ public final class ImageDecoder {
         }
     }
 
+    /** The digest of the registry that consists of the parts so far. */
+    public long schemaDigest(long revision) {
+        return schemas.image(revision).digest();
+    }
+
     public ClusterImage finish() throws MalformedImageException {
         return ImageCodec.decode(head.toByteArray(), schemas);
     }

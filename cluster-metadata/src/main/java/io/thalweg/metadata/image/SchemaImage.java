@@ -63,6 +63,11 @@ public final class SchemaImage {
         return revision;
     }
 
+    /** A hash of the whole state; 0 if the registry was never used. */
+    public long digest() {
+        return EntityHash.of(this);
+    }
+
     /** The highest id ever. It never decreases, because records may outlive their schema. */
     public int highestId() {
         return highestId;

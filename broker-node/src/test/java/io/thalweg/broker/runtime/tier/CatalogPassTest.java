@@ -1,5 +1,11 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.metadata.model.schema.SchemaConfig;
+import io.thalweg.metadata.model.schema.CompressedText;
+import io.thalweg.metadata.model.schema.SchemaType;
+import io.thalweg.metadata.model.schema.StoredSchema;
+import io.thalweg.metadata.command.SchemaChange;
+import java.util.Arrays;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -142,6 +148,77 @@ final class CatalogPassTest {
         unmounted.objects().putAll(store.objects());
         tier.put("segment", new byte[1]);
         assertThat(unmounted.objects()).containsKey("segment");
+    }
+
+    @Test
+    void shouldUploadARegistryOnceAndKeepItForBothCatalogs() {
+        for (String subject : List.of("a", "b", "c")) {
+            register(subject);
+            run(first);
+        }
+        assertThat(registries()).hasSize(2);
+        var latest = store.objects().lowerEntry(registries().get(0));
+        store.delete(latest.getKey());
+        assertThat(newest().schemas().versionCount()).isEqualTo(2);
+        store.put(latest.getKey(), latest.getValue());
+        int puts = store.requests(MemoryTierStore.Request.PUT);
+
+        createTopic("orders");
+        run(pass(1));
+
+        assertThat(store.requests(MemoryTierStore.Request.PUT)).isEqualTo(puts + 1);
+        assertThat(registries()).hasSize(1);
+        assertThat(newest().schemas()).isEqualTo(metadata.image().schemas());
+    }
+
+    @Test
+    void shouldKeepTheRegistryOfACatalogThatAnotherWriterIsAboutToStore() {
+        register("a");
+        run(first);
+        ClusterImage stale = metadata.image();
+        register("b");
+        run(first);
+        var delayed = store.objects().lowerEntry(registries().get(0));
+        store.delete(delayed.getKey());
+
+        pass(1).run(stale, now);
+        assertThat(newest()).isEqualTo(stale);
+        store.put(delayed.getKey(), delayed.getValue());
+
+        assertThat(newest().schemas().versionCount()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldReportADamagedRegistryAndReplaceAMissingOne() {
+        register("a");
+        run(first);
+        String key = registries().get(0);
+        byte[] content = store.get(key);
+        byte[] changed = content.clone();
+        changed[content.length / 2] ^= 1;
+        String marker = Catalog.prefix(TIER.toString()) + "without-schemas";
+        for (byte[] damaged : List.of(changed, new byte[0], Arrays.copyOf(content, 20))) {
+            store.put(key, damaged);
+            assertThatThrownBy(this::newest).hasMessageContainingAll(key, marker);
+        }
+        store.delete(key);
+        assertThatThrownBy(this::newest).hasMessageContainingAll(key, marker);
+
+        store.put(marker, new byte[0]);
+        assertThat(newest().schemas().versionCount()).isZero();
+        store.delete(marker);
+        run(first);
+        assertThat(newest().schemas().versionCount()).isOne();
+    }
+
+    private void register(String subject) {
+        UUID hash = new UUID(1, subject.hashCode());
+        var schema = new StoredSchema(SchemaType.AVRO, CompressedText.of(subject), List.of(), hash, hash, 0);
+        metadata.elsewhere(new SchemaChange.Register(subject, 0, SchemaConfig.Compatibility.BACKWARD, schema).command());
+    }
+
+    private List<String> registries() {
+        return store.list(Catalog.prefix(TIER.toString()) + "schemas-", "", 10);
     }
 
     private CatalogPass pass(int broker) {
