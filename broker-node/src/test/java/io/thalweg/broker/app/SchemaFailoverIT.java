@@ -1,5 +1,9 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.broker.app.registry.RawHttp;
+import java.util.function.Supplier;
+import java.net.InetAddress;
+import java.net.Socket;
 import static io.thalweg.broker.app.RawSchemas.avro;
 import static io.thalweg.broker.app.RawSchemas.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -32,12 +36,14 @@ import org.junit.jupiter.api.io.TempDir;
 final class SchemaFailoverIT {
     private static final int WRITERS = 6;
 
-    private final ExecutorService threads = Executors.newFixedThreadPool(WRITERS);
+    private final ExecutorService threads = Executors.newCachedThreadPool();
     private final TestCluster cluster;
     private final List<RawSchemas> brokers;
 
     SchemaFailoverIT(@TempDir Path directory) {
-        cluster = TestCluster.start(directory, 3);
+        cluster = TestCluster.unstarted(directory, 3);
+        cluster.set(1, Map.of("listener.registry.bind", "127.0.0.1:0"));
+        cluster.startOrClose();
         brokers = Stream.of(1, 2, 3)
                 .map(id -> new RawSchemas(new RawClient(cluster.channel(id))))
                 .toList();
@@ -148,6 +154,7 @@ final class SchemaFailoverIT {
                     .map(call -> CompletableFuture.supplyAsync(() -> outcome(call), threads))
                     .toList();
 
+            assertRestWithoutQuorum(known);
             assertThat(calls.subList(0, 3)).extracting(CompletableFuture::join).containsOnly("ok");
             assertThat(calls.subList(3, 6)).extracting(CompletableFuture::join).containsOnly("NO_METADATA_QUORUM");
         } finally {
@@ -155,5 +162,18 @@ final class SchemaFailoverIT {
         }
         assertThat(brokers)
                 .allSatisfy(broker -> assertThat(broker.get("known", 1)).isEqualTo(known));
+    }
+
+    /** A client would take a 404 or an empty list as definite. */
+    private void assertRestWithoutQuorum(SchemaVersion known) {
+        var http = new RawHttp(() -> new Socket(InetAddress.getLoopbackAddress(), cluster.node(1).ports().registry()));
+        http.send("GET /schemas/ids/" + known.getId()).ok();
+        Stream.<Supplier<RawHttp.Reply>>of(
+                        () -> http.send("GET /schemas/ids/1000000"),
+                        () -> http.send("GET /subjects"),
+                        () -> http.send("POST /subjects/unknown/versions", RawHttp.schema("'int'")))
+                .map(call -> CompletableFuture.supplyAsync(call, threads))
+                .toList()
+                .forEach(reply -> reply.join().fails(503, "no metadata leader"));
     }
 }

@@ -21,6 +21,7 @@ final class RegistryConnectionTest {
     private static final String GET = "GET / HTTP/1.1\r\n\r\n";
 
     private final Semaphore memory = new Semaphore(MEMORY_BYTES);
+    private final Semaphore responseMemory = new Semaphore(MEMORY_BYTES);
     private final List<RestRequest> requests = new ArrayList<>();
     private final CompletableFuture<RestResponse> response = new CompletableFuture<>();
     private boolean halfFull;
@@ -32,7 +33,7 @@ final class RegistryConnectionTest {
         RegistryPort.addHandlers(
                 channel,
                 new RegistryConnection.Shared(
-                        this::serve, error -> rejection, host -> true, memory, memory, () -> halfFull));
+                        this::serve, error -> rejection, host -> true, memory, responseMemory, () -> halfFull));
         return channel;
     }
 
@@ -108,6 +109,16 @@ final class RegistryConnectionTest {
     }
 
     @Test
+    void shouldReserveALargeResponseWhileAStalledUploadHoldsAllRequestMemory() {
+        exchange(connect(), largePost(1));
+        exchange(connect(), GET);
+
+        assertThat(memory.availablePermits()).isZero();
+        assertThat(requests.get(0).reserve().test(RegistryConnection.FREE_BYTES + MEMORY_BYTES)).isTrue();
+        assertThat(requests.get(0).reserve().test(1)).isFalse();
+    }
+
+    @Test
     void shouldHoldTheMemoryOfAClosedConnectionUntilItsRequestIsServed() {
         var channel = connect();
         exchange(channel, GET);
@@ -116,10 +127,10 @@ final class RegistryConnectionTest {
 
         channel.close();
         assertThat(requests.get(0).reserve().test(1)).isFalse();
-        assertThat(memory.availablePermits()).isEqualTo(MEMORY_BYTES - 1);
+        assertThat(responseMemory.availablePermits()).isEqualTo(MEMORY_BYTES - 1);
         respond();
         channel.runPendingTasks();
 
-        assertThat(memory.availablePermits()).isEqualTo(MEMORY_BYTES);
+        assertThat(responseMemory.availablePermits()).isEqualTo(MEMORY_BYTES);
     }
 }

@@ -1,5 +1,7 @@
 package io.thalweg.broker.app.kafka.security;
 
+import io.thalweg.broker.security.authentication.jwt.TestIssuer;
+import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.app.TestCluster;
@@ -92,6 +94,18 @@ final class RegistrySecurityIT {
             }
             TestCluster.soon(() -> assertThat(trail.lines())
                     .anyMatch(line -> line.matches("ann done RegisterSchema .*orders-value.*")));
+        }
+    }
+
+    @Test
+    void shouldLogInWithAValidJwtAsItsUser() {
+        long now = Instant.now().getEpochSecond();
+        RawHttp valid = anonymous.with("Authorization", "Bearer " + TestIssuer.FIRST.token(now + 3_600));
+
+        valid.send("GET /subjects").is("[]");
+        valid.send("POST /subjects/hidden-value/versions", SCHEMA).fails(40301, TestIssuer.USER);
+        for (String token : List.of(TestIssuer.FIRST.token(now - 3_600), TestIssuer.SECOND.token(now + 3_600))) {
+            anonymous.with("Authorization", "Bearer " + token).send("GET /subjects").fails(401, "");
         }
     }
 
