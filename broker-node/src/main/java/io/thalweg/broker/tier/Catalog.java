@@ -1,13 +1,12 @@
 package io.thalweg.broker.tier;
 
-import io.thalweg.metadata.codec.ImageDecoder;
 import com.google.protobuf.UnsafeByteOperations;
 import io.thalweg.metadata.codec.ImageCodec;
+import io.thalweg.metadata.codec.ImageDecoder;
 import io.thalweg.metadata.codec.MalformedImageException;
 import io.thalweg.metadata.image.ClusterImage;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -85,7 +84,8 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
     private static void readSchemas(TierStore store, String tierId, long revision, long digest, ImageDecoder decoder) {
         String key = CatalogSchemas.key(tierId, revision, digest);
         String damaged = key + " is missing or corrupt. If the cluster still runs, delete that object, and the next"
-                + " catalog replaces it. To restore without it, create the empty object " + prefix(tierId) + WITHOUT_SCHEMAS;
+                + " catalog replaces it. To restore without it, create the empty object " + prefix(tierId)
+                + WITHOUT_SCHEMAS;
         try {
             CatalogSchemas.decode(store.get(key), decoder);
         } catch (MalformedImageException e) {
@@ -127,7 +127,9 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
         byte[] encoded = ImageCodec.head(image);
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + encoded.length);
         bytes.putInt(0).putInt(FORMAT).putLong(writtenMillis);
-        bytes.putLong(image.schemas().revision()).putLong(image.schemas().digest()).put(encoded);
+        bytes.putLong(image.schemas().revision())
+                .putLong(image.schemas().digest())
+                .put(encoded);
         return bytes.putInt(0, checksum(bytes.array())).array();
     }
 

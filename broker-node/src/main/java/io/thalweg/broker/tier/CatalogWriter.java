@@ -38,7 +38,8 @@ public final class CatalogWriter {
         List<String> keys = Catalog.keys(store, catalog.tierId());
         requireSameHistory(catalog, keys);
         long revision = image.schemas().revision();
-        String schemas = CatalogSchemas.key(catalog.tierId(), revision, image.schemas().digest());
+        String schemas =
+                CatalogSchemas.key(catalog.tierId(), revision, image.schemas().digest());
         if (revision != 0 && !keys.contains(schemas)) {
             store.put(schemas, new CatalogSchemas(image));
         }

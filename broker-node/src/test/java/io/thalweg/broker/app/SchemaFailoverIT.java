@@ -1,18 +1,17 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.broker.app.registry.RawHttp;
-import java.util.function.Supplier;
-import java.net.InetAddress;
-import java.net.Socket;
 import static io.thalweg.broker.app.RawSchemas.avro;
 import static io.thalweg.broker.app.RawSchemas.outcome;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.Status;
+import io.thalweg.broker.app.registry.RawHttp;
 import io.thalweg.proto.v1.ListSchemasRequest;
 import io.thalweg.proto.v1.SchemaDefinition;
 import io.thalweg.proto.v1.SchemaVersion;
+import java.net.InetAddress;
+import java.net.Socket;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -24,6 +23,7 @@ import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
@@ -166,7 +166,8 @@ final class SchemaFailoverIT {
 
     /** A client would take a 404 or an empty list as definite. */
     private void assertRestWithoutQuorum(SchemaVersion known) {
-        var http = new RawHttp(() -> new Socket(InetAddress.getLoopbackAddress(), cluster.node(1).ports().registry()));
+        var http = new RawHttp(() -> new Socket(
+                InetAddress.getLoopbackAddress(), cluster.node(1).ports().registry()));
         http.send("GET /schemas/ids/" + known.getId()).ok();
         Stream.<Supplier<RawHttp.Reply>>of(
                         () -> http.send("GET /schemas/ids/1000000"),

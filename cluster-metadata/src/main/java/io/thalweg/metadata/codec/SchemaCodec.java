@@ -97,7 +97,9 @@ final class SchemaCodec {
 
             @Override
             public ByteString next() {
-                StoredSchemas.Builder part = StoredSchemas.newBuilder().setHighestId(image.highestId()).setForgottenBelow(image.forgottenBelow());
+                StoredSchemas.Builder part = StoredSchemas.newBuilder()
+                        .setHighestId(image.highestId())
+                        .setForgottenBelow(image.forgottenBelow());
                 int bytes = 0;
                 while (more && bytes < PART_BYTES) {
                     if (schemas.hasNext()) {

@@ -1,7 +1,5 @@
 package io.thalweg.metadata.apply;
 
-import io.thalweg.metadata.image.ImageEdit;
-import io.thalweg.metadata.image.SchemaEdit;
 import static io.thalweg.metadata.apply.SchemaFixture.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -11,6 +9,8 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.ImageEdit;
+import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.image.SchemaImage;
 import io.thalweg.metadata.model.schema.SchemaConfig;
 import io.thalweg.metadata.model.schema.SchemaLimits;
@@ -118,11 +118,14 @@ final class ChangeSchemasTest {
         ImageEdit edit = ImageEdit.restoring(cluster.image().clusterId(), 1);
         edit.schemas(schemas.image(1));
 
-        SchemaImage restored = ImageCodec.decode(ImageCodec.encode(edit.restored())).schemas();
+        SchemaImage restored =
+                ImageCodec.decode(ImageCodec.encode(edit.restored())).schemas();
 
         assertThat(restored).isEqualTo(schemas.image(1));
         assertThat(restored.tombstones().size()).isEqualTo(SchemaLimits.MAX_TOMBSTONES);
-        assertThat(List.of(4, 5, 6, 10)).filteredOn(id -> restored.mayHaveHadAnother(id, schema(6))).containsExactly(4, 5, 10);
+        assertThat(List.of(4, 5, 6, 10))
+                .filteredOn(id -> restored.mayHaveHadAnother(id, schema(6)))
+                .containsExactly(4, 5, 10);
     }
 
     @Test

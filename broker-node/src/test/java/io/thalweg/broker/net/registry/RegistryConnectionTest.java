@@ -114,7 +114,8 @@ final class RegistryConnectionTest {
         exchange(connect(), GET);
 
         assertThat(memory.availablePermits()).isZero();
-        assertThat(requests.get(0).reserve().test(RegistryConnection.FREE_BYTES + MEMORY_BYTES)).isTrue();
+        assertThat(requests.get(0).reserve().test(RegistryConnection.FREE_BYTES + MEMORY_BYTES))
+                .isTrue();
         assertThat(requests.get(0).reserve().test(1)).isFalse();
     }
 

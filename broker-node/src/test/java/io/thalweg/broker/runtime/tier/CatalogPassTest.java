@@ -1,11 +1,5 @@
 package io.thalweg.broker.runtime.tier;
 
-import io.thalweg.metadata.model.schema.SchemaConfig;
-import io.thalweg.metadata.model.schema.CompressedText;
-import io.thalweg.metadata.model.schema.SchemaType;
-import io.thalweg.metadata.model.schema.StoredSchema;
-import io.thalweg.metadata.command.SchemaChange;
-import java.util.Arrays;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -14,12 +8,18 @@ import io.thalweg.broker.rpc.admin.LaggingMetadata;
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.schema.CompressedText;
+import io.thalweg.metadata.model.schema.SchemaConfig;
+import io.thalweg.metadata.model.schema.SchemaType;
+import io.thalweg.metadata.model.schema.StoredSchema;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -214,7 +214,8 @@ final class CatalogPassTest {
     private void register(String subject) {
         UUID hash = new UUID(1, subject.hashCode());
         var schema = new StoredSchema(SchemaType.AVRO, CompressedText.of(subject), List.of(), hash, hash, 0);
-        metadata.elsewhere(new SchemaChange.Register(subject, 0, SchemaConfig.Compatibility.BACKWARD, schema).command());
+        metadata.elsewhere(
+                new SchemaChange.Register(subject, 0, SchemaConfig.Compatibility.BACKWARD, schema).command());
     }
 
     private List<String> registries() {

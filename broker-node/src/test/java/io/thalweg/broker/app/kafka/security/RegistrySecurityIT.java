@@ -1,7 +1,5 @@
 package io.thalweg.broker.app.kafka.security;
 
-import io.thalweg.broker.security.authentication.jwt.TestIssuer;
-import java.time.Instant;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.app.TestCluster;
@@ -10,11 +8,13 @@ import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.broker.net.certificate.TestCertificates;
 import io.thalweg.broker.net.certificate.TlsProbe;
 import io.thalweg.broker.security.authentication.TestUsers;
+import io.thalweg.broker.security.authentication.jwt.TestIssuer;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.List;
 import org.apache.kafka.clients.admin.ScramCredentialInfo;
@@ -105,7 +105,10 @@ final class RegistrySecurityIT {
         valid.send("GET /subjects").is("[]");
         valid.send("POST /subjects/hidden-value/versions", SCHEMA).fails(40301, TestIssuer.USER);
         for (String token : List.of(TestIssuer.FIRST.token(now - 3_600), TestIssuer.SECOND.token(now + 3_600))) {
-            anonymous.with("Authorization", "Bearer " + token).send("GET /subjects").fails(401, "");
+            anonymous
+                    .with("Authorization", "Bearer " + token)
+                    .send("GET /subjects")
+                    .fails(401, "");
         }
     }
 
