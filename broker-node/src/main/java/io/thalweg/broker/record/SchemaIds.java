@@ -54,6 +54,24 @@ public final class SchemaIds {
         return null;
     }
 
+    /**
+     * Returns whether a key or value starts with a matching id.
+     *
+     * @throws MalformedBatchException if the records cannot be read
+     */
+    public static boolean anyMatch(RecordBatch batch, IntPredicate ids) {
+        try (RecordWalk walk = RecordWalk.of(batch)) {
+            while (walk.next()) {
+                int keyId = read(walk.bytes(), walk.keyAt(), walk.keyLength());
+                int valueId = read(walk.bytes(), walk.valueAt(), walk.valueLength());
+                if ((keyId != NONE && ids.test(keyId)) || (valueId != NONE && ids.test(valueId))) {
+                    return true;
+                }
+            }
+        }
+        return false;
+    }
+
     private static int read(ByteBuffer bytes, int position, int length) {
         return length < PREFIX_BYTES || bytes.get(position) != 0 ? NONE : Math.max(NONE, bytes.getInt(position + 1));
     }

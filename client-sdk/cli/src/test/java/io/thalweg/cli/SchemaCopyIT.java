@@ -1,5 +1,8 @@
 package io.thalweg.cli;
 
+import org.junit.jupiter.api.TestMethodOrder;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import static io.thalweg.client.api.schema.SchemaAdmin.GLOBAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -42,6 +45,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 @Slow
 @Timeout(300)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class SchemaCopyIT {
 
     private final CopiedCluster source;
@@ -89,6 +93,24 @@ final class SchemaCopyIT {
     void stop() {
         source.close();
         target.close();
+    }
+
+    @Test
+    @Order(1)
+    void shouldMirrorTheFirstSchemaOfARegistryBeforeItsRecord() throws InterruptedException {
+        source.run("topic create first --partitions 1").ended(0);
+        send("first", 1);
+        Thread mirror = startMirror("thalweg", "first");
+        try {
+            awaitRecords("first", 1);
+            send("first", register("first-value", "First", "a").id());
+            awaitRecords("first", 2);
+            assertCopied("first-value", "first-value");
+        } finally {
+            mirror.interrupt();
+            mirror.join();
+            copy.setMode(GLOBAL, null, false).join();
+        }
     }
 
     @Test
@@ -180,11 +202,9 @@ final class SchemaCopyIT {
     @ValueSource(strings = {"thalweg", "kafka"})
     void shouldMirrorEachSchemaBeforeItsRecordsUntilTheCutover(String kind) throws InterruptedException {
         String subject = kind + "-value";
+        register(kind + ".other-value", kind, "older");
         fill(kind);
-        var terminal =
-                Terminal.of(InputStream.nullInputStream(), OutputStream.nullOutputStream(), System.err, false, false);
-        var mirror = new Thread(() -> Main.run(terminal, Map.of(), mirror(kind, kind, login)));
-        mirror.start();
+        Thread mirror = startMirror(kind, kind);
         try {
             awaitRecords(kind, 1);
             assertCopied(subject, subject);
@@ -193,6 +213,9 @@ final class SchemaCopyIT {
                 awaitRecords(kind, count);
                 assertCopied(subject, subject);
             }
+            send(kind, register(subject, kind, "older").id());
+            awaitRecords(kind, 4);
+            assertCopied(subject, subject);
             assertThat(copy.register(subject, avro(kind, "field2")).join().version())
                     .isEqualTo(4);
             assertThatThrownBy(copy.register(subject, avro(kind, "early"))::join)
@@ -211,6 +234,67 @@ final class SchemaCopyIT {
         assertThat(copy.register(kind + "2-value", avro(kind, "late")).join().id())
                 .isGreaterThan(
                         original.get(subject, SchemaVersion.LATEST).join().id());
+    }
+
+    @Test
+    void shouldReserveTheIdsOfSchemasThatAreNotCopied() {
+        for (String kind : List.of("thalweg", "kafka")) {
+            source.run("topic create " + kind + ".dead --partitions 1").ended(0);
+            int id = register(kind + ".excluded-value", "Excluded", kind).id();
+            send(kind + ".dead", id);
+
+            CommandRun.of(mirror(kind, kind + ".dead --exclude */* --until-end", login)).ended(0, "\"records\":1");
+
+            assertThat(copy.exportSchemas("").join().highestId()).as(kind).isEqualTo(id);
+        }
+    }
+
+    @Test
+    void shouldNeedNoNewPermissionAndReportHiddenSubjects(@TempDir Path directory) throws IOException {
+        fill("team");
+        register("hidden-value", "Hidden", "a");
+        Path reader = profile(source, directory.resolve("reader"), "--topic team --operation read");
+        Path writer = profile(target, directory.resolve("writer"), "--cluster --operation alter",
+                "--topic team --prefix --operation all", "--group thalweg-copy --prefix --operation read");
+        Path store = directory.resolve("store");
+        String note = "may not describe, and these are omitted";
+
+        runAs(reader, "backup create --without-access", store).ended(0, note);
+        runAs(writer, "backup restore --prefix team-", store).ended(0);
+        assertCopied("team-value", "team-team-value");
+        assertThat(copy.resolve(original.get("team-value", 3).join().id()).join().dependencies()).hasSize(2);
+
+        // The target's subjects that the user cannot see keep their rules.
+        original.setCompatibility(GLOBAL, Compatibility.NONE).join();
+        original.setCompatibility("shared/unit", Compatibility.NONE).join();
+        copy.setCompatibility("shared/unit", Compatibility.FULL).join();
+        CommandRun.of(CopiedCluster.arguments("mirror --until-end --from", reader, "--to", writer)).ended(0, note);
+        original.setCompatibility(GLOBAL, null).join();
+        assertCopied("team-value", "team-value");
+        assertThat(target.records("team", 0)).isEqualTo(source.records("team", 0));
+        assertThat(source.run("backup create --without-access --topic team", store).ended(0).err()).doesNotContain(note);
+        runAs(writer, "backup restore --topic team --prefix team2-", store).ended(0, "shared/unit are not copied");
+        assertThat(copy.config(GLOBAL).join().compatibility()).isNull();
+        assertThat(copy.config("shared/unit").join().compatibility()).isEqualTo(Compatibility.FULL);
+
+        Path file = Files.writeString(directory.resolve("team.yaml"), runAs(writer, "export").ended(0, note, "team-value").out());
+        runAs(writer, "apply -o json -f", file).ended(0, "\"changes\":[]");
+        runAs(writer, "apply --yes -f", Files.writeString(file, "topics: [{name: team3, partitions: 1}]")).ended(0);
+        runAs(writer, "apply --yes -f", Files.writeString(file, "schemas: [{subject: other, compatibility: none}]")).ended(4, "other");
+    }
+
+    /** Creates a user with these ACLs, and returns its profile. */
+    private static Path profile(CopiedCluster cluster, Path file, String... acls) throws IOException {
+        cluster.run("user create team").ended(0);
+        cluster.run("token create team --file", file + ".token").ended(0);
+        Stream.of(acls).forEach(acl -> cluster.run("acl allow team " + acl).ended(0));
+        return Files.writeString(
+                Path.of(cluster.name()).resolveSibling("team.properties"),
+                Files.readString(Path.of(cluster.name())).replaceAll("(?m)^token.file.*$", "") + "\ntoken.file=" + file + ".token\n");
+    }
+
+    private static CommandRun runAs(Path profile, String words, Object... more) {
+        return CommandRun.of(CopiedCluster.arguments(words, Stream.concat(Stream.of(more), Stream.of("--profile", profile)).toArray()));
     }
 
     @Test
@@ -261,6 +345,9 @@ final class SchemaCopyIT {
         Files.writeString(file, yaml.replace("int32", "string").replace("full", "none"));
         target.run("apply --yes -f", file).ended(0);
         assertThat(copy.versions("item-value", false).join()).hasSize(2);
+        Files.writeString(file, yaml.replace("schemas:", "schemas:\n  - {subject: unit-value, compatibility: none, schema: '\"int\"'}"));
+        target.run("apply -f", file).ended(0, "a newer version than the schema of line 3");
+
         Files.writeString(file, yaml.replace("= 2;", "="));
         target.run("apply -f", file).ended(2, "cluster.yaml:3");
         Files.writeString(
@@ -287,6 +374,13 @@ final class SchemaCopyIT {
                     .containsExactly(
                             original.get("exported/money type", 2).join().schema(),
                             original.get("exported/money type", 3).join().schema());
+
+            String backup = "backup create --without-access";
+            other.run(backup, directory.resolve("store")).ended(0);
+            other.run("topic create last --partitions 1").ended(0);
+            other.run(backup, directory.resolve("store")).ended(0);
+            other.run("topic delete last").ended(0);
+            other.run(backup, directory.resolve("store")).ended(3, "NOTHING_SELECTED");
         }
     }
 
@@ -341,6 +435,14 @@ final class SchemaCopyIT {
                         .toList());
         assertThat(copy.config(copiedSubject).join().compatibility())
                 .isEqualTo(original.config(subject).join().compatibility());
+    }
+
+    private Thread startMirror(String kind, String topic) {
+        var terminal =
+                Terminal.of(InputStream.nullInputStream(), OutputStream.nullOutputStream(), System.err, false, false);
+        var mirror = new Thread(() -> Main.run(terminal, Map.of(), mirror(kind, topic, login)));
+        mirror.start();
+        return mirror;
     }
 
     private String[] mirror(String kind, String topicAndOptions, Path registryLogin) {

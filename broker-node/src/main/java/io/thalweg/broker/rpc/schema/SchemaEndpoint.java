@@ -98,7 +98,9 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
 
     @Override
     public void listSchemas(ListSchemasRequest request, StreamObserver<ListSchemasResponse> client) {
-        if (request.getRevisionOnly()) {
+        if (request.getRevisionOnly() && request.getFresh()) {
+            read(request, client, Subject.GLOBAL, SchemaReads::revision);
+        } else if (request.getRevisionOnly()) {
             calls.serve(request, client, caller -> completedFuture(new SchemaReads(caller, calls.local()).revision()));
         } else {
             read(request, client, request.getSubject(), reads -> reads.versions(request));

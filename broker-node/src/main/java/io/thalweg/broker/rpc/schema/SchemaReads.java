@@ -184,6 +184,10 @@ final class SchemaReads {
                 .addAllVersions(page)
                 .setHighestId(image.highestId())
                 .setRevision(image.revision());
+        if (request.getCreationOrder() && request.getPageToken().isEmpty()) {
+            response.setHasHiddenSubjects(image.subjectsFrom("")
+                    .anyMatch(each -> !each.name().equals(Subject.GLOBAL) && !access.sees(each.name())));
+        }
         if (versions.hasNext()) {
             SchemaVersion end = page.get(page.size() - 1);
             SubjectVersion last = requireNonNull(image.version(end.getSubject(), end.getVersion()));

@@ -1,5 +1,6 @@
 package io.thalweg.cli.apply;
 
+import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
@@ -54,6 +55,7 @@ public final class ExportCommand implements Callable<Integer> {
     public Integer call() {
         try (ThalwegClient client = cluster.connect("export")) {
             List<Declaration.Schema> schemas = ExistingSchemas.read(client.schemas());
+            new ClusterSchemas(client.schemas()).reportHiddenSubjects(terminal::note);
             Declaration declaration = read(client, !schemas.isEmpty()).withSchemas(schemas);
             output.print(
                     terminal, () -> DeclarationWriter.tree(declaration), () -> DeclarationWriter.yaml(declaration));

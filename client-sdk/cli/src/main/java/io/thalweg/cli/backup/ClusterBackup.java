@@ -79,7 +79,7 @@ public final class ClusterBackup {
         ExportedAccess access = withAccess ? source.access("add --without-access") : null;
         List<TopicShape> shapes = source.topics(choice);
         if (shapes.isEmpty()) {
-            requireOnlyAccessExists(access);
+            requireOnlyAccessExists(access, previous);
         }
         if (previous != null) {
             noteOmissions(previous, shapes, withAccess);
@@ -125,6 +125,7 @@ public final class ClusterBackup {
                 return file;
             }));
         });
+        schemas.reportHiddenSubjects(terminal::note);
         return files;
     }
 
@@ -157,11 +158,13 @@ public final class ClusterBackup {
      * An empty backup would become the newest, and pruning would then remove those with records. Only a cluster that
      * has users, ACLs or schemas, but no topics at all, is backed up without topics.
      */
-    private void requireOnlyAccessExists(@Nullable ExportedAccess access) {
+    private void requireOnlyAccessExists(@Nullable ExportedAccess access, @Nullable Manifest previous) {
         if (!source.logs().topics().isEmpty()) {
             throw nothingSelected("--topic and --exclude select none of the cluster's topics", "check these options");
         }
-        if ((access == null || access.encoded().isEmpty()) && new SchemaIndex(schemas).isEmpty()) {
+        // Subjects outlive their topics, so they must not disable this check after all topics were deleted.
+        boolean hadTopics = previous != null && !previous.topics().isEmpty();
+        if ((access == null || access.encoded().isEmpty()) && (hadTopics || new SchemaIndex(schemas).isEmpty())) {
             throw nothingSelected(
                     "the cluster has no topics visible to this user",
                     "check the cluster's address and the user's permissions, or create a topic first");

@@ -41,17 +41,34 @@ public record ClusterSchemas(SchemaAdmin registry) implements SchemaSource {
         return subjects;
     }
 
-    /** Returns the revision that one broker knows, or 0 if the registry was never used. The call is cheap. */
-    public long revision() {
+    /** Records may use a subject that is not named after their topic, so an omission can make them unreadable. */
+    public void reportHiddenSubjects(Consumer<String> notes) {
+        if (hasHiddenSubjects()) {
+            notes.accept("the schema registry has subjects that this user may not describe, and these are omitted;"
+                    + " if records use one, allow describe on the topic of that name, and run the command again");
+        }
+    }
+
+    boolean hasHiddenSubjects() {
         try {
-            return Workers.await(registry.revision());
+            return Workers.await(registry.exportSchemas("")).hasHiddenSubjects();
+        } catch (ThalwegException e) {
+            rethrowUnlessUnsupported(e);
+            return false;
+        }
+    }
+
+    /** As {@link SchemaAdmin#revision}. */
+    public long revision(boolean fresh) {
+        try {
+            return Workers.await(registry.revision(fresh));
         } catch (ThalwegException e) {
             rethrowUnlessUnsupported(e);
             return 0;
         }
     }
 
-    private static void rethrowUnlessUnsupported(ThalwegException failure) {
+    static void rethrowUnlessUnsupported(ThalwegException failure) {
         if (failure.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
             throw failure;
         }

@@ -1,5 +1,7 @@
 package io.thalweg.cli.copy;
 
+import java.util.stream.Collectors;
+import io.thalweg.client.api.ErrorReason;
 import static io.thalweg.client.api.schema.SchemaAdmin.GLOBAL;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -29,6 +31,9 @@ import java.util.Set;
  */
 public final class TargetSchemas {
 
+    /** Other data can start with a zero byte too. Hosted registries assign ids from 100,001 on. */
+    private static final int MAX_ID_DISTANCE = 1 << 20;
+
     private final SchemaAdmin target;
     private final TopicChoice choice;
     private final String prefix;
@@ -39,6 +44,9 @@ public final class TargetSchemas {
     private Set<SchemaVersion> copied = Set.of();
 
     private Map<String, SubjectSummary> copiedSubjects = Map.of();
+    private volatile Set<Integer> copiedIds = Set.of();
+    private volatile int highestId;
+    private int reservedId;
 
     private TargetSchemas(SchemaAdmin target, TopicChoice choice, String prefix, boolean mirrors, CopyReport report) {
         this.report = report;
@@ -58,14 +66,16 @@ public final class TargetSchemas {
         return new TargetSchemas(target, choice, "", true, report);
     }
 
-    /** Imports what has changed since the last call. If nothing is selected, the target is not called. */
+    /** Imports what has changed since the last call. The ids of the other subjects are only reserved. */
     public void copy(SchemaSource source) {
         var index = new SchemaIndex(source);
         Set<VersionKey> referenced = index.dependencies(version -> choice.hasSubject(version.subject()));
         Set<SchemaVersion> wanted = new HashSet<>();
         index.versions().values().forEach(version -> wanted.addAll(copiesOf(version, referenced)));
         Map<String, SubjectSummary> subjects = select(index, referenced);
+        highestId = index.highestId();
         if (wanted.equals(copied) && subjects.equals(copiedSubjects)) {
+            reserve(index.highestId());
             return;
         }
         Set<SchemaVersion> missing = new HashSet<>(wanted);
@@ -91,13 +101,36 @@ public final class TargetSchemas {
                 reportExtraVersions(index, subjects.keySet(), present.values());
             }
         } catch (ThalwegException e) {
-            throw explain(e);
+            if (!wanted.isEmpty() || e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
+                throw explain(e);
+            }
+            report.note("the settings of the schema registry are not copied: " + e.getMessage());
+            return;
         }
         report.noteIfContinuous(
                 "the target accepts no new schemas from applications until a run with --until-end completes");
         wanted.removeAll(missing);
         copied = wanted;
         copiedSubjects = subjects;
+        copiedIds = wanted.stream().map(SchemaVersion::id).collect(Collectors.toSet());
+        reservedId = Math.max(reservedId, index.highestId());
+    }
+
+    /** Returns whether the source could have assigned this id, and this run has not copied it. For any thread. */
+    public boolean mayLack(int id) {
+        return id > 0 && id - highestId <= MAX_ID_DISTANCE && !copiedIds.contains(id);
+    }
+
+    /** Keeps the target from assigning the ids up to this one, which would misread copied records that have them. */
+    public void reserve(int id) {
+        if (id > reservedId) {
+            try {
+                Workers.await(target.importSchemas(List.of(), List.of(), id));
+            } catch (ThalwegException e) {
+                ClusterSchemas.rethrowUnlessUnsupported(e);
+            }
+            reservedId = id;
+        }
     }
 
     private List<SchemaVersion> copiesOf(SchemaVersion version, Set<VersionKey> referenced) {
@@ -137,9 +170,10 @@ public final class TargetSchemas {
     private Map<String, SubjectSummary> settings(
             SchemaIndex index, Map<String, SubjectSummary> subjects, Map<String, SubjectSummary> present) {
         Map<String, SubjectSummary> settings = new HashMap<>();
+        boolean partial = new ClusterSchemas(target).hasHiddenSubjects();
         subjects.forEach((name, source) -> {
             SubjectSummary own = present.get(name);
-            boolean unused = own == null || (own.versions() == 0 && own.compatibility() == null && own.mode() == null);
+            boolean unused = own == null ? mirrors || !partial || maySetUp(name, source) : own.versions() == 0 && own.compatibility() == null && own.mode() == null;
             // A subject's own READWRITE would override the global IMPORT.
             boolean withMode = mirrors ? source.mode() == SchemaMode.READONLY : source.mode() != SchemaMode.IMPORT;
             settings.put(
@@ -150,17 +184,33 @@ public final class TargetSchemas {
                             unused && withMode ? source.mode() : null,
                             source.highestVersion()));
         });
-        settings.put(GLOBAL, globalSettings(index, present));
+        settings.put(GLOBAL, globalSettings(index, present, partial));
         return settings;
     }
 
+    /** A subject that the target does not list may still exist there, if the user may not describe it. */
+    private boolean maySetUp(String name, SubjectSummary source) {
+        try {
+            if (source.compatibility() != null || source.mode() != null) {
+                Workers.await(target.config(name));
+            }
+            return true;
+        } catch (ThalwegException e) {
+            if (e.reason() != ErrorReason.FORBIDDEN) {
+                throw e;
+            }
+            report.note("the level and mode of subject " + Words.printable(name) + " are not copied: " + e.getMessage());
+            return false;
+        }
+    }
+
     /** The global level is not copied if that would change the rules for the target's own subjects. */
-    private SubjectSummary globalSettings(SchemaIndex index, Map<String, SubjectSummary> present) {
+    private SubjectSummary globalSettings(SchemaIndex index, Map<String, SubjectSummary> present, boolean partial) {
         SubjectSummary own = requireNonNull(present.get(GLOBAL));
         SubjectSummary source = index.subjects().getOrDefault(GLOBAL, SubjectSummary.forImport(GLOBAL, null, null, 0));
-        boolean adopts = mirrors
+        boolean adopts = !partial && (mirrors
                 ? index.subjects().keySet().containsAll(present.keySet())
-                : present.size() == 1 && own.compatibility() == null;
+                : present.size() == 1 && own.compatibility() == null);
         if (!adopts && level(source) != level(own)) {
             report.note("the global compatibility level " + level(source) + " is not copied, because the target's"
                     + " registry is already in use with " + level(own));
@@ -232,7 +282,7 @@ public final class TargetSchemas {
             case FEATURE_LEVEL_UNSUPPORTED ->
                 "upgrade the target's brokers, then run `thalweg cluster features --finalise 4` there";
             case SCHEMA_CONFLICT ->
-                "records contain schema ids, so the ids cannot change; use another target, or delete the target's schema permanently if no record needs it";
+                "records contain schema ids, so the ids cannot change; use another target or, if only a version number conflicts, delete that version permanently in the target";
             case SCHEMA_INVALID -> "skip the subject or its topic with --exclude";
             default -> null;
         };

@@ -212,6 +212,7 @@ final class Mirror {
                         index,
                         requireNonNull(target.logs().get(name.partition())),
                         rules);
+                withSchemas(log::waitFor);
                 known.add(log);
                 logs.add(log);
             }
@@ -291,7 +292,7 @@ final class Mirror {
 
     private long stepUnlessDeleted(MirroredLog log) {
         try {
-            return log.step(() -> schemas == null || schemas.coverRead());
+            return log.step();
         } catch (ThalwegException e) {
             if (e instanceof RetriableException || !source.isDeleted(log.name())) {
                 throw e;

@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror;
 
+import org.jspecify.annotations.Nullable;
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.CopyFailures;
 import io.thalweg.cli.copy.Losses;
@@ -14,7 +15,6 @@ import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Instant;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
@@ -38,6 +38,7 @@ final class MirroredLog {
     private final TombstoneWatch tombstones;
     private final TargetCleaning cleaning;
     private volatile TopicShape topic;
+    private @Nullable SchemaGate schemas;
     private long next = UNKNOWN;
     private long epochBefore = UNKNOWN;
     private boolean compacted;
@@ -60,6 +61,11 @@ final class MirroredLog {
     /** The settings of the source's topic have changed; from any thread. */
     void alter(TopicShape altered) {
         topic = altered;
+    }
+
+    /** From now on, a record is written only after its schema. */
+    void waitFor(SchemaGate.Registry registry) {
+        schemas = new SchemaGate(registry, () -> source.ends(name).highWatermark());
     }
 
     LogName name() {
@@ -93,11 +99,6 @@ final class MirroredLog {
 
     /** Copies some batches, and returns how many new records they have. After a failure it may be called again. */
     long step() {
-        return step(() -> true);
-    }
-
-    /** @param mayWrite is called between the read and the write; if it returns false, the next step reads again */
-    long step(BooleanSupplier mayWrite) {
         if (next == UNKNOWN) {
             locate();
         }
@@ -114,8 +115,8 @@ final class MirroredLog {
             next = UNKNOWN;
             return 0;
         }
-        if (!batches.isEmpty() && !mayWrite.getAsBoolean()) {
-            return 0;
+        if (schemas != null) {
+            batches = schemas.admit(batches);
         }
         int pause = rules.compactsTarget() && topic.isCompacted() ? cleaning.pauseIndex(batches) : batches.size();
         long records = write(batches.subList(0, pause));

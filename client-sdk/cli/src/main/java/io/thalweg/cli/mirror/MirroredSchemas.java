@@ -2,66 +2,118 @@ package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.copy.TargetSchemas;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.time.Duration;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.locks.Lock;
+import java.util.concurrent.locks.ReentrantLock;
+import java.util.function.Consumer;
 
-/** Keeps the target's schemas ahead of its records. {@link #coverRead} is for any thread, the rest for one thread. */
-final class MirroredSchemas {
+/**
+ * Keeps the target's schemas ahead of its records. A <i>sync</i> copies every schema that was registered before it
+ * began. Thread-safe, unless a method says otherwise.
+ */
+final class MirroredSchemas implements SchemaGate.Registry {
+
+    /** Each sync costs the source an entry in its metadata log. */
+    private static final Duration MIN_SYNC_INTERVAL = Duration.ofMillis(250);
 
     private final ClusterSchemas source;
     private final TargetSchemas target;
+    private final boolean continuous;
+    private final Consumer<String> notes;
 
-    /** The thread that has set this flag owns the target. */
-    private final AtomicBoolean copying = new AtomicBoolean();
+    /** Its holder owns the target. */
+    private final Lock copying = new ReentrantLock();
 
+    private final AtomicLong syncsBegun = new AtomicLong();
+    private volatile long lastCompletedSync;
+    private volatile long nextSyncNanos = System.nanoTime();
     private volatile long copiedRevision;
 
-    MirroredSchemas(ClusterSchemas source, TargetSchemas target) {
+    MirroredSchemas(ClusterSchemas source, TargetSchemas target, boolean continuous, Consumer<String> notes) {
         this.source = source;
         this.target = target;
+        this.continuous = continuous;
+        this.notes = notes;
     }
 
     /** Copies every schema that was registered before this call. No record may be copied meanwhile. */
     void copy() {
-        long revision = source.revision();
+        copy(source.revision(false));
+    }
+
+    private void copy(long revision) {
         target.copy(source);
+        source.reportHiddenSubjects(notes);
         copiedRevision = Math.max(copiedRevision, revision);
     }
 
-    /** As {@link #copy}, while records are copied. Returns false if another thread is copying schemas. */
+    /** As {@link #copy()}, while records are copied. Returns false if another thread is copying schemas. */
     boolean tryCopy() {
         return tryExclusively(this::copy);
     }
 
-    /** Copies the schemas of records that were just read. Returns false if another thread is still doing so. */
-    boolean coverRead() {
-        // A mirror without schemas does not pay for a further call. The next round finds the first schema.
-        return copiedRevision == 0 || copyChanges();
+    @Override
+    public boolean mayLack(int id) {
+        return target.mayLack(id);
+    }
+
+    @Override
+    public long nextSync() {
+        return syncsBegun.get() + 1;
+    }
+
+    /** The threads of a continuous mirror do not wait for each other, because they have other logs to copy. */
+    @Override
+    public boolean trySync(long number) {
+        if (!continuous) {
+            copying.lock();
+            try {
+                sync(number);
+            } finally {
+                copying.unlock();
+            }
+        } else if (System.nanoTime() - nextSyncNanos >= 0) {
+            tryExclusively(() -> sync(number));
+        }
+        return lastCompletedSync >= number;
+    }
+
+    private void sync(long wanted) {
+        if (lastCompletedSync < wanted) {
+            long number = syncsBegun.incrementAndGet();
+            nextSyncNanos = System.nanoTime() + MIN_SYNC_INTERVAL.toNanos();
+            long revision = source.revision(true);
+            if (revision > copiedRevision) {
+                copy(revision);
+            }
+            lastCompletedSync = number;
+        }
     }
 
     void follow(boolean thorough) {
-        copyChanges();
+        if (source.revision(false) > copiedRevision) {
+            tryCopy();
+        }
         if (thorough) {
             tryExclusively(target::keepImporting);
         }
     }
 
+    /** No record may be copied meanwhile. */
     void endImport() {
         target.endImport();
     }
 
-    private boolean copyChanges() {
-        return source.revision() <= copiedRevision || tryCopy();
-    }
-
     private boolean tryExclusively(Runnable work) {
-        if (!copying.compareAndSet(false, true)) {
+        if (!copying.tryLock()) {
             return false;
         }
         try {
             work.run();
             return true;
         } finally {
-            copying.set(false);
+            copying.unlock();
         }
     }
 }

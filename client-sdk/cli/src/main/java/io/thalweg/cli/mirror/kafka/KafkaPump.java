@@ -86,7 +86,9 @@ final class KafkaPump implements AutoCloseable {
         KafkaReader.Read read = reader.read();
         Map<TopicPartition, KafkaReader.Chunk> chunks = read.chunks();
         try {
-            chunks.values().forEach(this::copySchemas);
+            if (schemas != null) {
+schemas.cover(chunks.values());
+}
             confirm(chunks.keySet());
         } catch (RetriableException e) {
             reader.stop(chunks.keySet());
@@ -103,15 +105,6 @@ final class KafkaPump implements AutoCloseable {
                 log.truncated(truncatedAt);
             }
         });
-    }
-
-    private void copySchemas(KafkaReader.Chunk chunk) {
-        if (schemas != null) {
-            for (var record : chunk.records()) {
-                schemas.cover(record.key());
-                schemas.cover(record.value());
-            }
-        }
     }
 
     private void confirm(Collection<TopicPartition> partitions) {

@@ -1,5 +1,9 @@
 package io.thalweg.cli.mirror.kafka;
 
+import java.util.Map;
+import java.util.List;
+import java.util.HashMap;
+import java.util.Collection;
 import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.TargetSchemas;
 import java.nio.ByteBuffer;
@@ -19,12 +23,23 @@ final class RegistryMirror {
     /** Records wait during a poll, so the interval is at least this multiple of a poll's duration. */
     private static final int POLL_INTERVAL_FACTOR = 10;
 
-    /** Other data can start with a zero byte too, so only this many ids after the highest one are looked up. */
+    /** Other data can start with a zero byte too. After this many misses, a field's lookups are limited. */
+    private static final int MAX_MISSES = 20;
+
+    /** Limited lookups cover this many ids after the highest one. */
     private static final int MAX_ID_DISTANCE = 1_000;
+
+    private static final int MAX_REMEMBERED = 100_000;
+
+    /** The keys or the values of a topic. */
+    private record Field(String topic, boolean isKey) {}
+
+    private record Use(Field field, int id) {}
 
     private final RegistryReader source;
     private final TargetSchemas target;
-    private final Set<Integer> unknownIds = new HashSet<>();
+    private final Set<Use> lookedUp = new HashSet<>();
+    private final Map<Field, Integer> misses = new HashMap<>();
     private int highestId;
     private long nextPollNanos;
 
@@ -40,7 +55,6 @@ final class RegistryMirror {
             SchemaSource.Part registry = source.read();
             target.copy(parts -> parts.accept(registry));
             highestId = Math.max(highestId, registry.highestId());
-            unknownIds.removeIf(id -> id <= highestId);
         } finally {
             long now = System.nanoTime();
             nextPollNanos = now + Math.max(MIN_POLL_INTERVAL.toNanos(), POLL_INTERVAL_FACTOR * (now - began));
@@ -54,25 +68,58 @@ final class RegistryMirror {
         }
     }
 
-    /** Copies the schema of a key or value, if that schema is new. */
-    void cover(byte @Nullable [] data) {
-        if (data == null || data.length <= Integer.BYTES || data[0] != 0) {
-            return;
+    /** Copies the new schemas of these records, and reserves the ids whose schemas are excluded or deleted. */
+    void cover(Collection<KafkaReader.Chunk> chunks) {
+        Set<Use> uses = new HashSet<>();
+        for (KafkaReader.Chunk chunk : chunks) {
+            for (var record : chunk.records()) {
+                addUse(record.topic(), true, record.key(), uses);
+                addUse(record.topic(), false, record.value(), uses);
+            }
         }
-        int id = ByteBuffer.wrap(data).getInt(1);
-        if (id <= highestId || id - highestId > MAX_ID_DISTANCE || unknownIds.contains(id)) {
-            return;
+        if (lookedUp.size() >= MAX_REMEMBERED) {
+            lookedUp.clear();
+            misses.clear();
         }
-        if (source.hasId(id)) {
+        List<Use> found = uses.stream().filter(this::lookUp).toList();
+        if (!found.isEmpty()) {
             copy();
-            if (id > highestId) {
+            int highestFound = highestOf(found);
+            if (highestFound > highestId) {
                 source.forgetVersions();
                 copy();
             }
-            highestId = Math.max(highestId, id);
-        } else {
-            unknownIds.add(id);
+            highestId = Math.max(highestId, highestFound);
+            lookedUp.addAll(found);
         }
+        target.reserve(highestOf(uses));
+    }
+
+    private void addUse(String topic, boolean isKey, byte @Nullable [] data, Set<Use> uses) {
+        if (data != null && data.length > Integer.BYTES && data[0] == 0) {
+            int id = ByteBuffer.wrap(data).getInt(1);
+            if (target.mayLack(id)) {
+                uses.add(new Use(new Field(topic, isKey), id));
+            }
+        }
+    }
+
+    /** Returns whether the id is new to this field, and the source has it. */
+    private boolean lookUp(Use use) {
+        boolean near = use.id() > highestId && use.id() - highestId <= MAX_ID_DISTANCE;
+        if (lookedUp.contains(use) || (!near && misses.getOrDefault(use.field(), 0) >= MAX_MISSES)) {
+            return false;
+        }
+        if (source.hasId(use.id())) {
+            return true;
+        }
+        lookedUp.add(use);
+        misses.merge(use.field(), 1, Integer::sum);
+        return false;
+    }
+
+    private static int highestOf(Collection<Use> uses) {
+        return uses.stream().mapToInt(Use::id).max().orElse(0);
     }
 
     void endImport() {

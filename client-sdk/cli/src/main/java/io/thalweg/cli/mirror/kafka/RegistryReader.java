@@ -85,7 +85,16 @@ final class RegistryReader {
     }
 
     boolean hasId(int id) {
-        return get.apply("/schemas/ids/" + id) != null;
+        try {
+            return get.apply("/schemas/ids/" + id) != null;
+        } catch (CommandFailure e) {
+            if (!e.reason().equals("FORBIDDEN")) {
+                throw e;
+            }
+            // The data may only resemble an id, so this must not stop the mirror.
+            notes.accept("a record may have a schema that is not copied: " + e.getMessage());
+            return false;
+        }
     }
 
     /** A subject that is deleted permanently can start again at version 1, with another schema. */

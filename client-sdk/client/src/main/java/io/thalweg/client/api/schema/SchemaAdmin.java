@@ -74,8 +74,9 @@ public interface SchemaAdmin extends SchemaRegistry {
             List<SchemaVersion> versions, List<SubjectSummary> subjects, int highestId);
 
     /**
-     * Returns a number that increases with every change of the registry, and is 0 before the first. The call is cheap,
-     * because one broker responds from its own metadata, which may be behind.
+     * Returns a number that increases with every change of the registry, and is 0 before the first.
+     *
+     * @param fresh true costs an entry in the metadata log; false returns what one broker knows, which may be behind
      */
-    CompletableFuture<Long> revision();
+    CompletableFuture<Long> revision(boolean fresh);
 }

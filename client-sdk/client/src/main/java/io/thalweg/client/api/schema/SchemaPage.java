@@ -8,8 +8,9 @@ import java.util.List;
  * @param nextPageToken empty on the last page
  * @param highestId the highest id that the registry ever had
  * @param revision increases with every change of the registry
+ * @param hasHiddenSubjects on the first page, whether the registry has subjects that the user may not describe
  */
-public record SchemaPage(List<SchemaVersion> versions, String nextPageToken, int highestId, long revision) {
+public record SchemaPage(List<SchemaVersion> versions, String nextPageToken, int highestId, long revision, boolean hasHiddenSubjects) {
     public SchemaPage {
         versions = List.copyOf(versions);
     }

@@ -208,7 +208,7 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels) implements SchemaAdmi
                         SchemaMapping.toVersions(page.getVersionsList()),
                         page.getNextPageToken(),
                         page.getHighestId(),
-                        page.getRevision()));
+                        page.getRevision(), page.getHasHiddenSubjects()));
     }
 
     @Override
@@ -233,8 +233,8 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels) implements SchemaAdmi
     }
 
     @Override
-    public CompletableFuture<Long> revision() {
-        var request = ListSchemasRequest.newBuilder().setRevisionOnly(true).build();
+    public CompletableFuture<Long> revision(boolean fresh) {
+        var request = ListSchemasRequest.newBuilder().setRevisionOnly(true).setFresh(fresh).build();
         return read(SchemaServiceGrpc.getListSchemasMethod(), request, ListSchemasResponse::getRevision);
     }
 
