@@ -53,6 +53,10 @@ interface SchemaCases {
         assertThat(run("", "consume staff --max 1 --value-format text").out())
                 .startsWith("\0")
                 .endsWith("\4Al\n");
+        for (String scripted : List.of("consume staff --max 1 -o json", "consume staff --max 1 --format %v")) {
+            assertThat(run("", scripted).ended(0)).isEqualTo(run("", scripted + " --value-format text"));
+        }
+        run("", "consume staff --max 1 -o json --value-format schema").ended(0, "name", "valueBase64");
         run(run("", "consume staff --until-end -o json").out(), "produce staff --input json")
                 .ended(0);
         List<String> stored =
@@ -130,6 +134,8 @@ interface SchemaCases {
                     .offset();
         }
 
+        run("", "dead-letter list hires.dead -o json").ended(0, "\\u0006Ann");
+        run("", "dead-letter show hires.dead -o json 0:" + offset).ended(0, "\\u0006Ann");
         run("", "dead-letter list hires.dead").ended(0, "{\"name\":\"Ann\"}");
         run("", "dead-letter show hires.dead 0:" + offset).ended(0, "value     {\"name\":\"Ann\"}");
     }

@@ -91,7 +91,7 @@ final class DeadLetterList implements Callable<Integer> {
             if (!more) {
                 FieldFormat keys = keysBySubject.computeIfAbsent(
                         letter.source().topic() + "-key",
-                        subject -> FieldFormat.decoding(keyFormat, registry, subject, terminal::note));
+                        subject -> FieldFormat.decoding(keyFormat, output.json(), registry, subject, terminal::note));
                 var formats = new RecordFormats(keys, FieldFormat.TEXT);
                 Map<String, @Nullable Object> summary = LetterView.summary(letter, formats);
                 summary.put("resolved", resolved);

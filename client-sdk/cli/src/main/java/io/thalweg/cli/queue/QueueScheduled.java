@@ -154,7 +154,7 @@ final class QueueScheduled implements Callable<Integer> {
         return keysBySubject
                 .computeIfAbsent(
                         job.partition().topic() + "-key",
-                        subject -> FieldFormat.decoding(keyFormat, registry, subject, terminal::note))
+                        subject -> FieldFormat.decoding(keyFormat, output.json(), registry, subject, terminal::note))
                 .format(bytes);
     }
 }

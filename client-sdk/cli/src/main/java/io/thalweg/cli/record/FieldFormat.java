@@ -41,9 +41,13 @@ public final class FieldFormat {
      * Returns a format for printing.
      *
      * @param chosen null prints data with a registered schema as JSON, and other data as text
+     * @param scripted whether a program reads the output, which must not change when a schema is registered
      */
     public static FieldFormat decoding(
-            @Nullable DataFormat chosen, SchemaRegistry registry, String subject, Consumer<String> notes) {
+            @Nullable DataFormat chosen, boolean scripted, SchemaRegistry registry, String subject, Consumer<String> notes) {
+        if (chosen == null && scripted) {
+            return TEXT;
+        }
         if (chosen != null && chosen != DataFormat.SCHEMA) {
             return of(chosen);
         }

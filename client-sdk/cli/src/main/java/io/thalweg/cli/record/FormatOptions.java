@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 public final class FormatOptions {
     public static final String CHOICES =
             "text, int, long, uuid, hex, base64, or schema for JSON with a registered schema"
-                    + " (default: text, but data with a registered schema is printed as JSON)";
+                    + " (default: text, but data with a registered schema is printed as JSON in the default output)";
 
     @Option(names = "--key-format", paramLabel = "FORMAT", description = "format of keys: " + CHOICES)
     private @Nullable DataFormat key;
@@ -38,10 +38,14 @@ public final class FormatOptions {
         return new RecordFormats(FieldFormat.of(key()), FieldFormat.of(value()));
     }
 
-    /** Returns the formats for printing records that were written to this topic. */
-    public RecordFormats decoding(SchemaRegistry registry, String topic, Consumer<String> notes) {
+    /**
+     * Returns the formats for printing records that were written to this topic.
+     *
+     * @param scripted whether the output is JSON or follows a template
+     */
+    public RecordFormats decoding(SchemaRegistry registry, String topic, boolean scripted, Consumer<String> notes) {
         return new RecordFormats(
-                FieldFormat.decoding(key, registry, topic + "-key", notes),
-                FieldFormat.decoding(value, registry, topic + "-value", notes));
+                FieldFormat.decoding(key, scripted, registry, topic + "-key", notes),
+                FieldFormat.decoding(value, scripted, registry, topic + "-value", notes));
     }
 }
