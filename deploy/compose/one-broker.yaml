@@ -2,7 +2,8 @@
 #   docker compose -f one-broker.yaml up --wait
 # From this machine:      127.0.0.1:7400, Kafka 127.0.0.1:9092, console http://127.0.0.1:7480/
 # From another service:   thalweg:7403, Kafka thalweg:19092
-# Schema registry:        http://127.0.0.1:8081, or http://thalweg:8081 from another service
+# Schema registry:        set WITH_SCHEMA_REGISTRY=1 in the shell or in .env (any value enables it), and use
+#                         http://127.0.0.1:7481, or http://thalweg:7481 from another service
 name: thalweg-one
 
 services:
@@ -16,12 +17,13 @@ services:
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: thalweg:7403
       THALWEG_LISTENER_KAFKA_INTERNAL_BIND: 0.0.0.0:19092
       THALWEG_LISTENER_KAFKA_INTERNAL_ADVERTISED: thalweg:19092
+      THALWEG_LISTENER_REGISTRY_BIND: "${WITH_SCHEMA_REGISTRY:+0.0.0.0:7481}"
     # Without 127.0.0.1, everyone on the network could read and delete the data.
     ports:
       - 127.0.0.1:7400:7400
       - 127.0.0.1:9092:9092
-      - 127.0.0.1:8081:8081
-      - 127.0.0.1:7480:7480
+      # Compose has no optional ports, so the registry extends the console's port to a range.
+      - 127.0.0.1:7480${WITH_SCHEMA_REGISTRY:+-7481}:7480${WITH_SCHEMA_REGISTRY:+-7481}
     volumes: ["data:/var/lib/thalweg"]
     healthcheck:
       test:

@@ -2,6 +2,8 @@
 #   docker compose -f three-brokers.yaml up --wait
 # From this machine:      127.0.0.1:7400, 7500 and 7600, Kafka 127.0.0.1:9092 to 9094, console http://127.0.0.1:7480/
 # From another service:   broker-1:7400, broker-2:7400 and broker-3:7400, Kafka broker-1:19092 to broker-3:19092
+# Schema registry:        set WITH_SCHEMA_REGISTRY=1 in the shell or in .env (any value enables it), and use
+#                         http://127.0.0.1:7481, or http://broker-1:7481 from another service
 name: thalweg-three
 
 x-broker: &broker
@@ -29,12 +31,12 @@ x-environment: &environment
   THALWEG_LISTENER_EXTERNAL_BIND: 0.0.0.0:7403
   THALWEG_LISTENER_KAFKA_BIND: 0.0.0.0:9092
   THALWEG_LISTENER_KAFKA_INTERNAL_BIND: 0.0.0.0:19092
-  # Set 0.0.0.0:8081 for a schema registry at http://127.0.0.1:7481, or http://broker-1:8081 from another service.
-  THALWEG_LISTENER_REGISTRY_BIND: ""
+  THALWEG_LISTENER_REGISTRY_BIND: "${WITH_SCHEMA_REGISTRY:+0.0.0.0:7481}"
   THALWEG_CONSOLE_CHANGES: anywhere
   THALWEG_SHUTDOWN_TIMEOUT: 10s
 
 # Without 127.0.0.1 in the ports, everyone on the network could read and delete the data.
+# Compose has no optional ports, so the registry extends the console's port to a range.
 services:
   broker-1:
     <<: *broker
@@ -45,7 +47,10 @@ services:
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: 127.0.0.1:7400
       THALWEG_LISTENER_KAFKA_ADVERTISED: 127.0.0.1:9092
       THALWEG_LISTENER_KAFKA_INTERNAL_ADVERTISED: broker-1:19092
-    ports: ["127.0.0.1:7400:7403", "127.0.0.1:9092:9092", "127.0.0.1:7480:7480", "127.0.0.1:7481:8081"]
+    ports:
+      - 127.0.0.1:7400:7403
+      - 127.0.0.1:9092:9092
+      - 127.0.0.1:7480${WITH_SCHEMA_REGISTRY:+-7481}:7480${WITH_SCHEMA_REGISTRY:+-7481}
     volumes: ["data-1:/var/lib/thalweg"]
 
   broker-2:
@@ -57,7 +62,10 @@ services:
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: 127.0.0.1:7500
       THALWEG_LISTENER_KAFKA_ADVERTISED: 127.0.0.1:9093
       THALWEG_LISTENER_KAFKA_INTERNAL_ADVERTISED: broker-2:19092
-    ports: ["127.0.0.1:7500:7403", "127.0.0.1:9093:9092", "127.0.0.1:7580:7480", "127.0.0.1:7581:8081"]
+    ports:
+      - 127.0.0.1:7500:7403
+      - 127.0.0.1:9093:9092
+      - 127.0.0.1:7580${WITH_SCHEMA_REGISTRY:+-7581}:7480${WITH_SCHEMA_REGISTRY:+-7481}
     volumes: ["data-2:/var/lib/thalweg"]
 
   broker-3:
@@ -69,7 +77,10 @@ services:
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: 127.0.0.1:7600
       THALWEG_LISTENER_KAFKA_ADVERTISED: 127.0.0.1:9094
       THALWEG_LISTENER_KAFKA_INTERNAL_ADVERTISED: broker-3:19092
-    ports: ["127.0.0.1:7600:7403", "127.0.0.1:9094:9092", "127.0.0.1:7680:7480", "127.0.0.1:7681:8081"]
+    ports:
+      - 127.0.0.1:7600:7403
+      - 127.0.0.1:9094:9092
+      - 127.0.0.1:7680${WITH_SCHEMA_REGISTRY:+-7681}:7480${WITH_SCHEMA_REGISTRY:+-7481}
     volumes: ["data-3:/var/lib/thalweg"]
 
 volumes:

@@ -128,7 +128,7 @@ step "the same command on the network of the host listens on loopback only"
 up "$(jq '{services: {shared: {image, command, network_mode: "host"}}}' <<<"$run")"
 expect 0 healthy thalweg cluster health
 listening=$(ss -Hltnp | awk '/"java"/ { print $4 }')
-[ "$(grep -cE '127\.0\.0\.1]?:' <<<"$listening")/$(wc -l <<<"$listening")" = 5/5 ] || fail "the broker listens on: $listening"
+[ "$(grep -cE '127\.0\.0\.1]?:' <<<"$listening")/$(wc -l <<<"$listening")" = 6/6 ] || fail "the broker listens on: $listening"
 down
 
 step one-broker.yaml
@@ -142,10 +142,11 @@ has_records inside thalweg thalweg -b thalweg:7403 "${consume[@]}"
 down
 
 step three-brokers.yaml
-project=$(docker-compose -f "$checkout/deploy/compose/three-brokers.yaml" config --format json)
+project=$(WITH_SCHEMA_REGISTRY=1 docker-compose -f "$checkout/deploy/compose/three-brokers.yaml" config --format json)
 up "$project"
 await 60 thalweg cluster health
 use
+[ "$(curl -sS --max-time 60 http://127.0.0.1:7581/subjects)" = '[]' ] || fail "the schema registry does not respond"
 has_records neighbor_kcat -b broker-1:19092 -t orders -C -e -q
 stop broker-1
 has_records thalweg -b 127.0.0.1:7500 "${consume[@]}"

@@ -13,16 +13,16 @@ import java.util.Map;
 import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Each broker of the Compose files serves Kafka clients on the host and in other containers. */
 final class ComposeFilesTest {
 
     @ParameterizedTest
-    @ValueSource(strings = {"one-broker.yaml", "three-brokers.yaml"})
-    void shouldAdvertiseAReachableKafkaAddressInEachNetwork(String file) throws Exception {
-        JsonNode project = new StrictYaml().tree(Files.readString(Path.of("../compose", file)));
+    @CsvSource({"one-broker.yaml,false", "one-broker.yaml,true", "three-brokers.yaml,false", "three-brokers.yaml,true"})
+    void shouldAdvertiseAReachableKafkaAddressInEachNetwork(String file, boolean registry) throws Exception {
+        JsonNode project = new StrictYaml().tree(Files.readString(Path.of("../compose", file)).replaceAll("\\$\\{WITH_SCHEMA_REGISTRY:\\+(.*?)}", registry ? "$1" : ""));
 
         for (var service : project.get("services").properties()) {
             Map<String, String> environment = new HashMap<>();
@@ -43,7 +43,9 @@ final class ComposeFilesTest {
 
             assertThat(service.getValue().get("ports").toString())
                     .contains(host.advertised() + ":" + host.bind().port());
-            assertThat(settings.listeners().registry() != null).isEqualTo(file.equals("one-broker.yaml"));
+            assertThat(settings.listeners().registry() != null).isEqualTo(registry);
+            assertThat(service.getValue().get("ports")).hasSize(3);
+            assertThat(service.getValue().get("ports").get(2).asString()).endsWith(registry ? "81:7480-7481" : "80:7480");
             assertThat(internal.bind()).hasToString("0.0.0.0:19092");
             assertThat(internal.advertised()).hasToString(service.getKey() + ":19092");
         }
