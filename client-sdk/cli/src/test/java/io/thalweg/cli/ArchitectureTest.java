@@ -38,7 +38,7 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.net",
                         "io.thalweg.broker.net.certificate",
                         "io.thalweg.broker.quarantine",
-"io.thalweg.broker.record",
+                        "io.thalweg.broker.record",
                         "io.thalweg.broker.share",
                         "io.thalweg.objectstore",
                         "io.thalweg.stream.deadline",

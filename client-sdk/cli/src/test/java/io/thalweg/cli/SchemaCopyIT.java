@@ -1,8 +1,5 @@
 package io.thalweg.cli;
 
-import org.junit.jupiter.api.TestMethodOrder;
-import org.junit.jupiter.api.MethodOrderer;
-import org.junit.jupiter.api.Order;
 import static io.thalweg.client.api.schema.SchemaAdmin.GLOBAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -34,8 +31,11 @@ import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.MethodOrderer;
+import org.junit.jupiter.api.Order;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
+import org.junit.jupiter.api.TestMethodOrder;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -243,7 +243,8 @@ final class SchemaCopyIT {
             int id = register(kind + ".excluded-value", "Excluded", kind).id();
             send(kind + ".dead", id);
 
-            CommandRun.of(mirror(kind, kind + ".dead --exclude */* --until-end", login)).ended(0, "\"records\":1");
+            CommandRun.of(mirror(kind, kind + ".dead --exclude */* --until-end", login))
+                    .ended(0, "\"records\":1");
 
             assertThat(copy.exportSchemas("").join().highestId()).as(kind).isEqualTo(id);
         }
@@ -254,33 +255,48 @@ final class SchemaCopyIT {
         fill("team");
         register("hidden-value", "Hidden", "a");
         Path reader = profile(source, directory.resolve("reader"), "--topic team --operation read");
-        Path writer = profile(target, directory.resolve("writer"), "--cluster --operation alter",
-                "--topic team --prefix --operation all", "--group thalweg-copy --prefix --operation read");
+        Path writer = profile(
+                target,
+                directory.resolve("writer"),
+                "--cluster --operation alter",
+                "--topic team --prefix --operation all",
+                "--group thalweg-copy --prefix --operation read,delete");
         Path store = directory.resolve("store");
         String note = "may not describe, and these are omitted";
 
         runAs(reader, "backup create --without-access", store).ended(0, note);
         runAs(writer, "backup restore --prefix team-", store).ended(0);
         assertCopied("team-value", "team-team-value");
-        assertThat(copy.resolve(original.get("team-value", 3).join().id()).join().dependencies()).hasSize(2);
+        assertThat(copy.resolve(original.get("team-value", 3).join().id())
+                        .join()
+                        .dependencies())
+                .hasSize(2);
 
         // The target's subjects that the user cannot see keep their rules.
         original.setCompatibility(GLOBAL, Compatibility.NONE).join();
         original.setCompatibility("shared/unit", Compatibility.NONE).join();
         copy.setCompatibility("shared/unit", Compatibility.FULL).join();
-        CommandRun.of(CopiedCluster.arguments("mirror --until-end --from", reader, "--to", writer)).ended(0, note);
+        CommandRun.of(CopiedCluster.arguments("mirror --until-end --from", reader, "--to", writer))
+                .ended(0, note);
         original.setCompatibility(GLOBAL, null).join();
         assertCopied("team-value", "team-value");
         assertThat(target.records("team", 0)).isEqualTo(source.records("team", 0));
-        assertThat(source.run("backup create --without-access --topic team", store).ended(0).err()).doesNotContain(note);
+        assertThat(source.run("backup create --without-access --topic team", store)
+                        .ended(0)
+                        .err())
+                .doesNotContain(note);
         runAs(writer, "backup restore --topic team --prefix team2-", store).ended(0, "shared/unit are not copied");
         assertThat(copy.config(GLOBAL).join().compatibility()).isNull();
         assertThat(copy.config("shared/unit").join().compatibility()).isEqualTo(Compatibility.FULL);
 
-        Path file = Files.writeString(directory.resolve("team.yaml"), runAs(writer, "export").ended(0, note, "team-value").out());
+        Path file = Files.writeString(
+                directory.resolve("team.yaml"),
+                runAs(writer, "export").ended(0, note, "team-value").out());
         runAs(writer, "apply -o json -f", file).ended(0, "\"changes\":[]");
-        runAs(writer, "apply --yes -f", Files.writeString(file, "topics: [{name: team3, partitions: 1}]")).ended(0);
-        runAs(writer, "apply --yes -f", Files.writeString(file, "schemas: [{subject: other, compatibility: none}]")).ended(4, "other");
+        runAs(writer, "apply --yes -f", Files.writeString(file, "topics: [{name: team3, partitions: 1}]"))
+                .ended(0);
+        runAs(writer, "apply --yes -f", Files.writeString(file, "schemas: [{subject: other, compatibility: none}]"))
+                .ended(4, "other");
     }
 
     /** Creates a user with these ACLs, and returns its profile. */
@@ -290,11 +306,14 @@ final class SchemaCopyIT {
         Stream.of(acls).forEach(acl -> cluster.run("acl allow team " + acl).ended(0));
         return Files.writeString(
                 Path.of(cluster.name()).resolveSibling("team.properties"),
-                Files.readString(Path.of(cluster.name())).replaceAll("(?m)^token.file.*$", "") + "\ntoken.file=" + file + ".token\n");
+                Files.readString(Path.of(cluster.name())).replaceAll("(?m)^token.file.*$", "") + "\ntoken.file=" + file
+                        + ".token\n");
     }
 
     private static CommandRun runAs(Path profile, String words, Object... more) {
-        return CommandRun.of(CopiedCluster.arguments(words, Stream.concat(Stream.of(more), Stream.of("--profile", profile)).toArray()));
+        return CommandRun.of(CopiedCluster.arguments(
+                words,
+                Stream.concat(Stream.of(more), Stream.of("--profile", profile)).toArray()));
     }
 
     @Test
@@ -345,7 +364,10 @@ final class SchemaCopyIT {
         Files.writeString(file, yaml.replace("int32", "string").replace("full", "none"));
         target.run("apply --yes -f", file).ended(0);
         assertThat(copy.versions("item-value", false).join()).hasSize(2);
-        Files.writeString(file, yaml.replace("schemas:", "schemas:\n  - {subject: unit-value, compatibility: none, schema: '\"int\"'}"));
+        Files.writeString(
+                file,
+                yaml.replace(
+                        "schemas:", "schemas:\n  - {subject: unit-value, compatibility: none, schema: '\"int\"'}"));
         target.run("apply -f", file).ended(0, "a newer version than the schema of line 3");
 
         Files.writeString(file, yaml.replace("= 2;", "="));

@@ -22,7 +22,9 @@ final class ComposeFilesTest {
     @ParameterizedTest
     @CsvSource({"one-broker.yaml,false", "one-broker.yaml,true", "three-brokers.yaml,false", "three-brokers.yaml,true"})
     void shouldAdvertiseAReachableKafkaAddressInEachNetwork(String file, boolean registry) throws Exception {
-        JsonNode project = new StrictYaml().tree(Files.readString(Path.of("../compose", file)).replaceAll("\\$\\{WITH_SCHEMA_REGISTRY:\\+(.*?)}", registry ? "$1" : ""));
+        JsonNode project = new StrictYaml()
+                .tree(Files.readString(Path.of("../compose", file))
+                        .replaceAll("\\$\\{WITH_SCHEMA_REGISTRY:\\+(.*?)}", registry ? "$1" : ""));
 
         for (var service : project.get("services").properties()) {
             Map<String, String> environment = new HashMap<>();
@@ -45,7 +47,8 @@ final class ComposeFilesTest {
                     .contains(host.advertised() + ":" + host.bind().port());
             assertThat(settings.listeners().registry() != null).isEqualTo(registry);
             assertThat(service.getValue().get("ports")).hasSize(3);
-            assertThat(service.getValue().get("ports").get(2).asString()).endsWith(registry ? "81:7480-7481" : "80:7480");
+            assertThat(service.getValue().get("ports").get(2).asString())
+                    .endsWith(registry ? "81:7480-7481" : "80:7480");
             assertThat(internal.bind()).hasToString("0.0.0.0:19092");
             assertThat(internal.advertised()).hasToString(service.getKey() + ":19092");
         }

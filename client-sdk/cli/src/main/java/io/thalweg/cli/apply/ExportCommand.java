@@ -1,9 +1,9 @@
 package io.thalweg.cli.apply;
 
-import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
+import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.StoredQueues;
 import io.thalweg.cli.copy.Workers;

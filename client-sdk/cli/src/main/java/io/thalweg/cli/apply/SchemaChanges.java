@@ -104,7 +104,10 @@ final class SchemaChanges {
         SchemaVersion existing = resolved ? unlessMissing(registry.find(subject, schema.get())) : null;
         if (existing != null) {
             if (growing.contains(subject)) {
-                plan.warn(subject, "an earlier entry is missing or deleted, and will become a newer version than the schema of line " + entry.line());
+                plan.warn(
+                        subject,
+                        "an earlier entry is missing or deleted, and will become a newer version than the schema of line "
+                                + entry.line());
             }
             version.complete(existing);
             return;

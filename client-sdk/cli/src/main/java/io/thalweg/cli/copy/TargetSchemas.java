@@ -1,7 +1,5 @@
 package io.thalweg.cli.copy;
 
-import java.util.stream.Collectors;
-import io.thalweg.client.api.ErrorReason;
 import static io.thalweg.client.api.schema.SchemaAdmin.GLOBAL;
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
@@ -10,6 +8,7 @@ import io.thalweg.cli.copy.SchemaSource.VersionKey;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.Compatibility;
 import io.thalweg.client.api.schema.SchemaAdmin;
@@ -23,6 +22,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.stream.Collectors;
 
 /**
  * Imports the selected subjects of a registry into the target, with their ids and version numbers. A referenced version
@@ -173,7 +173,9 @@ public final class TargetSchemas {
         boolean partial = new ClusterSchemas(target).hasHiddenSubjects();
         subjects.forEach((name, source) -> {
             SubjectSummary own = present.get(name);
-            boolean unused = own == null ? mirrors || !partial || maySetUp(name, source) : own.versions() == 0 && own.compatibility() == null && own.mode() == null;
+            boolean unused = own == null
+                    ? mirrors || !partial || maySetUp(name, source)
+                    : own.versions() == 0 && own.compatibility() == null && own.mode() == null;
             // A subject's own READWRITE would override the global IMPORT.
             boolean withMode = mirrors ? source.mode() == SchemaMode.READONLY : source.mode() != SchemaMode.IMPORT;
             settings.put(
@@ -199,7 +201,8 @@ public final class TargetSchemas {
             if (e.reason() != ErrorReason.FORBIDDEN) {
                 throw e;
             }
-            report.note("the level and mode of subject " + Words.printable(name) + " are not copied: " + e.getMessage());
+            report.note(
+                    "the level and mode of subject " + Words.printable(name) + " are not copied: " + e.getMessage());
             return false;
         }
     }
@@ -208,9 +211,10 @@ public final class TargetSchemas {
     private SubjectSummary globalSettings(SchemaIndex index, Map<String, SubjectSummary> present, boolean partial) {
         SubjectSummary own = requireNonNull(present.get(GLOBAL));
         SubjectSummary source = index.subjects().getOrDefault(GLOBAL, SubjectSummary.forImport(GLOBAL, null, null, 0));
-        boolean adopts = !partial && (mirrors
-                ? index.subjects().keySet().containsAll(present.keySet())
-                : present.size() == 1 && own.compatibility() == null);
+        boolean adopts = !partial
+                && (mirrors
+                        ? index.subjects().keySet().containsAll(present.keySet())
+                        : present.size() == 1 && own.compatibility() == null);
         if (!adopts && level(source) != level(own)) {
             report.note("the global compatibility level " + level(source) + " is not copied, because the target's"
                     + " registry is already in use with " + level(own));

@@ -167,7 +167,9 @@ public final class MirrorCommand implements Callable<Integer> {
             MirroredSchemas schemas = options.withSchemas()
                     ? new MirroredSchemas(
                             new ClusterSchemas(reader.schemas()),
-                            TargetSchemas.forMirror(writer.schemas(), topics, report), !untilEnd, report::note)
+                            TargetSchemas.forMirror(writer.schemas(), topics, report),
+                            !untilEnd,
+                            report::note)
                     : null;
             var mirror = new Mirror(source, target, readers, schemas, topics, rules, report, terminal);
             if (untilEnd) {

@@ -1,6 +1,5 @@
 package io.thalweg.cli.mirror;
 
-import org.jspecify.annotations.Nullable;
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.CopyFailures;
 import io.thalweg.cli.copy.Losses;
@@ -18,6 +17,7 @@ import java.util.List;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /** Reads one log of the source from where its copy ends. For one thread at a time. */
 final class MirroredLog {

@@ -106,7 +106,8 @@ final class ConsumeCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--max must not be negative");
         }
         try (ThalwegClient client = cluster.connect("consume", rack)) {
-            RecordFormats formats = data.decoding(client.schemas(), topic, output.json() || format != null, terminal::note);
+            RecordFormats formats =
+                    data.decoding(client.schemas(), topic, output.json() || format != null, terminal::note);
             RecordWriter writer = RecordPrinter.of(output.json(), format, formats, terminal::note)::print;
             TopicDescription described = cluster.await(client.admin().describeTopic(topic));
             List<TopicPartition> wanted = TopicPartitions.select(

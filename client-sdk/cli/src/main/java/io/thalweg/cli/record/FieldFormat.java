@@ -44,7 +44,11 @@ public final class FieldFormat {
      * @param scripted whether a program reads the output, which must not change when a schema is registered
      */
     public static FieldFormat decoding(
-            @Nullable DataFormat chosen, boolean scripted, SchemaRegistry registry, String subject, Consumer<String> notes) {
+            @Nullable DataFormat chosen,
+            boolean scripted,
+            SchemaRegistry registry,
+            String subject,
+            Consumer<String> notes) {
         if (chosen == null && scripted) {
             return TEXT;
         }

@@ -8,7 +8,6 @@ import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.UUID;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -40,7 +39,7 @@ final class SchemaGateTest implements SchemaGate.Registry {
     }
 
     private static StoredBatch batch(Codec codec, long offset, int keyId, int valueId) {
-        var batch = new BatchBuilder(new BatchSeed(new UUID(1, 1), 0))
+        var batch = new BatchBuilder(new BatchSeed(1, 1, 0))
                 .codec(codec)
                 .add(data(keyId), data(valueId), 0)
                 .build();

@@ -87,8 +87,8 @@ final class KafkaPump implements AutoCloseable {
         Map<TopicPartition, KafkaReader.Chunk> chunks = read.chunks();
         try {
             if (schemas != null) {
-schemas.cover(chunks.values());
-}
+                schemas.cover(chunks.values());
+            }
             confirm(chunks.keySet());
         } catch (RetriableException e) {
             reader.stop(chunks.keySet());

@@ -1,14 +1,14 @@
 package io.thalweg.cli.mirror.kafka;
 
-import java.util.Map;
-import java.util.List;
-import java.util.HashMap;
-import java.util.Collection;
 import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.TargetSchemas;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Collection;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 

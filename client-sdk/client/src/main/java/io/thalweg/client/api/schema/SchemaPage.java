@@ -10,7 +10,8 @@ import java.util.List;
  * @param revision increases with every change of the registry
  * @param hasHiddenSubjects on the first page, whether the registry has subjects that the user may not describe
  */
-public record SchemaPage(List<SchemaVersion> versions, String nextPageToken, int highestId, long revision, boolean hasHiddenSubjects) {
+public record SchemaPage(
+        List<SchemaVersion> versions, String nextPageToken, int highestId, long revision, boolean hasHiddenSubjects) {
     public SchemaPage {
         versions = List.copyOf(versions);
     }

@@ -208,7 +208,8 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels) implements SchemaAdmi
                         SchemaMapping.toVersions(page.getVersionsList()),
                         page.getNextPageToken(),
                         page.getHighestId(),
-                        page.getRevision(), page.getHasHiddenSubjects()));
+                        page.getRevision(),
+                        page.getHasHiddenSubjects()));
     }
 
     @Override
@@ -234,7 +235,10 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels) implements SchemaAdmi
 
     @Override
     public CompletableFuture<Long> revision(boolean fresh) {
-        var request = ListSchemasRequest.newBuilder().setRevisionOnly(true).setFresh(fresh).build();
+        var request = ListSchemasRequest.newBuilder()
+                .setRevisionOnly(true)
+                .setFresh(fresh)
+                .build();
         return read(SchemaServiceGrpc.getListSchemasMethod(), request, ListSchemasResponse::getRevision);
     }
 
