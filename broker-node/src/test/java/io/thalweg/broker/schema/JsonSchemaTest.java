@@ -93,6 +93,16 @@ final class JsonSchemaTest {
                 .hasMessageContainingAll("#/properties/a", draft);
     }
 
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '"', textBlock = """
+            {'type':'record','name':'A','fields':[]} | set the schema type to AVRO.
+            {'type':'object'                         | expected close marker for Object
+            {'required':['a'}                        | expected ']'
+            """)
+    void shouldExplainCommonMistakes(String text, String ending) {
+        assertThatThrownBy(() -> parse(JSON, text)).hasMessageEndingWith(ending);
+    }
+
     @Test
     void shouldOpenNoUrlAndNoFile(@TempDir Path directory) throws Exception {
         Path file = Files.writeString(directory.resolve("other.json"), "false");

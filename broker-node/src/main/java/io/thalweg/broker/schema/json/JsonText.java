@@ -47,7 +47,9 @@ public final class JsonText {
             }
             TokenStreamLocation at = e.getLocation();
             String where = at == null ? "" : " at line " + at.getLineNr() + ", column " + at.getColumnNr();
-            throw SchemaException.invalid("Invalid JSON" + where + ": " + e.getOriginalMessage());
+            // Jackson describes the position of an unclosed bracket in terms of its own settings.
+            String cause = e.getOriginalMessage().replaceFirst(" \\([\\w ]+ at \\[Source: .*", "");
+            throw SchemaException.invalid("Invalid JSON" + where + ": " + cause);
         } catch (NumberFormatException e) {
             throw SchemaException.invalid("Invalid JSON: " + e.getMessage());
         }

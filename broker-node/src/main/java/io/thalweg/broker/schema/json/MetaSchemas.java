@@ -56,6 +56,10 @@ final class MetaSchemas {
     }
 
     static void validate(JsonNode document, Deadline deadline) {
+        if (document.path("type").asString("").equals("record")) {
+            throw SchemaException.invalid(
+                    "JSON Schema has no type 'record'. If this is an Avro schema, set the schema type to AVRO.");
+        }
         String draft = draftOf(document).getDialectId();
         Schema metaSchema = REGISTRY.getSchema(SchemaLocation.of(draft));
         ExecutionContext context =
