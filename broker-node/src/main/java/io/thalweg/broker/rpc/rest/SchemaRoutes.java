@@ -37,10 +37,12 @@ final class SchemaRoutes {
     }
 
     static CompletableFuture<?> find(RestCall call) {
+        SchemaDefinition schema = definition(call.body());
         var request = FindSchemaRequest.newBuilder()
                 .setSubject(call.subject())
-                .setSchema(definition(call.body()))
-                .setNormalize(call.flag("normalize"))
+                .setSchema(schema)
+                // Clients reprint a Protobuf file in their own order, for example with the oneofs last.
+                .setNormalize(call.flag("normalize") || schema.getType().equalsIgnoreCase("PROTOBUF"))
                 .setIncludeDeleted(call.flag("deleted"))
                 .setSerialized(call.serialized());
         return call.send(SchemaServiceGrpc.getFindSchemaMethod(), request.build())

@@ -219,6 +219,18 @@ final class RegistryPortIT {
     }
 
     @Test
+    void shouldFindAProtobufSchemaWhoseFieldsAClientReordered() {
+        String written = schema("syntax = 'proto3'; message M { oneof o { int32 a = 1; } int32 b = 2; }", PROTOBUF);
+        String reprinted = schema("syntax = 'proto3'; message M { int32 b = 2; oneof o { int32 a = 1; } }", PROTOBUF);
+        int id = register("reordered", written);
+
+        assertThat(id(other.send("POST /subjects/reordered?normalize=false", reprinted))).isEqualTo(id);
+
+        assertThat(register("reordered", reprinted)).isNotEqualTo(id);
+        assertThat(id(other.send("POST /subjects/reordered", written))).isEqualTo(id);
+    }
+
+    @Test
     void shouldAcceptAndReturnDescriptorsWithReferences() throws IOException {
         String references = "'references':[{'name':'money.proto','subject':'money','version':1}]";
         register("money", schema("syntax = 'proto3'; message Money { int64 cents = 1; }", PROTOBUF));
