@@ -224,7 +224,8 @@ final class RegistryPortIT {
         String reprinted = schema("syntax = 'proto3'; message M { int32 b = 2; oneof o { int32 a = 1; } }", PROTOBUF);
         int id = register("reordered", written);
 
-        assertThat(id(other.send("POST /subjects/reordered?normalize=false", reprinted))).isEqualTo(id);
+        assertThat(id(other.send("POST /subjects/reordered?normalize=false", reprinted)))
+                .isEqualTo(id);
 
         assertThat(register("reordered", reprinted)).isNotEqualTo(id);
         assertThat(id(other.send("POST /subjects/reordered", written))).isEqualTo(id);

@@ -188,7 +188,7 @@ final class ProduceCommand implements Callable<Integer> {
         return new CommandFailure(
                 ExitCode.ofRecords(cause.reason()),
                 cause.reason().name(),
-                Amount.count(delivery.failed()) + " records failed, from line " + delivery.firstLine() + " on: "
+                Amount.of(delivery.failed(), "record") + " failed, from line " + delivery.firstLine() + " on: "
                         + cause.getMessage() + "\n" + sent,
                 cause.remedy(),
                 cause.details());
