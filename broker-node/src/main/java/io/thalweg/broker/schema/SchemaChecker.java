@@ -15,6 +15,7 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /**
  * Parses and compares schemas for one task of the {@link SchemaPool}. All calls share the task's deadline, and throw
@@ -28,13 +29,30 @@ public final class SchemaChecker {
     static final int MAX_REFERENCED_CHARS = 2 * 1024 * 1024;
 
     private final Deadline deadline;
+    private final Consumer<SchemaFormat> beforeParsing;
 
     public SchemaChecker(Deadline deadline) {
+        this(deadline, format -> {});
+    }
+
+    SchemaChecker(Deadline deadline, Consumer<SchemaFormat> beforeParsing) {
         this.deadline = deadline;
+        this.beforeParsing = beforeParsing;
+    }
+
+    /** Loads the libraries of a format by parsing a small schema. */
+    static void loadLibraries(SchemaFormat format) {
+        Deadline none = () -> {};
+        switch (format) {
+            case AVRO -> AvroSchema.parse("\"int\"", Map.of(), none);
+            case PROTOBUF -> ProtobufSchema.parse("syntax = \"proto3\"; message M { int32 n = 1; }", Map.of(), none);
+            case JSON -> JsonSchema.parse("{\"type\":\"object\"}", Map.of(), none);
+        }
     }
 
     /** Parses a schema. A byte-order mark and the kind of line ending make no difference. */
     public ParsedSchema parse(SchemaSource source) {
+        beforeParsing.accept(source.format());
         deadline.check();
         String text = clean(source.text());
         checkSize(text, "The schema");

@@ -2,11 +2,14 @@ package io.thalweg.broker.schema;
 
 import io.thalweg.broker.schema.format.SchemaException;
 import io.thalweg.broker.schema.format.SchemaException.Kind;
+import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -27,6 +30,7 @@ public final class SchemaPool implements AutoCloseable {
 
     private final LongSupplier nanoClock;
     private final ThreadPoolExecutor threads;
+    private final Set<SchemaFormat> loadedFormats = ConcurrentHashMap.newKeySet();
 
     public SchemaPool(LongSupplier nanoClock) {
         this.nanoClock = nanoClock;
@@ -53,11 +57,21 @@ public final class SchemaPool implements AutoCloseable {
         if (threads.isShutdown() || expired(submittedNanos)) {
             throw busy();
         }
-        long startNanos = nanoClock.getAsLong();
+        var startNanos = new AtomicLong(nanoClock.getAsLong());
         try {
-            return task.apply(new SchemaChecker(() -> checkDeadline(startNanos)));
+            return task.apply(
+                    new SchemaChecker(() -> checkDeadline(startNanos.get()), format -> load(format, startNanos)));
         } catch (StackOverflowError overflow) {
             throw SchemaException.tooDeep();
+        }
+    }
+
+    /** Loading can take seconds on a busy broker, which is not the schema's fault, so it restarts the task's time. */
+    private void load(SchemaFormat format, AtomicLong startNanos) {
+        if (!loadedFormats.contains(format)) {
+            SchemaChecker.loadLibraries(format);
+            loadedFormats.add(format);
+            startNanos.set(nanoClock.getAsLong());
         }
     }
 

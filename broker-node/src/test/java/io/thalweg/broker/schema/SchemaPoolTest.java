@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -57,6 +58,23 @@ final class SchemaPoolTest {
         SchemaSource invalidAtTheEnd = source(JSON, "{'allOf':[" + "{},".repeat(1_000) + "1]}");
         try (SchemaPool pool = new SchemaPool(() -> nanos.addAndGet(100_000_000))) {
             assertFails(pool.submit(checker -> checker.parse(invalidAtTheEnd)), Kind.TOO_SLOW);
+        }
+    }
+
+    @Test
+    void shouldRestartTheTimeOnlyAtTheFirstUseOfAFormat() {
+        try (SchemaPool pool = new SchemaPool(nanos::get)) {
+            for (SchemaSource small :
+                    List.of(source(AVRO, "'int'"), source(JSON, "{}"), source(SchemaFormat.PROTOBUF, "message M {}"))) {
+                Function<SchemaChecker, ParsedSchema> late = checker -> {
+                    nanos.addAndGet(
+                            Duration.ofSeconds(SchemaPool.TIMEOUT_SECONDS + 1).toNanos());
+                    return checker.parse(small);
+                };
+
+                assertThat(pool.submit(late)).succeedsWithin(PATIENCE);
+                assertFails(pool.submit(late), Kind.TOO_SLOW);
+            }
         }
     }
 
