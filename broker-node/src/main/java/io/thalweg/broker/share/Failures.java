@@ -91,13 +91,15 @@ final class Failures {
 
     void released(UnfinishedRange range, Acknowledgement release, ShareTime now) {
         range.abandoned = false;
+        // Kafka's consumers release what they cannot deserialize. A native worker can unlock it instead.
+        range.excused &= release.claim() instanceof LockClaim.Member;
         int delayMillis = release.delayMillis().orElse(backoffMillis(range));
         fail(range, Math.min(delayMillis, ShareSettings.MAX_LOCK_MILLIS), release.message(), now);
     }
 
     /** Ends a lock whose worker has not reported an outcome. */
     void abandoned(UnfinishedRange range, boolean backOff, ShareTime now) {
-        range.abandoned = true;
+        range.abandoned |= !range.excused;
         fail(range, backOff ? backoffMillis(range) : 0, "The lock ended before the worker reported an outcome", now);
     }
 
@@ -110,8 +112,10 @@ final class Failures {
     }
 
     private void fail(UnfinishedRange range, int delayMillis, String message, ShareTime now) {
-        countFailure(range, message);
-        if (settings.deliveryLimit() > 0 && range.failures >= settings.deliveryLimit()) {
+        if (!range.excused) {
+            countFailure(range, message);
+        }
+        if (!range.excused && settings.deliveryLimit() > 0 && range.failures >= settings.deliveryLimit()) {
             giveUp(range, DyingRecord.Reason.DELIVERY_LIMIT, message);
         } else if (delayMillis <= 0) {
             unlocked(range);

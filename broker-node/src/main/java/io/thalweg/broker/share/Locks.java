@@ -46,6 +46,7 @@ final class Locks {
         for (UnfinishedRange range : chosen) {
             range.deliveries += range.deliveries < Integer.MAX_VALUE ? 1 : 0;
             range.member = member;
+            range.excused = false;
             range.unconfirmed = false;
             range.durationMillis = lockMillis;
             if (ticket == 0) {

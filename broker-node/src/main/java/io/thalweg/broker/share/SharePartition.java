@@ -333,6 +333,11 @@ public final class SharePartition {
         return locks.deliver(grant, now);
     }
 
+    /** The current locks will not count as failures if they expire, or if a Kafka consumer releases them. */
+    public void excuseLocks() {
+        ranges.in(State.LOCKED).forEach(range -> range.excused = true);
+    }
+
     /** Applies outcomes. Any offsets and claims are safe to pass. */
     public AckResults acknowledge(List<Acknowledgement> acknowledgements, ShareTime now) {
         advance(now);

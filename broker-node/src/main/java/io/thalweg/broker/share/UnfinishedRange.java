@@ -50,6 +50,9 @@ final class UnfinishedRange {
     boolean lockStored;
     /** Whether the lock is inherited and not yet renewed, so that the record may never have reached a worker. */
     boolean unconfirmed;
+
+    /** Whether the leader was without its lease during this delivery, so that a failure does not count. */
+    boolean excused;
     /** The holder of the lock; null for a native worker, and for a lock that an earlier owner has granted. */
     @Nullable
     String member;
@@ -101,6 +104,7 @@ final class UnfinishedRange {
         copy.abandoned = abandoned;
         copy.member = member;
         copy.unconfirmed = unconfirmed;
+        copy.excused = excused;
         copy.lockStored = lockStored;
         copy.reason = reason;
         copy.message = message;

@@ -29,6 +29,7 @@ final class OwnedState {
 
     private ShareFigures reported;
     private boolean closed;
+    private boolean leased = true;
     private long lastReceiveMillis;
     private int waitingWorkers;
 
@@ -87,6 +88,11 @@ final class OwnedState {
      */
     long step(PartitionPositions positions, Queue<ShareRequest<?>> arrived, Waiters waiters, boolean hasWorkers) {
         source.account();
+        if (leased && !positions.leased()) {
+            // Without the metadata quorum, workers may be unable to fetch or register their schemas.
+            partition.excuseLocks();
+        }
+        leased = positions.leased();
         partition.advance(context.now());
         source.update(positions);
         while (!arrived.isEmpty()) {

@@ -40,6 +40,8 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 import org.slf4j.LoggerFactory;
 
 final class ShareDeadLettersTest {
@@ -339,5 +341,44 @@ final class ShareDeadLettersTest {
         }
 
         assertThat(rig.deadLetters).hasSize(200);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"expiry", "release", "session end"})
+    void shouldNotCountADeliveryDuringWhichTheQuorumWasLost(String failure) {
+        LeaderRig rig = new LeaderRig(DEAD_LETTER_TOPIC, "dead", DELIVERY_LIMIT, "1");
+        rig.produce("a", "b");
+        Acquired jobs = failure.equals("expiry") ? rig.receive(2) : rig.fetch("member", 2, false);
+        rig.log.leased = false;
+        rig.advance(4_000);
+        rig.log.leased = true;
+
+        if (failure.equals("release")) {
+            var release = new Acknowledgement(
+                    0, 1, new LockClaim.Member("member"), ShareOutcome.RELEASE, OptionalInt.empty(), "");
+            rig.await(rig.leaders.acknowledge(KEY, List.of(release)));
+        } else if (failure.equals("session end")) {
+            rig.await(rig.leaders.releaseMember(KEY, "member", false));
+        }
+        rig.advance(2L * jobs.lockMillis());
+
+        assertThat(rig.deadLetters).isEmpty();
+        assertThat(LeaderRig.singles(rig.receive(2)))
+                .extracting(Acquired.Single::attempt)
+                .containsExactly(1, 1);
+        rig.advance(2L * jobs.lockMillis());
+        assertThat(rig.deadLetters).hasSize(2);
+    }
+
+    @Test
+    void shouldCountTheReleaseOfANativeWorkerWithoutAQuorum() {
+        LeaderRig rig = new LeaderRig(DEAD_LETTER_TOPIC, "dead", DELIVERY_LIMIT, "1");
+        rig.produce("a");
+        Acquired job = rig.receive(1);
+        rig.log.leased = false;
+
+        rig.ack(job, ShareOutcome.RELEASE);
+
+        assertThat(rig.deadLetters).hasSize(1);
     }
 }
