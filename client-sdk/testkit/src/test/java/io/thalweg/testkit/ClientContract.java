@@ -58,6 +58,9 @@ abstract class ClientContract {
 
     abstract void createCompacted(String name);
 
+    /** Creates a topic that validates the schema ids of keys and values. */
+    abstract void createValidated(String name);
+
     abstract SchemaRegistry schemas();
 
     abstract Producer<String, String> producer(
@@ -462,5 +465,25 @@ abstract class ClientContract {
         available.set(true);
         assertThat(values(consumer, 1)).containsExactly("2");
         assertFails(ErrorReason.DESERIALIZATION, () -> read(consumer, 1));
+    }
+
+    @Test
+    void shouldAcceptOnlyTheSchemaIdsOfAValidatedTopic() {
+        createValidated(topic);
+        var plain = producer(Serdes.string(), settings -> settings);
+        var foreign = producer(registered().subject(name -> name + "-other"), settings -> settings);
+        var valid = producer(registered(), settings -> settings);
+
+        assertFails(
+                ErrorReason.INVALID_REQUEST, () -> plain.send(topic, null, "1").join());
+        assertFails(
+                ErrorReason.INVALID_REQUEST,
+                () -> foreign.send(topic, null, "1").join());
+        assertFails(
+                ErrorReason.INVALID_REQUEST,
+                () -> valid.send(topic, "plain key", "1").join());
+
+        assertThat(valid.send(topic, null, "1").join().offset()).isZero();
+        assertThat(plain.send(topic, null, null).join().offset()).isOne();
     }
 }

@@ -25,6 +25,11 @@ final class FakeClientTest extends ClientContract {
     }
 
     @Override
+    void createValidated(String name) {
+        topics.create(name, 1).validateKeys(name).validateValues(name);
+    }
+
+    @Override
     void createCompacted(String name) {
         topics.createCompacted(name, 1);
     }

@@ -47,6 +47,16 @@ final class RealClientIT extends ClientContract {
     }
 
     @Override
+    void createValidated(String name) {
+        client.admin()
+                .createTopic(NewTopic.named(name)
+                        .partitions(1)
+                        .config("key.schema.validation", "id")
+                        .config("value.schema.validation", "id"))
+                .join();
+    }
+
+    @Override
     void createCompacted(String name) {
         client.admin()
                 .createTopic(NewTopic.named(name).partitions(1).config("cleanup.policy", "compact"))

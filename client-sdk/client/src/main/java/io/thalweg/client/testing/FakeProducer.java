@@ -189,6 +189,8 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
                     ErrorReason.RECORD_TOO_LARGE,
                     "a record of about " + send.raw().maxSize() + " bytes; at most " + largest + " can be sent");
         }
+        topics.checkSchemaId(send.record().topic() + "-key", send.raw().key());
+        topics.checkSchemaId(send.record().topic() + "-value", send.raw().value());
         Fault fault = faults.poll();
         if (fault == null) {
             return store(send);

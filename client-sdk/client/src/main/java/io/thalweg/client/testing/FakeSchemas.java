@@ -7,6 +7,7 @@ import io.thalweg.client.api.schema.SchemaDefinition;
 import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.schema.SchemaVersion;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
@@ -17,12 +18,16 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A schema registry in memory, for serdes. It does not parse schemas: two are equal if their texts are, and every
- * schema is compatible. Thread-safe.
+ * A schema registry in memory, for serdes. It does not parse schemas: two are equal if their texts are. It therefore
+ * cannot check compatibility, and logs a warning when a subject gets another version. Thread-safe.
  */
 public final class FakeSchemas implements SchemaRegistry {
+    private static final Logger LOG = LoggerFactory.getLogger(FakeSchemas.class);
+
     private final List<ResolvedSchema> schemas = new ArrayList<>();
     private final Map<String, List<SchemaVersion>> subjects = new HashMap<>();
     private boolean available = true;
@@ -53,6 +58,9 @@ public final class FakeSchemas implements SchemaRegistry {
             schemas.add(new ResolvedSchema(index + 1, schema, dependenciesOf(schema)));
         }
         List<SchemaVersion> versions = subjects.computeIfAbsent(subject, first -> new ArrayList<>());
+        if (!versions.isEmpty()) {
+            LOG.warn("FakeSchemas does not check the compatibility of {}; test it with ThalwegCluster", subject);
+        }
         var added = new SchemaVersion(subject, versions.size() + 1, index + 1, schema, false);
         versions.add(added);
         return added;
@@ -96,6 +104,23 @@ public final class FakeSchemas implements SchemaRegistry {
     public CompletableFuture<List<SchemaVersion>> versions(String subject, boolean includeDeleted) {
         return call(() -> List.copyOf(
                 Optional.ofNullable(subjects.get(subject)).orElseThrow(() -> missing("subject " + subject))));
+    }
+
+    /** Rejects a key or a value that does not start with an id of the subject. */
+    synchronized void requireId(String subject, byte[] data) {
+        boolean valid = data.length > Integer.BYTES
+                && data[0] == 0
+                && subjects.getOrDefault(subject, List.of()).stream()
+                        .anyMatch(
+                                version -> version.id() == ByteBuffer.wrap(data).getInt(1));
+        if (!valid) {
+            throw ThalwegException.of(
+                    ErrorReason.INVALID_REQUEST,
+                    "the topic requires a schema id of subject " + subject
+                            + "; use a serde that registers its schema there",
+                    Map.of("subject", subject),
+                    null);
+        }
     }
 
     private static ThalwegException missing(String what) {

@@ -28,6 +28,7 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.Function;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 
 /**
  * In-memory topics and groups, shared by the fake producers and consumers that this object creates. Records are stored
@@ -41,6 +42,7 @@ public final class FakeTopics {
     private final FakeSchemas schemas = new FakeSchemas();
     private final Map<String, List<FakeLog>> topics = new ConcurrentSkipListMap<>();
     private final Set<String> compacted = ConcurrentHashMap.newKeySet();
+    private final Set<String> validatedSubjects = ConcurrentHashMap.newKeySet();
     private final Map<String, FakeGroup> groups = new ConcurrentHashMap<>();
 
     private final Map<String, FakeQueue> queues = new ConcurrentHashMap<>();
@@ -80,6 +82,28 @@ public final class FakeTopics {
     /** Adds a topic that rejects records without a key, as a compacted topic does. It keeps superseded records. */
     public FakeTopics createCompacted(String topic, int partitions) {
         return add(topic, partitions, true);
+    }
+
+    /** Makes an existing topic reject values without a schema id, as {@code value.schema.validation=id} does. */
+    public FakeTopics validateValues(String topic) {
+        return validate(topic, "-value");
+    }
+
+    /** Makes an existing topic reject keys without a schema id, as {@code key.schema.validation=id} does. */
+    public FakeTopics validateKeys(String topic) {
+        return validate(topic, "-key");
+    }
+
+    private FakeTopics validate(String topic, String suffix) {
+        logs(topic); // Fails if the topic does not exist.
+        validatedSubjects.add(topic + suffix);
+        return this;
+    }
+
+    void checkSchemaId(String subject, byte @Nullable [] data) {
+        if (data != null && validatedSubjects.contains(subject)) {
+            schemas.requireId(subject, data);
+        }
     }
 
     private synchronized FakeTopics add(String topic, int partitions, boolean compacts) {
