@@ -215,6 +215,44 @@ final class ListenerApplicationsIT {
         }
     }
 
+    /** Has a schema file. */
+    record Parcel(int grams) {}
+
+    static class Depot {
+        @ThalwegListener(topics = "goods", group = "packers", sendTo = "parcels")
+        Parcel pack(Parcel content) {
+            return new Parcel(content.grams() + 20);
+        }
+
+        @ThalwegListener(topics = "parcels", group = "scales", queue = "true", sendTo = "labels")
+        String weigh(Parcel parcel) {
+            return parcel.grams() + " g";
+        }
+    }
+
+    @Test
+    void shouldUseTheRegistryOfTheClusterIfItIsEnabled() {
+        topic("goods", "{\"grams\":500}");
+        topic("labels");
+        cluster.client()
+                .admin()
+                .createTopic(NewTopic.named("parcels").partitions(1).config("value.schema.validation", "id"))
+                .join();
+
+        try (var context = run(Depot.class, "--thalweg.schema-registry.enabled=true")) {
+            context.getBean(Depot.class);
+
+            assertThat(read("labels", 1)).containsExactly("520 g");
+            assertThat(cluster.client()
+                            .schemas()
+                            .get("parcels-value", 1)
+                            .join()
+                            .schema()
+                            .text())
+                    .contains("grams");
+        }
+    }
+
     static class Misspelt {
         @ThalwegListener(topics = "odrers", group = "misspelt")
         void on(String order) {}
