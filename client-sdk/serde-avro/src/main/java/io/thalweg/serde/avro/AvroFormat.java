@@ -69,8 +69,9 @@ final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
 
     private static Schema parse(ResolvedSchema resolved) {
         Schema.Parser parser = parser();
-        resolved.dependencies().forEach(each -> parser.parse(each.schema().text()));
-        return parser.parse(resolved.schema().text());
+        resolved.dependencies()
+                .forEach(each -> parser.parse(LegacySyntax.rewrite(each.schema().text())));
+        return parser.parse(LegacySyntax.rewrite(resolved.schema().text()));
     }
 
     @Override

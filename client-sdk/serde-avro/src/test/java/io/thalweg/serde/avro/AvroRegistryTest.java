@@ -102,4 +102,26 @@ final class AvroRegistryTest {
                 .hasMessageContaining("truncated");
         assertThatThrownBy(() -> serde(V1).serialize("staff", ada(V2))).hasMessageContaining("differs");
     }
+
+    @Test
+    void shouldReadAnImportedSchemaThatOnlyEarlierAvroVersionsAccept() {
+        String text = "{'type':'record','name':'Employee','fields':[{'name':'name','type':'string'},"
+                + "{'name':'reports','type':['null',{'type':'array','items':{'type':'Employee'}}]}]}";
+        registry.register("staff-value", new SchemaDefinition(SchemaType.AVRO, text.replace('\'', '"')))
+                .join();
+
+        assertThat(read(V1, new byte[] {0, 0, 0, 0, 1, 6, 'a', 'd', 'a', 0})).isEqualTo(ada(V1));
+    }
+
+    @Test
+    void shouldKeepTopicsAndIdsApartInOneSerde() {
+        var serde = serde(V2);
+        byte[] older = serde(V1).serialize("staff", ada(V1));
+        byte[] newer = serde.serialize("staff", ada(V2));
+        serde.serialize("alumni", ada(V2));
+
+        assertThat(registry.versions("alumni-value", false).join()).hasSize(1);
+        assertThat(serde.deserialize("staff", ByteBuffer.wrap(newer))).isEqualTo(ada(V2));
+        assertThat(serde.deserialize("staff", ByteBuffer.wrap(older))).isEqualTo(ada(V2));
+    }
 }
