@@ -42,6 +42,14 @@ public final class RegistrySerde<T> implements Serde<T> {
     private final Map<Integer, Deserializer<T>> readers = new ConcurrentHashMap<>();
     private final Map<String, Deserializer<T>> plainReaders = new ConcurrentHashMap<>();
 
+    // Most serdes use one topic and one id, and then need no lookup. The records are immutable, so races are harmless.
+    private @Nullable TopicWriter<T> newestWriter;
+    private @Nullable IdReader<T> newestReader;
+
+    private record TopicWriter<T>(String topic, Serializer<T> writer) {}
+
+    private record IdReader<T>(int id, Deserializer<T> reader) {}
+
     private RegistrySerde(
             SchemaRegistry registry,
             SchemaFormat<T> format,
@@ -97,7 +105,8 @@ public final class RegistrySerde<T> implements Serde<T> {
 
     @Override
     public byte[] serialize(String topic, T value) {
-        Serializer<T> writer = writers.get(topic);
+        TopicWriter<T> newest = newestWriter;
+        Serializer<T> writer = newest != null && newest.topic().equals(topic) ? newest.writer() : writers.get(topic);
         return (writer != null ? writer : loadWriter(topic)).serialize(topic, value);
     }
 
@@ -109,7 +118,8 @@ public final class RegistrySerde<T> implements Serde<T> {
         }
         int stored = data.getInt(start + 1);
         int id = data.order().equals(ByteOrder.BIG_ENDIAN) ? stored : Integer.reverseBytes(stored);
-        Deserializer<T> reader = readers.get(id);
+        IdReader<T> newest = newestReader;
+        Deserializer<T> reader = newest != null && newest.id() == id ? newest.reader() : readers.get(id);
         return (reader != null ? reader : loadReader(id)).deserialize(topic, data.position(start + HEADER_BYTES));
     }
 
@@ -121,7 +131,9 @@ public final class RegistrySerde<T> implements Serde<T> {
         int id = versionOf(subjectOf(topic), format.definition(this::versionOf)).id();
         byte[] header = new byte[HEADER_BYTES];
         ByteBuffer.wrap(header).put(MAGIC).putInt(id);
-        return cache(writers, topic, format.writer(header));
+        Serializer<T> writer = format.writer(header);
+        newestWriter = new TopicWriter<>(topic, writer);
+        return cache(writers, topic, writer);
     }
 
     private SchemaVersion versionOf(String subject, SchemaDefinition schema) {
@@ -144,7 +156,9 @@ public final class RegistrySerde<T> implements Serde<T> {
                 throw new IllegalArgumentException(
                         "its type is " + writer.schema().type() + ", not " + format.type());
             }
-            return cache(readers, id, format.reader(writer));
+            Deserializer<T> reader = format.reader(writer);
+            newestReader = new IdReader<>(id, reader);
+            return cache(readers, id, reader);
         } catch (RuntimeException e) {
             // The schema of an id never changes, so the failure is cached too.
             return cache(readers, id, (topic, data) -> {

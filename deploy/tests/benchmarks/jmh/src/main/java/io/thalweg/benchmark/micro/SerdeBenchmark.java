@@ -49,7 +49,9 @@ public class SerdeBenchmark {
     public boolean registry;
 
     private Case<?> measured = new Case<>(Serdes.string(), "");
-    private byte[] bytes = new byte[0];
+
+    /** Reused and backed by an accessible array, as the buffer of a consumer is. */
+    private ByteBuffer bytes = ByteBuffer.allocate(0);
 
     /** Creates the serde, and fills its caches. */
     @Setup
@@ -59,7 +61,7 @@ public class SerdeBenchmark {
             case "protobuf" -> protobuf();
             default -> json();
         };
-        bytes = serialize();
+        bytes = ByteBuffer.wrap(serialize());
         if (!measured.value().equals(deserialize())) {
             throw new IllegalStateException("the serde does not read what it wrote");
         }
@@ -110,6 +112,6 @@ public class SerdeBenchmark {
 
     @Benchmark
     public @Nullable Object deserialize() {
-        return measured.serde().deserialize(TOPIC, ByteBuffer.wrap(bytes).asReadOnlyBuffer());
+        return measured.serde().deserialize(TOPIC, bytes.clear());
     }
 }
