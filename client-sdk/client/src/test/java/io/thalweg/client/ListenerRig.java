@@ -32,6 +32,7 @@ import org.awaitility.core.ConditionFactory;
 final class ListenerRig implements AutoCloseable {
     static final Duration NEVER = Duration.ofHours(1);
 
+    final DeadlineClock clock = new DeadlineClock();
     final FakeCluster cluster;
     final ThalwegClient client;
     final Producer<String, String> producer;
@@ -46,7 +47,7 @@ final class ListenerRig implements AutoCloseable {
         client = ThalwegClient.builder()
                 .bootstrap(cluster.bootstrap())
                 .connectTimeout(NEVER)
-                .connect();
+                .connect(clock::nanos);
         producer = client.producer(Serdes.string(), Serdes.string()).build();
         observer =
                 client.consumer(Serdes.bytes(), Serdes.bytes()).group("billing").build();

@@ -15,6 +15,8 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.schema.RegistrySerde;
 import io.thalweg.client.api.schema.SchemaFormat;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.client.fake.FakeCluster;
+import io.thalweg.client.testing.FakeProducer;
 import io.thalweg.client.testing.FakeSchemas;
 import io.thalweg.proto.v1.AckOutcome;
 import java.nio.charset.StandardCharsets;
@@ -137,15 +139,68 @@ final class RegistryOutageTest {
         assertThat(rig.cluster.queues().with(AckOutcome.UNLOCK)).isNotEmpty();
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldReturnAWaitingJobWhoseLockCannotBeRenewed(boolean forOutput) {
+        var invoices =
+                rig.client.<String, String>producer(Serdes.string(), serde()).build();
+        offer(forOutput ? "a" : framed("a"));
+
+        awaitOutage(listener("queue").start((record, out) -> out.send(invoices, "invoices", "k", "paid")));
+
+        assertUnlocksBeforeTheLockExpires();
+    }
+
     @Test
-    void shouldReturnAWaitingJobWhoseLockCannotBeRenewed() {
-        rig.cluster.queues().lockMillis(2_400);
-        rig.cluster.queues().refuse(AckOutcome.RENEW, ERROR_REASON_INVALID_REQUEST);
-        offer(framed("a"));
+    void shouldReturnAJobWhoseWorkerIsBlockedInACallToTheRegistry() throws Exception {
+        try (FakeCluster other = FakeCluster.start(1);
+                ThalwegClient client =
+                        other.client().requestTimeout(ListenerRig.NEVER).connect()) {
+            other.broker(1).stop();
+            var blocking = RegistrySerde.of(client.schemas(), SchemaFormat.json(Serdes.string(), "{}", List.of()));
+            offer("a");
 
-        listener("queue").start(rig::note);
+            listener("queue").concurrency(1).start((record, out) -> {
+                rig.note(record, out);
+                blocking.preload("invoices");
+            });
+            until(() -> rig.seen.size() == 1);
 
-        until(() -> !rig.cluster.queues().with(AckOutcome.UNLOCK).isEmpty());
+            assertUnlocksBeforeTheLockExpires();
+            until(() -> rig.seen.size() == 2);
+        }
+    }
+
+    /** The lock lasts an hour. */
+    private void assertUnlocksBeforeTheLockExpires() {
+        var queue = rig.cluster.queues();
+        int earlier = queue.applied().size();
+        queue.refuse(AckOutcome.RENEW, ERROR_REASON_INVALID_REQUEST);
+        rig.clock.advance(Duration.ofMinutes(25));
+        until(() -> queue.refusedAcks() == 1);
+        assertThat(queue.applied()).hasSize(earlier);
+
+        rig.clock.advance(Duration.ofMinutes(20));
+
+        until(() -> queue.applied().size() > earlier);
+        assertThat(queue.applied()).allMatch(ack -> ack.getOutcome() == AckOutcome.UNLOCK);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"group", "queue"})
+    void shouldNotRepeatLaterOutputWhileItWaits(String kind) {
+        var invoices =
+                rig.client.<String, String>producer(Serdes.string(), serde()).build();
+        var mails = FakeProducer.of(Serdes.string(), Serdes.string());
+        offer("a");
+
+        Listener listener = listener(kind).start((record, out) -> {
+            out.send(invoices, "invoices", "k", "paid");
+            out.send(mails, "mails", "k", "thanks");
+        });
+
+        assertRecovers(listener, 1);
+        assertThat(mails.sent()).hasSize(1);
     }
 
     @Test

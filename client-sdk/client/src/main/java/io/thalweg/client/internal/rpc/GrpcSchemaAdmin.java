@@ -16,6 +16,7 @@ import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.schema.SubjectSummary;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
+import io.thalweg.client.internal.runtime.cluster.RegistryCall;
 import io.thalweg.proto.v1.AlterSchemaConfigRequest;
 import io.thalweg.proto.v1.CheckSchemaRequest;
 import io.thalweg.proto.v1.DeleteSchemasRequest;
@@ -243,14 +244,15 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels) implements SchemaAdmi
     }
 
     private <Q, A, T> CompletableFuture<T> read(MethodDescriptor<Q, A> method, Q request, Function<A, T> mapping) {
-        return core.callbacks()
-                .handOver(core.onAny(broker -> call(broker, method, request)).thenApply(mapping));
+        return RegistryCall.of(
+                core.callbacks(),
+                core.onAny(broker -> call(broker, method, request)).thenApply(mapping));
     }
 
     private <Q, A, T> CompletableFuture<T> change(MethodDescriptor<Q, A> method, Q request, Function<A, T> mapping) {
-        return core.callbacks()
-                .handOver(core.changeOnAny(broker -> call(broker, method, request))
-                        .thenApply(mapping));
+        return RegistryCall.of(
+                core.callbacks(),
+                core.changeOnAny(broker -> call(broker, method, request)).thenApply(mapping));
     }
 
     private <Q, A> CompletableFuture<A> call(BrokerAddress broker, MethodDescriptor<Q, A> method, Q request) {

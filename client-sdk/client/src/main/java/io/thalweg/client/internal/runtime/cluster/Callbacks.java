@@ -91,7 +91,10 @@ public final class Callbacks {
 
     /** A future for the user that completes as the inner one does. */
     public <T> CompletableFuture<T> handOver(CompletableFuture<T> inner) {
-        CompletableFuture<T> outer = new CompletableFuture<>();
+        return handOver(inner, new CompletableFuture<>());
+    }
+
+    <T> CompletableFuture<T> handOver(CompletableFuture<T> inner, CompletableFuture<T> outer) {
         inner.whenComplete((value, failure) -> run(() -> complete(outer, value, failure)));
         return outer;
     }

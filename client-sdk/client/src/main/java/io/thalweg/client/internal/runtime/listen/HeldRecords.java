@@ -86,13 +86,20 @@ final class HeldRecords implements QueueAcknowledger.Results {
 
     /** Renews the locks that are due, and interrupts the handlers whose locks have ended. */
     void renew(long nowNanos, QueueAcknowledger acknowledger) {
+        workers.delayedByRegistry().forEach(lock -> lock.delayedByRegistry = true);
+        Set<RecordLock> expiring = new HashSet<>();
         for (RecordLock lock : held) {
-            if (!lock.isHeld(nowNanos)) {
+            if (lock.delayedByRegistry && lock.isExpiring(nowNanos)) {
+                expiring.add(lock); // An expiry would count toward the delivery limit.
+            } else if (!lock.isHeld(nowNanos)) {
                 lose(lock);
             } else if (!lock.renewing && nowNanos - lock.renewAtNanos >= 0) {
                 lock.renewing = true;
                 acknowledger.add(lock, Outcome.RENEW, "");
             }
+        }
+        if (!expiring.isEmpty()) {
+            unlock(expiring, acknowledger);
         }
         if (!newlyLost.isEmpty()) {
             workers.interrupt(newlyLost);
@@ -117,7 +124,10 @@ final class HeldRecords implements QueueAcknowledger.Results {
                 "group {}: {} records did not finish within the drain time; they are interrupted and will be redelivered",
                 group,
                 held.size());
-        Set<RecordLock> abandoned = Set.copyOf(held);
+        unlock(Set.copyOf(held), acknowledger);
+    }
+
+    private void unlock(Set<RecordLock> abandoned, QueueAcknowledger acknowledger) {
         for (RecordLock lock : abandoned) {
             finish(lock, Outcome.UNLOCK, "", acknowledger);
             lock.lose();

@@ -233,8 +233,7 @@ public final class QueueProcessor<K, V> {
             outcomes.sent(task);
             finish(task, Outcome.UNLOCK);
         } else {
-            List<CompletableFuture<RecordMetadata>> results =
-                    task.unsent.stream().map(Send::start).toList();
+            List<CompletableFuture<RecordMetadata>> results = Send.startAll(task.unsent);
             CompletableFuture.allOf(results.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((done, failure) -> sent(task, results));
         }
@@ -261,6 +260,7 @@ public final class QueueProcessor<K, V> {
         String topic = task.unsent.get(0).record().topic();
         ThalwegException named = Failures.ofOutput(task.acknowledged, topic, failure);
         boolean hasDeadLetters = rules.get().hasDeadLetters();
+        task.outputAwaitsRegistry = failure.reason() == ErrorReason.REGISTRY_UNAVAILABLE;
         if (Failures.isSendFaultOfProcess(failure)) {
             stop(task, ErrorReason.HANDLER_FAILED, "has output that could not be sent", failure);
         } else if (Failures.isTemporary(failure)) {

@@ -22,6 +22,9 @@ public final class QueueTask {
     /** The last attempt found the schema registry unavailable, which the listener's health shows. */
     boolean awaitsRegistry;
 
+    /** The last send of {@link #unsent} found the schema registry unavailable. */
+    boolean outputAwaitsRegistry;
+
     /** When the task was received, or when it may run again. Guarded by {@link QueueWorkers}. */
     long readyNanos;
 

@@ -1,6 +1,7 @@
 package io.thalweg.client.internal.runtime.listen;
 
 import io.thalweg.client.internal.runtime.cluster.Clocks;
+import io.thalweg.client.internal.runtime.cluster.RegistryCall;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -168,17 +169,35 @@ final class QueueWorkers implements Dispatcher {
             if (all) {
                 surplus.addAll(urgent);
                 urgent.clear();
+                resends.removeIf(task -> task.awaitsRegistry && surplus.add(task));
             }
-            // An expired lock would count toward the delivery limit.
-            resends.removeIf(task -> task.awaitsRegistry
-                    && (paused || task.locks.stream().anyMatch(held -> held.isExpiring(nowNanos)))
-                    && surplus.add(task));
             if (stopped) {
                 surplus.addAll(resends);
                 resends.clear();
             }
         });
         return surplus;
+    }
+
+    /** Returns the records that wait for the schema registry, or for a worker that does. */
+    List<RecordLock> delayedByRegistry() {
+        return ask(() -> {
+            List<RecordLock> delayed = new ArrayList<>();
+            running.forEach((worker, task) -> {
+                if (RegistryCall.isBlocking(worker)) {
+                    delayed.addAll(task.locks);
+                }
+            });
+            if (!delayed.isEmpty()) {
+                urgent.forEach(task -> delayed.addAll(task.locks));
+            }
+            for (QueueTask task : resends) {
+                if (task.awaitsRegistry || task.outputAwaitsRegistry) {
+                    delayed.addAll(task.locks);
+                }
+            }
+            return delayed;
+        });
     }
 
     /** Interrupts the handlers that work on one of these records. */

@@ -24,6 +24,9 @@ public final class RecordLock {
     long renewAtNanos;
     boolean renewing;
 
+    /** The schema registry has delayed the record since the lock was last started. */
+    boolean delayedByRegistry;
+
     /** The record has its final outcome. */
     boolean finished;
 
@@ -57,6 +60,7 @@ public final class RecordLock {
         expiresNanos = nanos + duration;
         renewAtNanos = nanos + duration / 3;
         renewing = false;
+        delayedByRegistry = false;
     }
 
     long expiresNanos() {

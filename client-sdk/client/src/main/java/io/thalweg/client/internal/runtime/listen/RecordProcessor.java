@@ -215,8 +215,7 @@ final class RecordProcessor<K, V> {
         } else if (!queue.owns(task)) {
             queue.retry(task, Duration.ZERO); // It comes again only if the partition turns out to be ours.
         } else {
-            List<CompletableFuture<RecordMetadata>> outcomes =
-                    unsent.stream().map(Send::start).toList();
+            List<CompletableFuture<RecordMetadata>> outcomes = Send.startAll(unsent);
             CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new))
                     .whenComplete((done, failure) -> sent(task, outcomes));
         }

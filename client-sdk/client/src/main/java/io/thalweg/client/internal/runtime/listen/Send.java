@@ -6,15 +6,40 @@ import io.thalweg.client.api.producer.PreparedRecord;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.batching.RegistryFailures;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.produce.SerializedRecord;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /** A record and the producer that shall send it. */
 record Send<K, V>(Producer<K, V> producer, ProducerRecord<K, V> record) {
-    CompletableFuture<RecordMetadata> start() {
+    /**
+     * Starts the sends in order. Those after one that finds the schema registry unavailable fail with it. Otherwise
+     * each of them would wait for the registry too, or would be stored again in every retry.
+     */
+    static List<CompletableFuture<RecordMetadata>> startAll(List<Send<?, ?>> sends) {
+        List<CompletableFuture<RecordMetadata>> results = new ArrayList<>(sends.size());
+        CompletableFuture<RecordMetadata> last = null;
+        for (Send<?, ?> send : sends) {
+            if (last == null || !isRegistryOutage(last)) {
+                last = send.start();
+            }
+            results.add(last);
+        }
+        return results;
+    }
+
+    private static boolean isRegistryOutage(CompletableFuture<RecordMetadata> result) {
+        return result.isCompletedExceptionally()
+                && result.handle((stored, failure) -> RegistryFailures.outage(failure) != null)
+                        .join();
+    }
+
+    private CompletableFuture<RecordMetadata> start() {
         try {
             return producer.send(record);
         } catch (RuntimeException e) {

@@ -80,7 +80,13 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             raw = serializer.serialize(record);
             reserve(raw);
         } catch (ThalwegException e) {
-            loop.fail(future, e);
+            if (e.reason() == ErrorReason.REGISTRY_UNAVAILABLE) {
+                // The caller must see this before its next send, which would block again.
+                meters.failed(1, e);
+                future.completeExceptionally(e);
+            } else {
+                loop.fail(future, e);
+            }
             return future;
         }
         enqueue(

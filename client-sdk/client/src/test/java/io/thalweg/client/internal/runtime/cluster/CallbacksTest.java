@@ -3,6 +3,7 @@ package io.thalweg.client.internal.runtime.cluster;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.junit.jupiter.api.Test;
@@ -44,5 +45,16 @@ final class CallbacksTest {
         callbacks.stop();
 
         assertThat(future).isCompletedWithValue("done");
+    }
+
+    @Test
+    void shouldCompleteARegistryCallForWhichACallbackWaits() throws Exception {
+        var serde = new FutureTask<>(() -> RegistryCall.of(callbacks, CompletableFuture.completedFuture("schema"))
+                .thenApply(String::length)
+                .get());
+
+        callbacks.run(serde);
+
+        assertThat(serde.get(10, TimeUnit.SECONDS)).isEqualTo(6);
     }
 }
