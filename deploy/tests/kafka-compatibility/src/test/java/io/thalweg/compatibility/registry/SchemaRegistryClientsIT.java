@@ -140,24 +140,11 @@ final class SchemaRegistryClientsIT {
     }
 
     private static Program python() {
-        Path installed = Scratch.path("registry-python");
-        if (!Files.exists(installed)) {
-            assumeTrue(
-                    Program.of(PYTHON, "-c", "import confluent_kafka, google.protobuf, jsonschema, pip, requests")
-                            .works(),
-                    "needs python3-confluent-kafka, -protobuf, -jsonschema, -pip and -requests");
-            Program.of(
-                            PYTHON,
-                            "-m",
-                            "pip",
-                            "install",
-                            "--target",
-                            installed,
-                            "-r",
-                            PROGRAMS.resolve("requirements.txt"))
-                    .run();
-        }
-        return Program.of("env", "PYTHONPATH=" + installed, PYTHON, "-X", "utf8", PROGRAMS.resolve("employees.py"));
+        assumeTrue(
+                Program.of(PYTHON, "-c", "import confluent_kafka, fastavro, google.protobuf, jsonschema, requests")
+                        .works(),
+                "needs python3-confluent-kafka, -protobuf, -jsonschema and -requests, and fastavro in PYTHONPATH");
+        return Program.of(PYTHON, "-X", "utf8", PROGRAMS.resolve("employees.py"));
     }
 
     private static Program node() throws IOException {
