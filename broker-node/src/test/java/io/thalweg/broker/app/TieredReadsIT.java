@@ -93,6 +93,11 @@ final class TieredReadsIT {
                 } else {
                     producer.abortTransaction();
                 }
+                // The next transaction could overtake this marker, and the tests rely on its offset.
+                long end = (first / 30 + 1) * 31L;
+                TestCluster.soon(
+                        () -> assertThat(client.fetch(topic, 0, end - 1).getHighWatermark())
+                                .isEqualTo(end));
             }
         }
         TestCluster.soon(() -> assertThat(offset(OffsetSpec.earliestLocal())).isGreaterThan(RECORDS));

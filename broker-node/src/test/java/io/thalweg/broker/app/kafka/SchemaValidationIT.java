@@ -1,5 +1,6 @@
 package io.thalweg.broker.app.kafka;
 
+import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
@@ -97,7 +98,8 @@ final class SchemaValidationIT {
             producer.send(new ProducerRecord<>("paid", id + "committed"));
             producer.commitTransaction();
         }
-        assertThat(leader("paid").values("paid", 0, 0)).containsExactly(id + "committed");
+        // A commit returns before its marker makes the records visible.
+        soon(() -> assertThat(leader("paid").values("paid", 0, 0)).containsExactly(id + "committed"));
     }
 
     @Test
