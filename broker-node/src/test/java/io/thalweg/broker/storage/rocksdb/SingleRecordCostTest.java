@@ -48,6 +48,8 @@ final class SingleRecordCostTest {
 
             opened.store().reclaim();
             opened.store().reclaim();
+            // Collects a journal file that may have become a table during the second pass.
+            opened.store().reclaim();
 
             long bytes = opened.tables().stream().mapToLong(DataTable::bytes).sum();
             assertThat(opened.tables()).isNotEmpty().allMatch(DataTable::hasRuns);
