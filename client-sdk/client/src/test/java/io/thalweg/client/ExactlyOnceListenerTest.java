@@ -33,7 +33,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.CountDownLatch;
 import java.util.function.Function;
-import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -85,10 +84,11 @@ final class ExactlyOnceListenerTest {
     }
 
     /** Lets the handlers see these orders before any of their output is sent. */
-    private Listener handleBeforeSending(Supplier<Listener> start, String... orders) {
+    private Listener handleBeforeSending(Function<ListenerBuilder<String, String>, Listener> start, String... orders) {
         coordinator.stall(true);
         rig.send(1, "z");
-        Listener listener = start.get();
+        // The stalled commit must be that of "z", not a periodic commit of positions.
+        Listener listener = start.apply(listener().commitInterval(ListenerRig.NEVER));
         until(() -> coordinator.calls(Call.COMMIT) > 0);
         rig.send(0, orders);
         until(() -> rig.seen.containsAll(List.of(orders)));
@@ -192,7 +192,7 @@ final class ExactlyOnceListenerTest {
     void shouldShrinkTransactionsThatTimeOut() {
         coordinator.timeOutAbove(2);
 
-        handleBeforeSending(() -> listener().start(this::bill), "a1", "a2", "a3", "a4", "a5");
+        handleBeforeSending(builder -> builder.start(this::bill), "a1", "a2", "a3", "a4", "a5");
 
         assertInvoices(5, "z", "a1", "a2", "a3", "a4", "a5");
     }
@@ -234,7 +234,7 @@ final class ExactlyOnceListenerTest {
 
     @Test
     void shouldReplaceRejectedOutputWithADeadLetterAndKeepTheOrderOfItsKey() {
-        handleBeforeSending(() -> listener().deadLetters("dead").start(this::bill), "a1", "a2-large", "a3", "a4");
+        handleBeforeSending(builder -> builder.deadLetters("dead").start(this::bill), "a1", "a2-large", "a3", "a4");
 
         assertInvoices(4, "z", "a1", "a3", "a4");
         assertThat(coordinator.committed("dead")).containsExactly("a2-large");
@@ -244,7 +244,7 @@ final class ExactlyOnceListenerTest {
 
     @Test
     void shouldStopInFrontOfRejectedOutputWithoutADeadLetterTopic() {
-        Listener listener = handleBeforeSending(() -> listener().start(this::bill), "a1", "a2-large", "a3");
+        Listener listener = handleBeforeSending(builder -> builder.start(this::bill), "a1", "a2-large", "a3");
 
         assertThat(ListenerRig.failureOf(listener).reason()).isEqualTo(ErrorReason.HANDLER_FAILED);
         assertInvoices(1, "z", "a1");
@@ -252,7 +252,7 @@ final class ExactlyOnceListenerTest {
 
     @Test
     void shouldHoldBackOnlyTheKeyWhoseOutputTopicIsMissing() {
-        handleBeforeSending(() -> listener().deadLetters("dead").start(this::bill), "a1-elsewhere", "a2", "b1");
+        handleBeforeSending(builder -> builder.deadLetters("dead").start(this::bill), "a1-elsewhere", "a2", "b1");
         until(() -> invoices().contains("b1"));
         assertThat(invoices()).containsExactly("z", "b1");
 
@@ -265,8 +265,7 @@ final class ExactlyOnceListenerTest {
     @Test
     void shouldSplitABatchWhoseOutputIsRejected() {
         handleBeforeSending(
-                () -> listener()
-                        .deadLetters("dead")
+                builder -> builder.deadLetters("dead")
                         .startBatches(3, (records, out) -> records.forEach(record -> bill(record, out))),
                 "a1",
                 "b2-large",
