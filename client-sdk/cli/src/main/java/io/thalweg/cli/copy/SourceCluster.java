@@ -187,14 +187,11 @@ public final class SourceCluster {
      */
     public static List<StoredBatch> readSameHistory(StoredLogs logs, LogName log, long offset, long epochBefore) {
         List<StoredBatch> batches = logs.read(log, offset, epochBefore);
-        if (epochBefore < 0
-                || batches.isEmpty()
-                || batches.get(0).leaderEpoch() == epochBefore
-                || offset <= logs.ends(log).logStart()) {
+        if (epochBefore < 0 || batches.isEmpty() || batches.get(0).leaderEpoch() == epochBefore) {
             return batches;
         }
         // A gap that continues beyond the offset can span several epochs.
-        boolean replaced = logs.read(log, offset - 1, -1).stream()
+        boolean replaced = readBefore(logs, log, offset).stream()
                 .filter(batch -> batch.offset() < offset && (!batch.control() || batch.nextOffset() == offset))
                 .anyMatch(batch -> batch.leaderEpoch() > epochBefore);
         if (replaced) {
@@ -203,6 +200,19 @@ public final class SourceCluster {
                     "a recovery has replaced the records of " + log + " below offset " + offset);
         }
         return batches;
+    }
+
+    /** Returns nothing at the log start. Only there does it need the metadata quorum. */
+    private static List<StoredBatch> readBefore(StoredLogs logs, LogName log, long offset) {
+        try {
+            return logs.read(log, offset - 1, -1);
+        } catch (ThalwegException e) {
+            if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE
+                    || offset > logs.ends(log).logStart()) {
+                throw e;
+            }
+            return List.of();
+        }
     }
 
     /** Ends with a high watermark above all that was acknowledged so far, also by the leader alone. */

@@ -56,8 +56,17 @@ final class Mirror {
     private static final int STATE_OVERHEAD_BYTES = 2 << 10;
 
     private static final int THREADS = 8;
+
+    /** Few, because each thread can hold a large batch in the command's small heap. */
+    private static final int RETRY_THREADS = 2;
+
     private static final long SHORTEST_REST_MILLIS = 20;
     private static final long LONGEST_REST_MILLIS = 1_000;
+
+    private final ScheduledExecutorService pool = Executors.newScheduledThreadPool(THREADS);
+
+    /** A log without a leader blocks a thread until the timeout, which must not delay the other logs. */
+    private final ScheduledExecutorService retryPool = Executors.newScheduledThreadPool(RETRY_THREADS);
 
     private final SourceCluster source;
     private final TargetCluster target;
@@ -138,7 +147,6 @@ final class Mirror {
 
     /** Goes on until the process ends, or a failure that waiting does not mend. */
     void follow() throws InterruptedException {
-        ScheduledExecutorService pool = Executors.newScheduledThreadPool(THREADS);
         try {
             start().forEach(log -> schedule(pool, log, 0));
             terminal.note(
@@ -150,7 +158,7 @@ final class Mirror {
                     patiently(target::saveCheckpoints);
                 }
                 patiently(() -> withSchemas(each -> each.follow(thorough)));
-                patiently(() -> followTopics(pool, thorough));
+                patiently(() -> followTopics(thorough));
                 boolean withSettings = thorough || round == 1;
                 patiently(() -> place(positions(thorough || statesAreCheap), withSettings));
                 if (thorough) {
@@ -160,6 +168,7 @@ final class Mirror {
             }
         } finally {
             pool.shutdownNow();
+            retryPool.shutdownNow();
         }
     }
 
@@ -169,7 +178,7 @@ final class Mirror {
         return logs;
     }
 
-    private void followTopics(ScheduledExecutorService pool, boolean thorough) {
+    private void followTopics(boolean thorough) {
         List<TopicShape> changed = changedTopics(thorough);
         // A new ACL reveals a topic and its subjects without a new revision of the registry.
         if (!changed.isEmpty() && (schemas == null || schemas.tryCopy())) {
@@ -270,20 +279,23 @@ final class Mirror {
         }
     }
 
-    private void schedule(ScheduledExecutorService pool, MirroredLog log, long restMillis) {
-        pool.schedule(() -> copySome(pool, log, restMillis), restMillis, TimeUnit.MILLISECONDS);
+    private void schedule(ScheduledExecutorService threads, MirroredLog log, long restMillis) {
+        threads.schedule(() -> copySome(log, restMillis), restMillis, TimeUnit.MILLISECONDS);
     }
 
     /** A log that has nothing new is asked less and less often. */
-    private void copySome(ScheduledExecutorService pool, MirroredLog log, long restedMillis) {
+    private void copySome(MirroredLog log, long restedMillis) {
         try {
             var copied = new AtomicLong();
             long before = log.position();
-            patiently(() -> copied.set(stepUnlessDeleted(log)));
+            boolean reached = patiently(() -> copied.set(stepUnlessDeleted(log)));
             records.addAndGet(copied.get());
             long rest = Math.min(LONGEST_REST_MILLIS, Math.max(SHORTEST_REST_MILLIS, 2 * restedMillis));
             if (topics.containsKey(log.name().topicId())) {
-                schedule(pool, log, copied.get() > 0 || before >= 0 && log.position() > before ? 0 : rest);
+                schedule(
+                        reached ? pool : retryPool,
+                        log,
+                        copied.get() > 0 || before >= 0 && log.position() > before ? 0 : rest);
             }
         } catch (RuntimeException | Error e) {
             firstFailure.offer(e);
@@ -301,12 +313,14 @@ final class Mirror {
         }
     }
 
-    /** A cluster that is away is waited for, however long. */
-    private void patiently(Runnable work) {
+    /** A cluster that is away is waited for, however long. Returns false if the work has to be repeated. */
+    private boolean patiently(Runnable work) {
         try {
             work.run();
+            return true;
         } catch (RetriableException e) {
             trouble.set(e.reason() + ": " + e.getMessage());
+            return false;
         }
     }
 }

@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.copy.TargetSchemas;
+import io.thalweg.client.api.RetriableException;
 import java.time.Duration;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.Lock;
@@ -29,6 +30,7 @@ final class MirroredSchemas implements SchemaGate.Registry {
     private volatile long lastCompletedSync;
     private volatile long nextSyncNanos = System.nanoTime();
     private volatile long copiedRevision;
+    private volatile boolean quorumLost;
 
     MirroredSchemas(ClusterSchemas source, TargetSchemas target, boolean continuous, Consumer<String> notes) {
         this.source = source;
@@ -59,6 +61,11 @@ final class MirroredSchemas implements SchemaGate.Registry {
     }
 
     @Override
+    public boolean isQuorumLost() {
+        return quorumLost;
+    }
+
+    @Override
     public long nextSync() {
         return syncsBegun.get() + 1;
     }
@@ -73,7 +80,7 @@ final class MirroredSchemas implements SchemaGate.Registry {
             } finally {
                 copying.unlock();
             }
-        } else if (System.nanoTime() - nextSyncNanos >= 0) {
+        } else if (quorumLost || System.nanoTime() - nextSyncNanos >= 0) {
             tryExclusively(() -> sync(number));
         }
         return lastCompletedSync >= number;
@@ -83,7 +90,7 @@ final class MirroredSchemas implements SchemaGate.Registry {
         if (lastCompletedSync < wanted) {
             long number = syncsBegun.incrementAndGet();
             nextSyncNanos = System.nanoTime() + MIN_SYNC_INTERVAL.toNanos();
-            long revision = source.revision(true);
+            long revision = currentRevision();
             if (revision > copiedRevision) {
                 copy(revision);
             }
@@ -91,7 +98,34 @@ final class MirroredSchemas implements SchemaGate.Registry {
         }
     }
 
+    /**
+     * A source without a metadata quorum registers nothing, and may soon be lost. A continuous mirror then relies on
+     * one broker's revision, so that the remaining records are copied.
+     */
+    private long currentRevision() {
+        if (quorumLost) {
+            return source.revision(false);
+        }
+        try {
+            return source.revision(true);
+        } catch (RetriableException e) {
+            if (!continuous) {
+                throw e;
+            }
+            long revision = source.revision(false);
+            quorumLost = true;
+            notes.accept("the source cannot confirm its schemas, so records are copied with the schemas that one of its"
+                    + " brokers knows: " + e.getMessage());
+            return revision;
+        }
+    }
+
     void follow(boolean thorough) {
+        if (quorumLost) {
+            source.revision(true);
+            quorumLost = false;
+            notes.accept("the source confirms its schemas again");
+        }
         if (source.revision(false) > copiedRevision) {
             tryCopy();
         }

@@ -3,6 +3,7 @@ package io.thalweg.cli.mirror;
 import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.SchemaIds;
+import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.copy.StoredBatch;
 import java.util.List;
 import java.util.function.LongSupplier;
@@ -17,6 +18,8 @@ final class SchemaGate {
     /** What all logs of a mirror share. */
     interface Registry {
         boolean mayLack(int id);
+
+        boolean isQuorumLost();
 
         /** Returns the number of a sync that has not begun. */
         long nextSync();
@@ -43,7 +46,7 @@ final class SchemaGate {
             return covered;
         }
         if (pendingEnd < batches.get(0).nextOffset()) {
-            pendingEnd = Math.max(sourceEnd.getAsLong(), batches.get(0).nextOffset());
+            pendingEnd = Math.max(knownEnd(), batches.get(batches.size() - 1).nextOffset());
             pendingSync = registry.nextSync();
         }
         if (!registry.trySync(pendingSync)) {
@@ -51,6 +54,15 @@ final class SchemaGate {
         }
         coveredEnd = pendingEnd;
         return covered(batches);
+    }
+
+    /** Without a metadata quorum, a leader serves records but not its end. Each read then needs its own sync. */
+    private long knownEnd() {
+        try {
+            return registry.isQuorumLost() ? 0 : sourceEnd.getAsLong();
+        } catch (RetriableException e) {
+            return 0;
+        }
     }
 
     private List<StoredBatch> covered(List<StoredBatch> batches) {

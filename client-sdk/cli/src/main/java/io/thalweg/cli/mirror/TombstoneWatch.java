@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
@@ -22,6 +23,9 @@ final class TombstoneWatch {
     private static final long MAX_MARK_INTERVAL_MILLIS = 10_000;
     private static final int MARKS_PER_RETENTION = 8;
 
+    /** Long, because each failed attempt blocks the copy until the timeout. */
+    private static final long MAX_RETRY_INTERVAL_MILLIS = 600_000;
+
     private final StoredLogs source;
     private final LogName name;
     private final TargetLog target;
@@ -31,6 +35,7 @@ final class TombstoneWatch {
     private long mark = NONE;
 
     private long markMillis;
+    private long maxIntervalMillis = MAX_MARK_INTERVAL_MILLIS;
 
     /** The source's high watermark at the start of the copy. While it stays there, no cleaning has happened since. */
     private long unchangedAt = NONE;
@@ -53,10 +58,21 @@ final class TombstoneWatch {
         if (reached.recordsEnd() == 0) {
             target.syncedAt(now);
         }
-        long interval = Math.min(MAX_MARK_INTERVAL_MILLIS, retentionMillis / MARKS_PER_RETENTION);
+        long interval = Math.min(maxIntervalMillis, retentionMillis / MARKS_PER_RETENTION);
         if (mark == NONE && Math.abs(now - markMillis) >= interval) {
-            mark = source.ends(name).highWatermark();
+            try {
+                mark = source.ends(name).highWatermark();
+            } catch (RetriableException e) {
+                if (reached.recordsEnd() == 0) {
+                    throw e;
+                }
+                // Without a metadata quorum, a leader serves records but not its end. The sync time stands still.
+                markMillis = wallMillis.getAsLong();
+                maxIntervalMillis = MAX_RETRY_INTERVAL_MILLIS;
+                return;
+            }
             markMillis = now;
+            maxIntervalMillis = MAX_MARK_INTERVAL_MILLIS;
             unchangedAt = reached.recordsEnd() == 0 ? mark : NONE;
         }
     }

@@ -30,6 +30,8 @@ public final class MemoryLog implements StoredLogs {
     private long uncommitted;
     private long openFrom = Long.MAX_VALUE;
     private boolean stalled;
+    private boolean leaseExpired;
+    private int withheldEnds;
     private int cleanings;
     private long epoch;
     private long time = 1_000;
@@ -71,6 +73,15 @@ public final class MemoryLog implements StoredLogs {
     /** Waiting commits nothing from now on. */
     public void stall() {
         stalled = true;
+    }
+
+    /** As without a metadata quorum: the leader serves records, but not its end. */
+    public void expireLease() {
+        leaseExpired = true;
+    }
+
+    public int withheldEnds() {
+        return withheldEnds;
     }
 
     /** Retention removes all. */
@@ -147,6 +158,10 @@ public final class MemoryLog implements StoredLogs {
     @Override
     public ListedOffset ends(LogName log) {
         trouble.run();
+        if (leaseExpired) {
+            withheldEnds++;
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, "the lease has expired");
+        }
         return new ListedOffset(stableEnd(), -1, start, end - uncommitted, end);
     }
 

@@ -235,6 +235,27 @@ final class MirroredLogTest {
         assertThat(target.records()).isEqualTo(source.records());
     }
 
+    @ParameterizedTest
+    @CsvSource({"delete", "compact"})
+    void shouldCopyTheRemainingRecordsOfALeaderWithoutALease(String policy) {
+        settings = Map.of("cleanup.policy", policy);
+        source.produce(1);
+        Life life = start();
+        long syncedMillis = life.finish().syncedMillis();
+        source.elect();
+        source.produce(2);
+        source.expireLease();
+
+        for (int step = 0; step < 3; step++) {
+            now += 60_000;
+            life.log().step();
+        }
+
+        assertThat(target.records()).isEqualTo(source.records());
+        assertThat(life.copy().checkpoint().syncedMillis()).isEqualTo(syncedMillis);
+        assertThat(source.withheldEnds()).isLessThanOrEqualTo(1);
+    }
+
     @Test
     void shouldNotCleanANewCopy() {
         settings = COMPACTED;

@@ -4,10 +4,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
@@ -38,6 +41,19 @@ final class SchemaGateTest implements SchemaGate.Registry {
         assertThat(gate.admit(log.subList(3, 4))).hasSize(1);
     }
 
+    @Test
+    void shouldAdmitWhatItHasReadIfTheSourceWithholdsItsEnd() {
+        var gate = new SchemaGate(this, () -> {
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, "the lease has expired");
+        });
+        List<StoredBatch> log =
+                List.of(batch(Codec.NONE, 0, NEW, NEW), batch(Codec.NONE, 1, NEW, NEW), batch(Codec.NONE, 2, NEW, NEW));
+
+        assertThat(gate.admit(log.subList(0, 2))).isEmpty();
+        syncs++;
+        assertThat(gate.admit(log)).isEqualTo(log.subList(0, 2));
+    }
+
     private static StoredBatch batch(Codec codec, long offset, int keyId, int valueId) {
         var batch = new BatchBuilder(new BatchSeed(1, 1, 0))
                 .codec(codec)
@@ -53,6 +69,11 @@ final class SchemaGateTest implements SchemaGate.Registry {
     @Override
     public boolean mayLack(int id) {
         return id != COPIED;
+    }
+
+    @Override
+    public boolean isQuorumLost() {
+        return false;
     }
 
     @Override
