@@ -5,13 +5,16 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.Succession;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Degradation.Cause;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Vitals;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -39,6 +42,9 @@ final class DemotionDuty {
     private final Leases leases;
     private final Outliers outliers;
     private final Map<BrokerId, History> histories = new HashMap<>();
+    /** Fenced for silence, and not yet known to be a minority. */
+    private final Set<BrokerIdentity> silent = new HashSet<>();
+
     private long nextSampleMillis = Long.MIN_VALUE;
 
     private static final class History {
@@ -87,18 +93,41 @@ final class DemotionDuty {
             nextSampleMillis = nowMillis + SAMPLE_MILLIS;
             findings.putAll(outliers.examine(image, sessions, nowMillis));
         }
-        for (Broker broker : timedOut) {
-            long heard = sessions.all().stream()
-                    .filter(session -> nowMillis - session.heardMillis() < settings.sessionMillis() / 2)
-                    .count();
-            if (2 * heard > image.brokers().stream().filter(Broker::active).count()) {
-                findings.put(
-                        broker.id(),
-                        new Outliers.Finding(
-                                Cause.UNRESPONSIVE, "it sent no heartbeat for " + settings.sessionMillis() + " ms"));
-            }
+        for (BrokerIdentity broker : silentMinority(image, timedOut, nowMillis)) {
+            findings.put(
+                    broker.id(),
+                    new Outliers.Finding(
+                            Cause.UNRESPONSIVE, "it sent no heartbeat for " + settings.sessionMillis() + " ms"));
         }
         return findings;
+    }
+
+    /**
+     * Returns the brokers that were fenced for silence, if a majority is heard. The previous leader can be fenced while
+     * other brokers still search for this one, so the decision about it waits for them.
+     */
+    private List<BrokerIdentity> silentMinority(ClusterImage image, List<Broker> timedOut, long nowMillis) {
+        silent.removeIf(broker -> sessions.session(broker) != null);
+        timedOut.forEach(broker -> silent.add(broker.identity()));
+        if (silent.isEmpty()) {
+            return List.of();
+        }
+        List<BrokerIdentity> expected = image.brokers().stream()
+                .filter(broker -> broker.active() || silent.contains(broker.identity()))
+                .map(Broker::identity)
+                .toList();
+        long heard = sessions.all().stream()
+                .filter(session -> nowMillis - session.heardMillis() < settings.sessionMillis() / 2)
+                .count();
+        boolean majorityHeard = 2 * heard > expected.size();
+        List<BrokerIdentity> minority =
+                majorityHeard ? expected.stream().filter(silent::contains).toList() : List.of();
+        boolean searching =
+                expected.stream().anyMatch(broker -> !silent.contains(broker) && sessions.session(broker) == null);
+        if (majorityHeard || !searching) {
+            silent.clear();
+        }
+        return minority;
     }
 
     private void track(Broker broker, boolean sick, long nowMillis) {

@@ -194,4 +194,31 @@ final class SupervisionTest {
         assertThat(broker(2).degradation().cause()).isEqualTo(Cause.UNRESPONSIVE);
         assertThat(broker(3).active()).isTrue();
     }
+
+    @Test
+    void shouldDemoteItsFencedPredecessorOnceAMajorityHasFoundIt() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        pass(duties, 2_500, id -> id == 1 ? 2 : SILENT);
+        assertThat(broker(2).active()).isFalse();
+        assertThat(broker(2).degraded()).isFalse();
+
+        pass(duties, 100, id -> id == 2 ? SILENT : 2);
+        assertThat(broker(2).degradation().cause()).isEqualTo(Cause.UNRESPONSIVE);
+
+        pass(duties, 31_000, id -> 2);
+        assertThat(cluster.image.brokers()).allMatch(Broker::active).noneMatch(Broker::degraded);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2500, 0", "7000, 1000"})
+    void shouldNotDemoteItsPredecessorIfBothPeersReturnTogetherOrWereFenced(
+            long outageMillis, long predecessorDelayMillis) {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+
+        pass(duties, outageMillis, id -> id == 1 ? 2 : SILENT);
+        pass(duties, predecessorDelayMillis, id -> id == 2 ? SILENT : 2);
+        pass(duties, 1_000, id -> 2);
+
+        assertNeverDemoted();
+    }
 }
