@@ -3,6 +3,7 @@
 import kafkajs from 'kafkajs';
 
 const MAX_SESSIONS = 50;
+const PARTITIONS = 3;
 const [bootstrap, source, target] = process.argv.slice(2);
 const kafka = new kafkajs.Kafka({
   brokers: bootstrap.split(','),
@@ -14,7 +15,15 @@ let batches = 0;
 
 async function written(producer, batch) {
   const transaction = await producer.transaction();
-  await transaction.send({ topic: target, messages: batch.messages.map(({ value }) => ({ key: value, value })) });
+  // One partition per call: if one broker fails, KafkaJS repeats its pending requests to others with new sequences.
+  for (let partition = 0; partition < PARTITIONS; partition++) {
+    const messages = batch.messages
+      .filter(({ offset }) => Number(offset) % PARTITIONS === partition)
+      .map(({ value }) => ({ partition, key: value, value }));
+    if (messages.length > 0) {
+      await transaction.send({ topic: target, messages });
+    }
+  }
   const partitions = [{ partition: batch.partition, offset: String(Number(batch.lastOffset()) + 1) }];
   await transaction.sendOffsets({ consumerGroupId: source, topics: [{ topic: source, partitions }] });
   return transaction;
