@@ -20,6 +20,7 @@ final class SoakClients implements AutoCloseable {
     private static final int THREADS = 8;
     private static final long CONSUMER_BYTES = 256 << 10;
     private static final int POLL_RECORDS = 10;
+    private static final int FAILURES_PER_REPORT = 100;
     private static final long BETWEEN_POLLS_NANOS = TimeUnit.SECONDS.toNanos(1);
     private static final Duration NO_WAIT = Duration.ofMillis(1);
     private static final Duration DELIVERY = Duration.ofMinutes(5);
@@ -111,12 +112,17 @@ final class SoakClients implements AutoCloseable {
         long gapNanos = size.perSecond() == 0 ? 0 : THREADS * TimeUnit.SECONDS.toNanos(1) / size.perSecond();
         long due = System.nanoTime();
         for (int next = 0; !ending.get() && !producers.isEmpty(); next = (next + 1) % producers.size()) {
-            producers
-                    .get(next)
-                    .send(ProducerRecord.of(topic, value))
-                    .whenComplete((where, problem) -> (problem == null ? acknowledged : failed).incrementAndGet());
+            producers.get(next).send(ProducerRecord.of(topic, value)).whenComplete((where, problem) -> count(problem));
             due += gapNanos;
             LockSupport.parkNanos(due - System.nanoTime());
+        }
+    }
+
+    private void count(Throwable problem) {
+        if (problem == null) {
+            acknowledged.incrementAndGet();
+        } else if (failed.getAndIncrement() % FAILURES_PER_REPORT == 0 && !ending.get()) {
+            System.out.println("a record failed: " + problem);
         }
     }
 
