@@ -46,6 +46,8 @@ final class DemotionDuty {
     private final Set<BrokerIdentity> silent = new HashSet<>();
 
     private long nextSampleMillis = Long.MIN_VALUE;
+    /** Brokers that reconnect together arrive in any order, so the silent ones have this long after a majority. */
+    private long graceEndMillis = Long.MIN_VALUE;
 
     private static final class History {
         private long markIndex = -1;
@@ -119,14 +121,21 @@ final class DemotionDuty {
         long heard = sessions.all().stream()
                 .filter(session -> nowMillis - session.heardMillis() < settings.sessionMillis() / 2)
                 .count();
-        boolean majorityHeard = 2 * heard > expected.size();
-        List<BrokerIdentity> minority =
-                majorityHeard ? expected.stream().filter(silent::contains).toList() : List.of();
-        boolean searching =
-                expected.stream().anyMatch(broker -> !silent.contains(broker) && sessions.session(broker) == null);
-        if (majorityHeard || !searching) {
-            silent.clear();
+        if (2 * heard <= expected.size()) {
+            graceEndMillis = nowMillis + settings.sessionMillis() / 2;
+            boolean searching =
+                    expected.stream().anyMatch(broker -> !silent.contains(broker) && sessions.session(broker) == null);
+            if (!searching) {
+                silent.clear();
+            }
+            return List.of();
         }
+        if (nowMillis < graceEndMillis) {
+            return List.of();
+        }
+        List<BrokerIdentity> minority =
+                expected.stream().filter(silent::contains).toList();
+        silent.clear();
         return minority;
     }
 

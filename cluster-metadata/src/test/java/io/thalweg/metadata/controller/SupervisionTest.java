@@ -202,7 +202,7 @@ final class SupervisionTest {
         assertThat(broker(2).active()).isFalse();
         assertThat(broker(2).degraded()).isFalse();
 
-        pass(duties, 100, id -> id == 2 ? SILENT : 2);
+        pass(duties, 1_100, id -> id == 2 ? SILENT : 2);
         assertThat(broker(2).degradation().cause()).isEqualTo(Cause.UNRESPONSIVE);
 
         pass(duties, 31_000, id -> 2);
@@ -210,7 +210,7 @@ final class SupervisionTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"2500, 0", "7000, 1000"})
+    @CsvSource({"2500, 0", "2500, 500", "7000, 2000"})
     void shouldNotDemoteItsPredecessorIfBothPeersReturnTogetherOrWereFenced(
             long outageMillis, long predecessorDelayMillis) {
         LeaderDuties duties = lead(DEFAULTS, 4, 3);
