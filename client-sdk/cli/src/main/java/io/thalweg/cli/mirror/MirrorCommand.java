@@ -169,7 +169,8 @@ public final class MirrorCommand implements Callable<Integer> {
                             new ClusterSchemas(reader.schemas()),
                             TargetSchemas.forMirror(writer.schemas(), topics, report),
                             !untilEnd,
-                            report::note)
+                            report,
+                            terminal::note)
                     : null;
             var mirror = new Mirror(source, target, readers, schemas, topics, rules, report, terminal);
             if (untilEnd) {

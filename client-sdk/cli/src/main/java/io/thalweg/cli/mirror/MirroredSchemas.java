@@ -1,6 +1,7 @@
 package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.copy.ClusterSchemas;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.client.api.RetriableException;
 import java.time.Duration;
@@ -21,7 +22,8 @@ final class MirroredSchemas implements SchemaGate.Registry {
     private final ClusterSchemas source;
     private final TargetSchemas target;
     private final boolean continuous;
-    private final Consumer<String> notes;
+    private final CopyReport report;
+    private final Consumer<String> status;
 
     /** Its holder owns the target. */
     private final Lock copying = new ReentrantLock();
@@ -32,11 +34,18 @@ final class MirroredSchemas implements SchemaGate.Registry {
     private volatile long copiedRevision;
     private volatile boolean quorumLost;
 
-    MirroredSchemas(ClusterSchemas source, TargetSchemas target, boolean continuous, Consumer<String> notes) {
+    /** @param status receives each loss and return of the quorum; the report would omit repetitions */
+    MirroredSchemas(
+            ClusterSchemas source,
+            TargetSchemas target,
+            boolean continuous,
+            CopyReport report,
+            Consumer<String> status) {
         this.source = source;
         this.target = target;
         this.continuous = continuous;
-        this.notes = notes;
+        this.report = report;
+        this.status = status;
     }
 
     /** Copies every schema that was registered before this call. No record may be copied meanwhile. */
@@ -46,7 +55,7 @@ final class MirroredSchemas implements SchemaGate.Registry {
 
     private void copy(long revision) {
         target.copy(source);
-        source.reportHiddenSubjects(notes);
+        source.reportHiddenSubjects(report::note);
         copiedRevision = Math.max(copiedRevision, revision);
     }
 
@@ -114,8 +123,8 @@ final class MirroredSchemas implements SchemaGate.Registry {
             }
             long revision = source.revision(false);
             quorumLost = true;
-            notes.accept("the source cannot confirm its schemas, so records are copied with the schemas that one of its"
-                    + " brokers knows: " + e.getMessage());
+            status.accept("the source cannot confirm its schemas, so records are copied with the schemas that one of"
+                    + " its brokers knows: " + e.getMessage());
             return revision;
         }
     }
@@ -124,7 +133,7 @@ final class MirroredSchemas implements SchemaGate.Registry {
         if (quorumLost) {
             source.revision(true);
             quorumLost = false;
-            notes.accept("the source confirms its schemas again");
+            status.accept("the source confirms its schemas again");
         }
         if (source.revision(false) > copiedRevision) {
             tryCopy();
