@@ -3,6 +3,8 @@ package io.thalweg.broker.app.kafka;
 import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.catchThrowable;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.app.RawClient;
@@ -17,6 +19,7 @@ import io.thalweg.proto.v1.SchemaDefinition;
 import io.thalweg.proto.v1.SchemaServiceGrpc;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -30,6 +33,7 @@ import org.apache.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import org.apache.kafka.common.message.ProduceRequestData.TopicProduceData;
 import org.apache.kafka.common.message.ProduceResponseData;
 import org.apache.kafka.common.record.internal.MemoryRecords;
+import org.assertj.core.api.ThrowableAssert.ThrowingCallable;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -107,10 +111,10 @@ final class SchemaValidationIT {
         String id = create("plain", 1);
         String foreign = create("foreign", 1);
 
-        assertThatThrownBy(() -> leader("plain").produce("plain", 0, id, "")).hasMessageContaining("record 1");
+        assertRejected(() -> leader("plain").produce("plain", 0, id, ""), "record 1");
         for (int broker = 1; broker <= 3; broker++) {
             RawClient client = new RawClient(cluster.brokers().channel(broker));
-            assertThatThrownBy(() -> client.forward("plain", 0, foreign)).hasMessageContaining("not in subject");
+            assertRejected(() -> client.forward("plain", 0, foreign), "not in subject");
             client.forward("plain", 0, id + broker);
         }
 
@@ -129,7 +133,7 @@ final class SchemaValidationIT {
                     .setValue(ByteString.copyFromUtf8(i == 17 ? UNKNOWN : id));
         }
 
-        assertThatThrownBy(() -> produces.produce(request.build())).hasMessageContaining("record 17");
+        assertRejected(() -> produces.produce(request.build()), "record 17");
 
         request.getRecordsBuilder().removeRecords(17);
         assertThat(produces.produce(request.build()).getPositionsList())
@@ -152,6 +156,15 @@ final class SchemaValidationIT {
             assertThat(send(raw, 0)).isEqualTo(Errors.NONE);
         }
         assertThat(leader("retried").fetch("retried", 0, 0).getHighWatermark()).isEqualTo(3);
+    }
+
+    /** Retries as a producer does while the broker cannot confirm an id in time. An accepted write fails at once. */
+    private static void assertRejected(ThrowingCallable write, String message) {
+        Throwable failure = await().atMost(Duration.ofMinutes(1))
+                .until(
+                        () -> catchThrowable(write),
+                        thrown -> !String.valueOf(thrown).contains("cannot confirm"));
+        assertThat(failure).hasMessageContaining(message);
     }
 
     private static Errors send(RawKafka raw, int sequence) {
