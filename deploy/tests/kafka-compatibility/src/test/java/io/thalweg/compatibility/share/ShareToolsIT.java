@@ -10,6 +10,7 @@ import io.thalweg.compatibility.rig.SharedCluster;
 import io.thalweg.compatibility.rig.Tool;
 import io.thalweg.harness.ReleaseOnly;
 import java.util.List;
+import java.util.regex.Pattern;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -88,11 +89,21 @@ final class ShareToolsIT {
                                     .count()
                             == 500);
             group.awaitLag(0);
+            // The tool prints an acknowledgement only after the broker has stored it.
+            member.await("all acknowledgements", () -> acknowledged(member.out()) == 500);
 
-            assertThat(member.out()).contains("offsets_acknowledged").doesNotContain("\"success\":false");
+            assertThat(member.out()).doesNotContain("\"success\":false");
             assertThat(groups("--describe --group verified --members")).anyMatch(row -> row.contains("verified:0,1,2"));
             assertThat(groups("--list --state")).contains("verified Stable");
         }
+    }
+
+    private static int acknowledged(String output) {
+        return Pattern.compile("\"offsets_acknowledged\",\"count\":(\\d+),")
+                .matcher(output)
+                .results()
+                .mapToInt(match -> Integer.parseInt(match.group(1)))
+                .sum();
     }
 
     @Test
