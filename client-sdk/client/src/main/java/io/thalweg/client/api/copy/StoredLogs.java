@@ -20,6 +20,16 @@ public interface StoredLogs {
     record Appended(int batches, long logEnd) {}
 
     /**
+     * Returns a view whose calls throw a {@code RetriableException} at the first transient failure, so that an
+     * unavailable log does not block a thread that serves other logs too. After a broker has left one call without a
+     * response, calls to it fail immediately until it responds again. Only {@code OVERLOADED}, as for a quota, is
+     * still retried.
+     */
+    default StoredLogs withoutRetries() {
+        return this;
+    }
+
+    /**
      * Returns the log start offset, high watermark and log end offset, from a leader whose leadership is confirmed. The
      * result's {@code offset} is the last stable offset, which is below the high watermark while a transaction is open.
      */

@@ -16,6 +16,7 @@ import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.OffsetRun;
 import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.copy.StoredLogs;
 import io.thalweg.client.internal.batching.BatchSeed;
 import io.thalweg.client.internal.batching.FetchedBatch;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
@@ -45,10 +46,21 @@ public final class ClusterCopying implements Copying {
 
     private final ClientCore core;
     private final CopyCalls calls;
+    private final boolean retries;
 
     public ClusterCopying(ClientCore core) {
+        this(core, true);
+    }
+
+    private ClusterCopying(ClientCore core, boolean retries) {
         this.core = core;
         this.calls = core.network().copies();
+        this.retries = retries;
+    }
+
+    @Override
+    public StoredLogs withoutRetries() {
+        return new ClusterCopying(core, false);
     }
 
     @Override
@@ -226,7 +238,7 @@ public final class ClusterCopying implements Copying {
     }
 
     private <T> T onLeader(LogName log, Function<BrokerAddress, CompletableFuture<T>> call) {
-        return await(core.onLeader(log.partition(), call));
+        return await(retries ? core.onLeader(log.partition(), call) : core.onLeaderOnce(log.partition(), call));
     }
 
     private static <T> T await(CompletableFuture<T> answer) {

@@ -40,6 +40,7 @@ public final class ClientCore {
     private final Loop loop;
     private final Callbacks callbacks;
     private final ClusterWatch watch;
+    private final SilentBrokers silentBrokers;
     private final AtomicLong knownIndex = new AtomicLong();
     private final Map<Long, RetriedCall<?>> calls = new ConcurrentHashMap<>();
     private final AtomicLong nextCall = new AtomicLong();
@@ -63,6 +64,7 @@ public final class ClientCore {
         this.callbacks = new Callbacks(name + "-callbacks");
         this.connection = new ConnectionState(callbacks);
         this.watch = new ClusterWatch(network, loop, clocks, settings.bootstrap(), connection);
+        this.silentBrokers = new SilentBrokers(broker -> network.access().whoAmI(broker));
         meters.gauge(
                 "thalweg.client.connected",
                 "1 while a broker responds, otherwise 0",
@@ -153,6 +155,13 @@ public final class ClientCore {
             TopicPartition partition, Function<BrokerAddress, CompletableFuture<T>> call) {
         watch.watch(partition.topic(), knownIndex());
         return call(new Leader(partition), call);
+    }
+
+    /** As {@link #onLeader}, but a transient failure, a missing leader or a silent one ends the call immediately. */
+    public <T> CompletableFuture<T> onLeaderOnce(
+            TopicPartition partition, Function<BrokerAddress, CompletableFuture<T>> call) {
+        watch.watch(partition.topic(), knownIndex());
+        return call(new CurrentLeader(partition), broker -> silentBrokers.unlessSilent(broker, call));
     }
 
     /** A change that the leader of a partition brings about. */
@@ -247,8 +256,33 @@ public final class ClientCore {
         }
     }
 
-    private final class Leader implements RetriedCall.Route {
-        private final TopicPartition partition;
+    private final class CurrentLeader extends Leader {
+        CurrentLeader(TopicPartition partition) {
+            super(partition);
+        }
+
+        /** Still waits for the first metadata of the topic. */
+        @Override
+        public @Nullable BrokerAddress target() {
+            BrokerAddress target = super.target();
+            PartitionRoute route = watch.view().route(partition);
+            if (route != null && route.address() == null) {
+                throw ThalwegException.of(ErrorReason.NOT_LEADER, partition + " has no leader");
+            }
+            return target;
+        }
+
+        /** A broker that asks the client to slow down, as for a quota, is still waited for. */
+        @Override
+        public boolean isFinal(BrokerError error) {
+            ErrorReason reason = error.reason();
+            return (reason.kind() == ErrorReason.Kind.RETRIABLE && reason != ErrorReason.OVERLOADED)
+                    || super.isFinal(error);
+        }
+    }
+
+    private class Leader implements RetriedCall.Route {
+        final TopicPartition partition;
         private long missingSince;
         private long outOfRangeSince;
 
