@@ -43,6 +43,9 @@ final class MirroredLog {
     private long epochBefore = UNKNOWN;
     private boolean compacted;
 
+    /** Whether the target may have more than its checkpoint says, because a write has failed. */
+    private boolean writeInDoubt;
+
     MirroredLog(StoredLogs source, TopicShape topic, int partition, TargetLog target, Rules rules) {
         this.source = source;
         this.topic = topic;
@@ -99,6 +102,10 @@ final class MirroredLog {
 
     /** Copies some batches, and returns how many new records they have. After a failure it may be called again. */
     long step() {
+        if (writeInDoubt) {
+            target.catchUp();
+            writeInDoubt = false;
+        }
         if (next == UNKNOWN) {
             locate();
         }
@@ -143,7 +150,9 @@ final class MirroredLog {
 
     private long write(List<StoredBatch> batches) {
         long copied = target.checkpoint().recordsEnd();
+        writeInDoubt = true;
         target.write(batches);
+        writeInDoubt = false;
         long records = 0;
         for (StoredBatch batch : batches) {
             records += batch.control() || batch.offset() < copied

@@ -257,6 +257,54 @@ final class MirroredLogTest {
     }
 
     @Test
+    void shouldNotCleanAtAGapThatAWriteWithALostResponseHasPassed() {
+        settings = Map.of("cleanup.policy", "compact");
+        source.produce(2);
+        Life life = start();
+        life.finish();
+        source.clean(3);
+        source.produce(2);
+        life.finish();
+        // So soon after a cleaning, the mirror does not pause at this gap.
+        source.clean(3);
+        source.produce(2);
+        stepWithALostResponse(life);
+        now += 5_000;
+
+        life.log().step();
+
+        assertThat(target.cleanings()).isEqualTo(1);
+        assertThat(target.records()).isEqualTo(source.records());
+    }
+
+    @Test
+    void shouldReportTombstonesThatExpiredAfterAFirstWriteWithALostResponse() {
+        settings = COMPACTED;
+        source.produce(1);
+        Life life = start();
+        stepWithALostResponse(life);
+        source.produce(1);
+        source.produce(1);
+        source.compactAway(2);
+        now += 1_000;
+
+        life.finish();
+
+        assertThat(losses).singleElement().asString().contains("tombstones");
+    }
+
+    private void stepWithALostResponse(Life life) {
+        int before = target.records().size();
+        target.trouble(() -> {
+            if (target.records().size() > before) {
+                throw ThalwegException.of(ErrorReason.CONNECTION_LOST, "no response");
+            }
+        });
+        assertThatThrownBy(life.log()::step).isInstanceOf(RetriableException.class);
+        target.trouble(() -> {});
+    }
+
+    @Test
     void shouldNotCleanANewCopy() {
         settings = COMPACTED;
         source.produce(2);
