@@ -49,9 +49,13 @@ final class CopiedCluster implements AutoCloseable {
 
     /** The same with further settings. */
     CopiedCluster(Path folder, Map<String, String> settings) {
-        var broker = new EmbeddedBroker(folder, true, settings);
+        this(folder, true, settings);
+    }
+
+    private CopiedCluster(Path folder, boolean secure, Map<String, String> settings) {
+        var broker = new EmbeddedBroker(folder, secure, settings);
         this.folder = folder;
-        secure = true;
+        this.secure = secure;
         stop = broker::close;
         bootstrap = broker.bootstrap();
         client = builder().connect();
@@ -69,6 +73,11 @@ final class CopiedCluster implements AutoCloseable {
                 .map(broker -> broker.get("client").asString())
                 .collect(Collectors.joining(","));
         client = builder().connect();
+    }
+
+    /** One open broker in this process. */
+    static CopiedCluster open(Path folder, Map<String, String> settings) {
+        return new CopiedCluster(folder, false, settings);
     }
 
     ThalwegClientBuilder builder() {

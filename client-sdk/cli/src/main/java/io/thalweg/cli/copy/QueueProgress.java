@@ -48,26 +48,39 @@ final class QueueProgress {
         boolean lacksKeys = isOrdered(present.settings()) && !isOrdered(queue.settings());
         Map<TopicPartition, Long> starts = present.startOffsets();
         Set<TopicPartition> followed = new HashSet<>();
-        due.forEach((log, next) -> {
-            TopicPartition partition = log.name().partition();
-            long start = starts.getOrDefault(partition, -1L);
-            boolean untouched = Objects.equals(placedStarts.get(partition), start);
-            boolean replace = untouched && wasReset(sent.get(log.name()), next);
-            boolean ahead = (!replace && start > next.readPosition()) || send(log, next, replace, lacksKeys);
-            // A start offset alone, or a state that ends with the copy, is behind even an earlier import.
-            boolean comparable = next.state().readPosition() <= log.checkpoint().done()
-                    && (!next.state().encoded().isEmpty() || (!untouched && start > next.readPosition()));
-            if (ahead && comparable) {
-                report.note(TargetGroups.ahead("queue", name));
-                placedStarts.remove(partition);
-            } else {
-                followed.add(partition);
+        try {
+            due.forEach((log, next) -> {
+                TopicPartition partition = log.name().partition();
+                if (follow(log, next, starts.getOrDefault(partition, -1L), lacksKeys)) {
+                    followed.add(partition);
+                }
+            });
+        } finally {
+            // Also after a failure in a later partition, because these are no longer due.
+            if (!followed.isEmpty()) {
+                Map<TopicPartition, Long> after = new HashMap<>(describe().startOffsets());
+                after.keySet().retainAll(followed);
+                placedStarts.putAll(after);
             }
-            sent.put(log.name(), next);
-        });
-        Map<TopicPartition, Long> after = new HashMap<>(describe().startOffsets());
-        after.keySet().retainAll(followed);
-        placedStarts.putAll(after);
+        }
+    }
+
+    /** Imports the state of one partition. Returns false if the target has progress of its own there. */
+    private boolean follow(TargetLog log, Sent next, long start, boolean lacksKeys) {
+        TopicPartition partition = log.name().partition();
+        boolean untouched = Objects.equals(placedStarts.get(partition), start);
+        boolean replace = untouched && wasReset(sent.get(log.name()), next);
+        boolean ahead = (!replace && start > next.readPosition()) || send(log, next, replace, lacksKeys);
+        // A start offset alone, or a state that ends with the copy, is behind even an earlier import.
+        boolean comparable = next.state().readPosition() <= log.checkpoint().done()
+                && (!next.state().encoded().isEmpty() || (!untouched && start > next.readPosition()));
+        sent.put(log.name(), next);
+        if (ahead && comparable) {
+            report.note(TargetGroups.ahead("queue", name));
+            placedStarts.remove(partition);
+            return false;
+        }
+        return true;
     }
 
     private Map<TargetLog, Sent> due(QueueCopy queue, Map<TopicPartition, TargetLog> logs) {

@@ -1,0 +1,127 @@
+package io.thalweg.cli;
+
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.cli.copy.Checkpoint;
+import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TargetQueues;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RetriableException;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.copy.StoredLogs;
+import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.harness.Slow;
+import java.lang.reflect.Proxy;
+import java.nio.file.Path;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.concurrent.atomic.AtomicInteger;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** A copy whose calls are not retried by the client. */
+@Slow
+final class CopyRetryIT {
+
+    private static final TopicPartition FIRST = new TopicPartition("jobs", 0);
+    private static final TopicPartition SECOND = new TopicPartition("jobs", 1);
+    private static final int RECORDS = 8;
+    private static final int RECORD_BYTES = 20_000;
+
+    private static CopiedCluster cluster;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        cluster = CopiedCluster.open(directory, Map.of());
+        cluster.run("topic create jobs --partitions 2").ended(0);
+        var value = new byte[RECORD_BYTES];
+        new Random(1).nextBytes(value);
+        try (var producer =
+                cluster.client().producer(Serdes.bytes(), Serdes.bytes()).build()) {
+            for (int index = 0; index < 2 * RECORDS; index++) {
+                producer.send(ProducerRecord.of("jobs", new byte[1], value).toPartition(index % 2))
+                        .join();
+            }
+        }
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void shouldStillWaitForAQuota() {
+        cluster.run("topic create copy --partitions 1").ended(0);
+        cluster.run("quota set --client-id copier --produce 100KB").ended(0);
+        LogName source = cluster.log("jobs", 0);
+        List<StoredBatch> batches = cluster.client().copying().read(source, 0, -1);
+        try (var client = cluster.builder().clientId("copier").connect()) {
+            var copy = new TargetLog(
+                    client.copying().withoutRetries(),
+                    cluster.log("copy", 0),
+                    source.topicId(),
+                    Checkpoint.first("source"),
+                    true,
+                    true);
+
+            batches.forEach(batch -> copy.write(List.of(batch)));
+        }
+
+        assertThat(cluster.records("copy", 0)).hasSize(RECORDS);
+    }
+
+    @Test
+    void shouldFollowTheResetOfAQueueAfterAnImportThatFailedHalfway() {
+        var readsToFailure = new AtomicInteger();
+        var failing = (StoredLogs) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StoredLogs.class}, (proxy, method, arguments) -> {
+                    if (readsToFailure.decrementAndGet() == 0) {
+                        throw ThalwegException.of(ErrorReason.NOT_LEADER, "the leader is changing");
+                    }
+                    return method.invoke(cluster.client().copying(), arguments);
+                });
+        Map<TopicPartition, TargetLog> logs = new HashMap<>();
+        for (TopicPartition partition : List.of(FIRST, SECOND)) {
+            LogName name = cluster.log("jobs", partition.partition());
+            long end = cluster.client().copying().ends(name).highWatermark();
+            // A shifted log is read for each offset that is translated.
+            var shifted = new Checkpoint("source", end, end, end, 0, 0, 0);
+            logs.put(partition, new TargetLog(failing, name, name.topicId(), shifted, true, true));
+        }
+        var queues = new TargetQueues(cluster.client(), logs, true, new CopyReport(note -> {}, true));
+        queues.place(workersAt(2));
+
+        readsToFailure.set(4);
+        assertThatThrownBy(() -> queues.place(workersAt(6))).isInstanceOf(RetriableException.class);
+        assertThat(startOffsets().values()).containsExactlyInAnyOrder(2L, 6L);
+        queues.place(workersAt(6));
+        queues.place(workersAt(3));
+
+        assertThat(startOffsets()).isEqualTo(Map.of(FIRST, 3L, SECOND, 3L));
+    }
+
+    private static Map<String, QueueCopy> workersAt(long offset) {
+        return Map.of("workers", new QueueCopy(Map.of(), Map.of(FIRST, offset, SECOND, offset), Map.of()));
+    }
+
+    private static Map<TopicPartition, Long> startOffsets() {
+        return cluster.client()
+                .admin()
+                .queues()
+                .describeStored("workers")
+                .join()
+                .startOffsets();
+    }
+}
