@@ -3,20 +3,13 @@ package io.thalweg.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
-import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.harness.Slow;
-import java.io.ByteArrayOutputStream;
-import java.io.InputStream;
-import java.io.OutputStream;
-import java.io.PrintStream;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
-import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -30,10 +23,8 @@ final class MirrorQuorumIT {
     private static final byte[] TIME =
             ByteBuffer.allocate(Long.BYTES).putLong(1_800_000_000_000L).array();
 
-    private final ByteArrayOutputStream notes = new ByteArrayOutputStream();
-
     @Test
-    void shouldKeepCopyingDataThatResemblesASchemaId(@TempDir Path directory) throws InterruptedException {
+    void shouldKeepCopyingDataThatResemblesASchemaId(@TempDir Path directory) {
         try (var source = new CopiedCluster(directory.resolve("source"), 3);
                 var target = new CopiedCluster(directory.resolve("target"));
                 var producer =
@@ -48,21 +39,19 @@ final class MirrorQuorumIT {
                     .leader();
             int other = leader % 3 + 1;
             producer.send(ProducerRecord.of("times", TIME, TIME).toPartition(0)).join();
-            Thread mirror = startMirror(source, target);
-            try {
-                awaitRecords(target, 1);
+            try (var mirror = new RunningMirror("--timeout 15s --from", source.name(), "--to", target.name())) {
+                awaitRecords(mirror, target, 1);
                 source.local("kill " + other);
                 source.local("kill " + (other % 3 + 1));
-                // If the twelve partitions without a leader took all threads, each round would last a timeout.
                 for (int count = 2; count <= 40; count++) {
                     producer.send(ProducerRecord.of("times", TIME, TIME).toPartition(0))
                             .join();
-                    awaitRecords(target, count);
+                    awaitRecords(mirror, target, count);
                 }
-                awaitNote("cannot confirm its schemas");
+                mirror.awaitNote("cannot confirm its schemas");
 
                 source.local("start " + other);
-                awaitNote("confirms its schemas again");
+                mirror.awaitNote("confirms its schemas again");
                 SchemaVersion version = source.client()
                         .schemas()
                         .register("times-value", SchemaCopyIT.avro("Time", "a"))
@@ -70,40 +59,22 @@ final class MirrorQuorumIT {
                 byte[] value = ByteBuffer.allocate(6).putInt(1, version.id()).array();
                 producer.send(ProducerRecord.of("times", TIME, value).toPartition(0))
                         .join();
-                awaitRecords(target, 41);
+                awaitRecords(mirror, target, 41);
                 assertThat(target.client()
                                 .schemas()
                                 .get("times-value", 1)
                                 .join()
                                 .id())
                         .isEqualTo(version.id());
-            } finally {
-                mirror.interrupt();
-                mirror.join();
             }
         }
     }
 
-    private Thread startMirror(CopiedCluster source, CopiedCluster target) {
-        var errors = new PrintStream(notes, true, StandardCharsets.UTF_8);
-        var terminal =
-                Terminal.of(InputStream.nullInputStream(), OutputStream.nullOutputStream(), errors, false, false);
-        String[] command = CopiedCluster.arguments("mirror --timeout 15s --from", source.name(), "--to", target.name());
-        var mirror = new Thread(() -> Main.run(terminal, Map.of(), command));
-        mirror.start();
-        return mirror;
-    }
-
-    private void awaitNote(String text) {
-        await().atMost(Duration.ofMinutes(2))
-                .untilAsserted(
-                        () -> assertThat(notes.toString(StandardCharsets.UTF_8)).contains(text));
-    }
-
-    private void awaitRecords(CopiedCluster target, int count) {
+    private static void awaitRecords(RunningMirror mirror, CopiedCluster target, int count) {
         await().atMost(Duration.ofMinutes(2))
                 .ignoreExceptions()
-                .untilAsserted(() ->
-                        assertThat(target.records("times", 0)).as("%s", notes).hasSize(count));
+                .untilAsserted(() -> assertThat(target.records("times", 0))
+                        .as("%s", mirror.notes())
+                        .hasSize(count));
     }
 }

@@ -15,6 +15,7 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.copy.StoredLogs;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -69,9 +70,12 @@ public final class TargetCluster {
     /** The target's feature level when it was last asked. */
     private int featureLevel;
 
+    private StoredLogs storedLogs;
+
     public TargetCluster(ThalwegClient client, TargetOptions options, Job job, Consumer<String> notes) {
         this.client = client;
         this.copying = client.copying();
+        this.storedLogs = copying;
         this.options = options;
         this.job = job;
         this.notes = notes;
@@ -82,6 +86,14 @@ public final class TargetCluster {
 
     /** The topics of the wanted names that the target has already. */
     private record Present(Map<String, TopicShape> topics, Map<TopicPartition, CommittedOffset> checkpoints) {}
+
+    /**
+     * Makes the logs that {@link #prepare} opens from now on fail at the first transient failure. A continuous copy
+     * retries them itself, and serves the other logs meanwhile.
+     */
+    public void disableLogRetries() {
+        storedLogs = copying.withoutRetries();
+    }
 
     /** Fails as {@link #prepare} would, and changes nothing. */
     public void check(List<TopicShape> sources) {
@@ -139,7 +151,11 @@ public final class TargetCluster {
                         new TopicPartition(nameOf(source), log.partition().partition()), id);
                 logs.putIfAbsent(
                         log.partition(),
-                        open(source, name, Checkpoint.of(present.checkpoints().get(name.partition()))));
+                        open(
+                                storedLogs,
+                                source,
+                                name,
+                                Checkpoint.of(present.checkpoints().get(name.partition()))));
             }
         });
         // Before the first record: a log with records and no checkpoint is somebody else's.
@@ -182,7 +198,7 @@ public final class TargetCluster {
                 throw CopyFailures.otherTopic(found.name(), "is a copy of a different topic with the same name");
             } else if (differs(source, found)) {
                 // Fails if producers have moved here: the retention of the source must not delete their records.
-                open(source, log, checkpoint).catchUp();
+                open(copying, source, log, checkpoint).catchUp();
             }
         }
     }
@@ -203,9 +219,9 @@ public final class TargetCluster {
         }
     }
 
-    private TargetLog open(TopicShape source, LogName name, @Nullable Checkpoint checkpoint) {
+    private TargetLog open(StoredLogs access, TopicShape source, LogName name, @Nullable Checkpoint checkpoint) {
         Checkpoint from = checkpoint == null ? Checkpoint.first(source.id().toString()) : checkpoint;
-        return new TargetLog(copying, name, source.id(), from, job.mayShift(), featureLevel >= FULL_FEATURE_LEVEL);
+        return new TargetLog(access, name, source.id(), from, job.mayShift(), featureLevel >= FULL_FEATURE_LEVEL);
     }
 
     private NewTopic newTopic(TopicShape source) {

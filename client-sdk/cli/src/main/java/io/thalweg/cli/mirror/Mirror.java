@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
@@ -21,6 +22,7 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -35,7 +37,6 @@ import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -63,9 +64,14 @@ final class Mirror {
     private static final long SHORTEST_REST_MILLIS = 20;
     private static final long LONGEST_REST_MILLIS = 1_000;
 
+    /** Longer than a rest, because each retry of a write may read its batches again. */
+    private static final long MAX_RETRY_BACKOFF_MILLIS = 5_000;
+
+    private static final Duration SLOW_FAILURE = Duration.ofSeconds(3);
+
     private final ScheduledExecutorService pool = Executors.newScheduledThreadPool(THREADS);
 
-    /** A log without a leader blocks a thread until the timeout, which must not delay the other logs. */
+    /** A log that was slow to fail, such as one that waits for replicas, runs here until it succeeds. */
     private final ScheduledExecutorService retryPool = Executors.newScheduledThreadPool(RETRY_THREADS);
 
     private final SourceCluster source;
@@ -80,8 +86,9 @@ final class Mirror {
     private final Map<UUID, List<MirroredLog>> logsByTopic = new HashMap<>();
     private final AtomicLong records = new AtomicLong();
     private final BlockingQueue<Throwable> firstFailure = new ArrayBlockingQueue<>(1);
-    private final AtomicReference<String> trouble = new AtomicReference<>();
+    private final RetryNotes retryNotes;
     private final CopyReport report;
+    private StoredLogs sourceLogs;
     private boolean statesAreCheap = true;
 
     /** @param readers null to leave out groups and queues */
@@ -102,6 +109,8 @@ final class Mirror {
         this.choice = choice;
         this.rules = rules;
         this.terminal = terminal;
+        this.retryNotes = new RetryNotes(terminal::note, System::nanoTime);
+        this.sourceLogs = source.logs();
     }
 
     /** The groups and queues of the target. */
@@ -147,6 +156,8 @@ final class Mirror {
 
     /** Goes on until the process ends, or a failure that waiting does not mend. */
     void follow() throws InterruptedException {
+        sourceLogs = sourceLogs.withoutRetries();
+        target.disableLogRetries();
         try {
             start().forEach(log -> schedule(pool, log, 0));
             terminal.note(
@@ -193,10 +204,6 @@ final class Mirror {
     }
 
     private void report(boolean thorough) {
-        String problem = trouble.getAndSet(null);
-        if (problem != null) {
-            terminal.note("retrying: " + problem);
-        }
         long count = thorough ? records.getAndSet(0) : 0;
         if (count > 0) {
             terminal.note(Amount.count(count) + " more records copied");
@@ -216,11 +223,7 @@ final class Mirror {
             for (int index = before == null ? 0 : before.partitions(); index < topic.partitions(); index++) {
                 LogName name = topic.log(index);
                 var log = new MirroredLog(
-                        source.logs(),
-                        topic,
-                        index,
-                        requireNonNull(target.logs().get(name.partition())),
-                        rules);
+                        sourceLogs, topic, index, requireNonNull(target.logs().get(name.partition())), rules);
                 withSchemas(log::waitFor);
                 known.add(log);
                 logs.add(log);
@@ -280,23 +283,28 @@ final class Mirror {
     }
 
     private void schedule(ScheduledExecutorService threads, MirroredLog log, long restMillis) {
-        threads.schedule(() -> copySome(log, restMillis), restMillis, TimeUnit.MILLISECONDS);
+        if (topics.containsKey(log.name().topicId())) {
+            threads.schedule(() -> copySome(threads, log, restMillis), restMillis, TimeUnit.MILLISECONDS);
+        }
     }
 
-    /** A log that has nothing new is asked less and less often. */
-    private void copySome(MirroredLog log, long restedMillis) {
+    /** A log that has nothing new, or that fails, is asked less and less often. */
+    private void copySome(ScheduledExecutorService threads, MirroredLog log, long restedMillis) {
+        long beganNanos = System.nanoTime();
+        long rest = Math.max(SHORTEST_REST_MILLIS, 2 * restedMillis);
         try {
-            var copied = new AtomicLong();
             long before = log.position();
-            boolean reached = patiently(() -> copied.set(stepUnlessDeleted(log)));
-            records.addAndGet(copied.get());
-            long rest = Math.min(LONGEST_REST_MILLIS, Math.max(SHORTEST_REST_MILLIS, 2 * restedMillis));
-            if (topics.containsKey(log.name().topicId())) {
-                schedule(
-                        reached ? pool : retryPool,
-                        log,
-                        copied.get() > 0 || before >= 0 && log.position() > before ? 0 : rest);
+            long copied = stepUnlessDeleted(log);
+            records.addAndGet(copied);
+            boolean advanced = copied > 0 || before >= 0 && log.position() > before;
+            schedule(pool, log, advanced ? 0 : Math.min(rest, LONGEST_REST_MILLIS));
+        } catch (RetriableException e) {
+            boolean slow = System.nanoTime() - beganNanos > SLOW_FAILURE.toNanos();
+            // An ordinary change of leader is over before it would be reported.
+            if (slow || rest >= MAX_RETRY_BACKOFF_MILLIS) {
+                retryNotes.report(e);
             }
+            schedule(slow ? retryPool : threads, log, Math.min(rest, MAX_RETRY_BACKOFF_MILLIS));
         } catch (RuntimeException | Error e) {
             firstFailure.offer(e);
         }
@@ -313,14 +321,12 @@ final class Mirror {
         }
     }
 
-    /** A cluster that is away is waited for, however long. Returns false if the work has to be repeated. */
-    private boolean patiently(Runnable work) {
+    /** A cluster that is away is waited for, however long. */
+    private void patiently(Runnable work) {
         try {
             work.run();
-            return true;
         } catch (RetriableException e) {
-            trouble.set(e.reason() + ": " + e.getMessage());
-            return false;
+            retryNotes.report(e);
         }
     }
 }

@@ -23,7 +23,7 @@ final class TombstoneWatch {
     private static final long MAX_MARK_INTERVAL_MILLIS = 10_000;
     private static final int MARKS_PER_RETENTION = 8;
 
-    /** Long, because each failed attempt blocks the copy until the timeout. */
+    /** Long, because a leader without a lease makes the client ask other brokers, which may hang. */
     private static final long MAX_RETRY_INTERVAL_MILLIS = 600_000;
 
     private final StoredLogs source;

@@ -5,6 +5,7 @@ import static java.util.Objects.requireNonNull;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.Losses;
 import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetOptions;
@@ -226,8 +227,10 @@ public final class KafkaMirror implements AutoCloseable {
      * @param json whether to print the status as lines of JSON on standard output
      */
     public void follow(boolean json) throws InterruptedException {
+        target.disableLogRetries();
         topics.start();
         withSchemas(RegistryMirror::copy);
+        var retryNotes = new RetryNotes(terminal::note, System::nanoTime);
         terminal.note("mirroring " + topics.topics().size()
                 + " topics; if stopped, the next run resumes from the same position");
         MirrorStatus printed = null;
@@ -249,7 +252,7 @@ public final class KafkaMirror implements AutoCloseable {
 
             RetriableException failure = trouble.getAndSet(null);
             if (failure != null) {
-                terminal.note("retrying: " + failure.reason() + ": " + failure.getMessage());
+                retryNotes.report(failure);
             }
             MirrorStatus status = status(kafka, positions);
             if (!status.equals(printed) && round % ROUNDS_PER_REPORT == 1) {
