@@ -33,6 +33,7 @@ public final class MemoryLog implements StoredLogs {
     private boolean leaseExpired;
     private int withheldEnds;
     private int cleanings;
+    private long cleanedAt = -1;
     private long epoch;
     private long time = 1_000;
 
@@ -111,10 +112,11 @@ public final class MemoryLog implements StoredLogs {
         return cleanings;
     }
 
-    /** A cleaning takes two offsets, and ends at the second call. */
+    /** A cleaning takes two offsets, and ends when its request is repeated. */
     @Override
     public boolean compact(LogName log, long logEnd) {
-        if (end == logEnd) {
+        if (logEnd != cleanedAt) {
+            cleanedAt = logEnd;
             clean(2);
             cleanings++;
             return true;
