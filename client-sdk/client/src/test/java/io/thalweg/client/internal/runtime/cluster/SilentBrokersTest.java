@@ -47,7 +47,7 @@ final class SilentBrokersTest {
     void shouldCountARejectedProbeAsAResponse() {
         failCall(ErrorReason.TIMED_OUT);
 
-        probes.get(0).completeExceptionally(ThalwegException.of(ErrorReason.INVALID_REQUEST, "not implemented"));
+        probes.get(0).completeExceptionally(ThalwegException.of(ErrorReason.INVALID_REQUEST, "unknown method"));
 
         assertThat(isSent(SILENT)).isTrue();
     }
