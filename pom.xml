@@ -6,7 +6,7 @@
 
   <groupId>io.thalweg</groupId>
   <artifactId>thalweg</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <version>${revision}</version>
   <packaging>pom</packaging>
 
   <name>Thalweg</name>
@@ -40,6 +40,8 @@
 
   <!-- Every version of the project is in this file; the modules name none. -->
   <properties>
+    <!-- Change it with .ci/set-version. -->
+    <revision>0.4.0-SNAPSHOT</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
@@ -716,6 +718,21 @@
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
           <version>1.8.0</version>
+          <executions>
+            <execution>
+              <!-- An installed pom must name its version. This runs after Shade, which also rewrites poms. -->
+              <id>published-pom</id>
+              <phase>verify</phase>
+              <goals>
+                <goal>flatten</goal>
+              </goals>
+              <configuration>
+                <flattenMode>resolveCiFriendliesOnly</flattenMode>
+                <updatePomFile>true</updatePomFile>
+                <outputDirectory>${project.build.directory}</outputDirectory>
+              </configuration>
+            </execution>
+          </executions>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -955,6 +972,10 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+      </plugin>
+      <plugin>
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>flatten-maven-plugin</artifactId>
       </plugin>
     </plugins>
   </build>

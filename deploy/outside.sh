@@ -29,6 +29,8 @@ case "$*" in
 esac
 
 cp -R "$home/deploy/tests/outside-application" "$work/shop"
+version=$(of_pom revision)
+sed -i.before "s/\${thalweg.version}/$version/" "$work/shop/pom.xml"
 maven "$work/shop" test dependency:build-classpath -Dmdep.outputFile="$work/classpath"
 echo "an application with Netty 4.1 and protobuf 3 passes its tests"
 
@@ -40,7 +42,6 @@ maven "$work/shop" test
 echo "so it does with the libraries of this build"
 
 installed=$(dirname "$(tr : '\n' <"$work/classpath" | grep /thalweg-testkit/)")/../..
-version=$(of_pom version)
 sed -n '/<dependencies>/,/<\/dependencies>/s/.*<artifactId>\(.*\)<.*/\1/p' "$home/client-sdk/bom/pom.xml" |
   while read -r artefact; do
     for kind in sources javadoc; do

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.thalweg</groupId>
     <artifactId>thalweg-client-sdk</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>thalweg-bom</artifactId>
@@ -69,14 +69,9 @@
         <artifactId>flatten-maven-plugin</artifactId>
         <executions>
           <execution>
-            <id>without-parent</id>
-            <phase>package</phase>
-            <goals>
-              <goal>flatten</goal>
-            </goals>
+            <id>published-pom</id>
             <configuration>
               <flattenMode>bom</flattenMode>
-              <outputDirectory>${project.build.directory}</outputDirectory>
             </configuration>
           </execution>
         </executions>

@@ -7,7 +7,7 @@
   <parent>
     <groupId>io.thalweg</groupId>
     <artifactId>thalweg-client-sdk</artifactId>
-    <version>0.4.0-SNAPSHOT</version>
+    <version>${revision}</version>
   </parent>
 
   <artifactId>thalweg-serde-avro</artifactId>

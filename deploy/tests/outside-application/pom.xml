@@ -25,7 +25,7 @@
       <dependency>
         <groupId>io.thalweg</groupId>
         <artifactId>thalweg-bom</artifactId>
-        <version>0.4.0-SNAPSHOT</version>
+        <version>${thalweg.version}</version>
         <type>pom</type>
         <scope>import</scope>
       </dependency>

@@ -10,8 +10,8 @@
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.thalweg</groupId>
-  <artifactId>thalweg-kafka-programs</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <artifactId>kafka-programs</artifactId>
+  <version>1</version>
   <packaging>pom</packaging>
   <name>The jars of Kafka's programs</name>
 

@@ -10,8 +10,8 @@
   <modelVersion>4.0.0</modelVersion>
 
   <groupId>io.thalweg</groupId>
-  <artifactId>thalweg-benchmarks-kafka-server</artifactId>
-  <version>0.4.0-SNAPSHOT</version>
+  <artifactId>benchmarks-kafka-server</artifactId>
+  <version>1</version>
   <packaging>pom</packaging>
   <name>The jars of Apache Kafka's server</name>
 

@@ -226,7 +226,9 @@ final class SecureOverlaysTest {
 
         assertThat(Files.readString(PAGE))
                 .contains(page.settings(1).node().clusterId().toString());
-        assertThat(page.container().getImage()).isEqualTo("registry.example.com/thalweg:0.4.0-SNAPSHOT");
+        String original = requireNonNull(RENDERED.get("secure")).container().getImage();
+        assertThat(page.container().getImage())
+                .isEqualTo("registry.example.com/thalweg" + original.substring(original.indexOf(':')));
     }
 
     private static List<String> sources(JsonNode policy, int port) {

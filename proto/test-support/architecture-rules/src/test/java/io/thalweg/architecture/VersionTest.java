@@ -11,7 +11,7 @@ import org.junit.jupiter.api.Test;
 
 /** Everything that is built from this checkout has the version of the root pom. */
 final class VersionTest {
-    private static final Pattern ROOT_VERSION = Pattern.compile("<version>(.+)</version>");
+    private static final Pattern ROOT_VERSION = Pattern.compile("<revision>(.+)</revision>");
     private static final Pattern OUR_VERSION =
             Pattern.compile("<artifactId>thalweg[a-z0-9-]*</artifactId>\\s*<version>([0-9][^<]*)<");
 
@@ -41,11 +41,13 @@ final class VersionTest {
 
     @Test
     void shouldBeTheSameInPomsAndDocuments() throws IOException {
+        String script = Checkout.read(".ci/set-version");
         for (String suffix : new String[] {"pom.xml", ".md"}) {
             for (Path file : Checkout.filesEndingIn(suffix)) {
                 for (MatchResult named :
                         OUR_VERSION.matcher(Files.readString(file)).results().toList()) {
                     assertThat(named.group(1)).as(file.toString()).isEqualTo(version);
+                    assertThat(script).contains(Checkout.ROOT.relativize(file).toString());
                 }
             }
         }

@@ -16,7 +16,7 @@ import java.util.stream.Stream;
 public final class Machine {
     private static final Path PROCESSORS = Path.of("/proc/cpuinfo");
     private static final Path MEMORY = Path.of("/proc/meminfo");
-    private static final Pattern VERSION = Pattern.compile("<version>(.+)</version>");
+    private static final Pattern VERSION = Pattern.compile("<(?:version|revision)>([0-9][^<]*)<");
 
     private Machine() {}
 
