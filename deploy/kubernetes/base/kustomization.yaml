@@ -27,4 +27,4 @@ labels:
 images:
   - name: thalweg
     newName: thalweg/thalweg
-    newTag: 0.4.0-SNAPSHOT
+    newTag: 0.5.0-SNAPSHOT
