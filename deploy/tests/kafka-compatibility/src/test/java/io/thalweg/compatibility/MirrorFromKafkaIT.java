@@ -12,7 +12,6 @@ import io.thalweg.compatibility.rig.Running;
 import io.thalweg.compatibility.rig.Scratch;
 import io.thalweg.compatibility.rig.SecuredKafka;
 import io.thalweg.compatibility.rig.SharedCluster;
-import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.system.chaos.cluster.Patience;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -48,7 +47,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 
 /** Runs {@code thalweg mirror} from a real Kafka, with the permissions and login of docs/kafka-migration.md. */
-@ReleaseOnly("runs Kafka, which is an outside program")
 @ExtendWith(SharedCluster.class)
 final class MirrorFromKafkaIT {
     private static final Pattern LOGIN = Pattern.compile("(?s)(security.protocol = SASL_SSL.*?)```");

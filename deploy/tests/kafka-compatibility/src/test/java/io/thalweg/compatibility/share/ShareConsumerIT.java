@@ -106,7 +106,6 @@ final class ShareConsumerIT {
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "key"})
-    @ReleaseOnly("kills a broker, and waits for locks to expire")
     void shouldLoseNoRecordAndRepeatNoAcknowledgedOneWhenABrokerIsKilled(String order) {
         List<String> written = values(1_000);
         Set<String> confirmed = new HashSet<>();
