@@ -26,8 +26,6 @@
     <module>testkit</module>
     <module>examples</module>
     <module>spring-boot-starter</module>
-    <module>spring-boot-examples/boot-3</module>
-    <module>spring-boot-examples/boot-4</module>
   </modules>
 
   <properties>
@@ -197,6 +195,21 @@
   </build>
 
   <profiles>
+    <!-- The Spring Boot examples, which the system tests also run. -->
+    <profile>
+      <id>examples</id>
+      <modules>
+        <module>spring-boot-examples/boot-3</module>
+        <module>spring-boot-examples/boot-4</module>
+      </modules>
+    </profile>
+    <profile>
+      <id>full</id>
+      <modules>
+        <module>spring-boot-examples/boot-3</module>
+        <module>spring-boot-examples/boot-4</module>
+      </modules>
+    </profile>
     <profile>
       <id>lint</id>
       <build>

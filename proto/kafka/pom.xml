@@ -118,6 +118,28 @@
           </execution>
         </executions>
       </plugin>
+      <plugin>
+        <!-- Every build writes the jar again. With a new time, it would make Maven compile the unchanged broker again. -->
+        <groupId>org.codehaus.mojo</groupId>
+        <artifactId>exec-maven-plugin</artifactId>
+        <executions>
+          <execution>
+            <id>time-of-compilation</id>
+            <phase>compile</phase>
+            <goals>
+              <goal>exec</goal>
+            </goals>
+            <configuration>
+              <executable>touch</executable>
+              <arguments>
+                <argument>-r</argument>
+                <argument>${project.build.outputDirectory}/thalweg/shaded/kafka/common/utils/internals/ImplicitLinkedHashCollection.class</argument>
+                <argument>${project.build.directory}/${project.build.finalName}.jar</argument>
+              </arguments>
+            </configuration>
+          </execution>
+        </executions>
+      </plugin>
     </plugins>
   </build>
 </project>

@@ -16,8 +16,6 @@
   <description>The inner pieces of client and broker, each alone; only in the profile benchmark.</description>
 
   <properties>
-    <!-- A plain `mvn verify` does not build this module, so its tests run at every level that does. -->
-    <thalweg.test.unit>!release</thalweg.test.unit>
     <!-- As in the root, but for what JMH generates, which is not ours to lint. -->
     <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:.*/jmh_generated/.* ${thalweg.errorprone.choice} ${thalweg.nullaway}</thalweg.errorprone.checks>
   </properties>

@@ -15,11 +15,6 @@
   <name>Thalweg :: benchmarks :: kafka</name>
   <description>The load generator for Apache Kafka, with its own client; only in the profile benchmark.</description>
 
-  <properties>
-    <!-- A plain `mvn verify` does not build this module, so its tests run at every level that does. -->
-    <thalweg.test.unit>!release</thalweg.test.unit>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.thalweg</groupId>

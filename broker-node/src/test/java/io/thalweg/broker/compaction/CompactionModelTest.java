@@ -13,6 +13,7 @@ import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.codec.compression.Codec;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.CompactionConfig;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -33,6 +34,7 @@ import org.junit.jupiter.api.Test;
  *
  * <p>{@code -Dthalweg.compaction.seed=N} begins at that seed, {@code -Dthalweg.compaction.runs=N} runs so many.
  */
+@Slow
 final class CompactionModelTest {
 
     private static final int STEPS = 150;

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
+import io.thalweg.harness.Slow;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -13,6 +14,7 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /** Any bytes as a configuration file, and each of its lines as a flag. */
+@Slow
 final class SettingsFuzzTest implements FuzzRules {
 
     private static final long MOST_ALLOCATED = 4 << 20;

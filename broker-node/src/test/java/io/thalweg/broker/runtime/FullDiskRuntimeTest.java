@@ -16,6 +16,7 @@ import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.runtime.testing.LocalBroker;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
@@ -37,6 +38,7 @@ import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
 /** Three data planes whose disks fill up. */
+@Slow
 final class FullDiskRuntimeTest {
     private static final PartitionId PARTITION = new PartitionId(new TopicId(new UUID(7, 7)), 0);
     /** Less than the time after which a silent follower is left out. */

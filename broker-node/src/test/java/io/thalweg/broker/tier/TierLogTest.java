@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
@@ -18,6 +19,7 @@ final class TierLogTest {
     private final TieredLog tier = new TieredLog(4);
 
     @Test
+    @Slow
     void shouldEqualTheLocalLogAfterAnyUploadsTrimsErasuresAndStaleSweeps() {
         for (int seed = 0; seed < 20; seed++) {
             runHistory(new TieredLog(1 + seed % 5), new Random(seed));

@@ -9,6 +9,7 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.fake.FakeCluster;
+import io.thalweg.harness.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -61,6 +62,7 @@ final class ProducerCompressionTest {
     }
 
     @Test
+    @Slow
     void shouldFillBatchesByWhatCompressionMakesOfThem() throws Exception {
         cluster.createTopic("orders", 1);
         try (Producer<byte[], byte[]> producer = producer().build()) {

@@ -14,6 +14,7 @@ import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.fake.FakeBroker;
 import io.thalweg.client.fake.FakeCluster;
+import io.thalweg.harness.Slow;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
 
 /** A producer with more partitions than it may have batches in flight. The first broker leads all of them. */
 @Timeout(60)
+@Slow
 final class ProducerManyPartitionsTest {
     private static final int MAX_IN_FLIGHT = 2_048;
     private static final int PARTITIONS = 4_200;

@@ -18,6 +18,7 @@ import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.fake.FakeCluster;
 import io.thalweg.client.fake.FakeQueues;
 import io.thalweg.client.testing.FakeProducer;
+import io.thalweg.harness.Slow;
 import io.thalweg.proto.v1.ReceivedRecord;
 import java.time.Duration;
 import java.util.List;
@@ -31,6 +32,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 
 /** Which records the listener of a queue locks, and how long it keeps them. */
+@Slow
 final class QueueListenerLocksTest {
     private final ListenerRig rig;
     private final FakeQueues queue;

@@ -25,6 +25,7 @@ import java.util.Optional;
 import java.util.StringJoiner;
 import java.util.spi.ToolProvider;
 import java.util.stream.Stream;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.Arguments;
@@ -57,6 +58,7 @@ final class ReleasedApiTest {
 
     @ParameterizedTest(name = "{0}")
     @MethodSource("latestRelease")
+    @Tag("lint")
     void shouldHaveAllThatReleasedProgramsMayUse(String version, String commit, @TempDir Path folder) throws Exception {
         assertCompatible(version, commit, folder);
     }

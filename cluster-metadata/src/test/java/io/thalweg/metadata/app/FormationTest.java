@@ -4,6 +4,7 @@ import static io.thalweg.metadata.app.MetadataCluster.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.VoterPeer;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -12,6 +13,7 @@ import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class FormationTest {
 
     @TempDir

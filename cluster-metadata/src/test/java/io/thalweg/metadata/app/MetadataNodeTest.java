@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.catchThrowable;
 import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.FreePorts;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.proto.v1.Barrier;
@@ -25,6 +26,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
+@Slow
 final class MetadataNodeTest {
     /** It waits ten seconds for brokers to act on an image. */
     private static final Duration BEFORE_THE_LEADER_GIVES_UP = Duration.ofSeconds(8);

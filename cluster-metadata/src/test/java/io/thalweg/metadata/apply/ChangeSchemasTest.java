@@ -3,6 +3,7 @@ package io.thalweg.metadata.apply;
 import static io.thalweg.metadata.apply.SchemaFixture.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.codec.CommandCodec;
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.command.Command;
@@ -142,6 +143,7 @@ final class ChangeSchemasTest {
     }
 
     @Test
+    @Slow
     void shouldLimitTheVersionsAndAcceptMoreAfterADeletion() {
         cluster = SchemaFixture.full(20);
 

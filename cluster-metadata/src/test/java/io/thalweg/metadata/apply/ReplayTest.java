@@ -2,6 +2,7 @@ package io.thalweg.metadata.apply;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.codec.CommandCodec;
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.codec.MalformedImageException;
@@ -25,6 +26,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 
 /** Properties that hold for any sequence of commands. A failing seed repeats its run. */
+@Slow
 final class ReplayTest {
 
     private static final int COMMANDS = 900;

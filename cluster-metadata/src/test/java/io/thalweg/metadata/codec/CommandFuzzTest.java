@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.fuzzing.Allocation;
 import io.thalweg.fuzzing.FuzzRules;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.apply.AccessFixture;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.ClusterFixture;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Objects;
 
 /** Any bytes as an entry of the metadata log: every replica reads the same command, and applying it never fails. */
+@Slow
 final class CommandFuzzTest implements FuzzRules {
 
     private static final long MOST_ALLOCATED = 1 << 20;

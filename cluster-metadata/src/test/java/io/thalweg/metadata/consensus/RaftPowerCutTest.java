@@ -3,6 +3,7 @@ package io.thalweg.metadata.consensus;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.command.Command;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -15,6 +16,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What a power cut leaves of names in the folder of the Raft log. A restart begins a new segment. */
+@Slow
 final class RaftPowerCutTest {
     private static final int PREPARED = 100_000;
 

@@ -2,6 +2,7 @@ package io.thalweg.metadata.consensus;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.codec.CommandCodec;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.Endpoint;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** The test is the leader of one real follower. */
+@Slow
 class RepeatedAppendTest {
     private static final int ENTRIES = 100;
     private static final long TERM = 1;

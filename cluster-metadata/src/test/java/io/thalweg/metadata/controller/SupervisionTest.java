@@ -2,6 +2,7 @@ package io.thalweg.metadata.controller;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Degradation;
@@ -59,6 +60,7 @@ final class SupervisionTest {
     }
 
     @Test
+    @Slow
     void shouldDoubleTheProbationUpToALimitAndForgetOldRelapses() {
         LeaderDuties duties = lead(DEFAULTS, 4, 3);
 
@@ -73,6 +75,7 @@ final class SupervisionTest {
     }
 
     @Test
+    @Slow
     void shouldDemoteNobodyInAnHourOfErraticDelaysEverywhere() {
         Random random = new Random(1);
 

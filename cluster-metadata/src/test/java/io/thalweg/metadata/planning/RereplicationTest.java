@@ -2,6 +2,7 @@ package io.thalweg.metadata.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.PartitionVersion;
 import io.thalweg.metadata.image.ClusterImage;
@@ -243,6 +244,7 @@ final class RereplicationTest {
     }
 
     @Test
+    @Slow
     void shouldRestoreEveryReplicaAfterRandomFaults() {
         for (int seed = 0; seed < 100; seed++) {
             Random random = new Random(seed);

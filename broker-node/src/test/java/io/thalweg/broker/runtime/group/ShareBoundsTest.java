@@ -16,6 +16,7 @@ import io.thalweg.broker.share.ShareState;
 import io.thalweg.broker.share.ShareTime;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
+import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
@@ -31,6 +32,7 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 /** The table and the log of a coordinator partition stay bounded under share groups. */
+@Slow
 final class ShareBoundsTest {
     private static final GroupId MAIL = new GroupId("mail");
     private static final int MIB = 1 << 20;

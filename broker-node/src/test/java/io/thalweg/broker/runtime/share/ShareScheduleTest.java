@@ -21,6 +21,7 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareOutcome;
+import io.thalweg.harness.Slow;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -62,6 +63,7 @@ final class ShareScheduleTest {
 
     @ParameterizedTest
     @ValueSource(strings = {"none", "key"})
+    @Slow
     void shouldNeedLessThanAByteForEachScheduledRecord(String order) {
         int records = 300_000;
         LeaderRig rig = rig(order);
@@ -301,6 +303,7 @@ final class ShareScheduleTest {
     /** Each write is as small as it can be, and the leader often crashes between two writes of one change. */
     @ParameterizedTest
     @CsvSource({"key,1", "key,2", "none,3"})
+    @Slow
     void shouldDeliverEachRecordOnceInOrderAndOnTimeThroughCrashes(String order, int seed) {
         var limits = new LeaderLimits(64 << 20, 64 << 20, 10, 100, new PartitionLimits(100_000, 256, 1));
         LeaderRig rig = new LeaderRig(limits, SCHEDULE, "timestamp", ORDER, order);

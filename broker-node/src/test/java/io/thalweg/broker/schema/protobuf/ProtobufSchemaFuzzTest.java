@@ -7,12 +7,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.broker.schema.format.ParsedSchema;
 import io.thalweg.broker.schema.format.SchemaException;
 import io.thalweg.fuzzing.FuzzRules;
+import io.thalweg.harness.Slow;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.Base64;
 import java.util.List;
 
 /** Any text or descriptor is either rejected, or keeps its identity when it is stored and parsed again. */
+@Slow
 final class ProtobufSchemaFuzzTest implements FuzzRules {
 
     @Override

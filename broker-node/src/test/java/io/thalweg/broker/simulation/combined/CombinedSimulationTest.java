@@ -6,6 +6,7 @@ import io.thalweg.broker.simulation.coordinator.Seeds;
 import io.thalweg.broker.simulation.share.ShareSimulation;
 import io.thalweg.broker.simulation.share.TopicChange;
 import io.thalweg.broker.simulation.transaction.TransactionSimulation;
+import io.thalweg.harness.Slow;
 import java.util.List;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
@@ -41,6 +42,7 @@ final class CombinedSimulationTest {
     }
 
     @Test
+    @Slow
     void shouldKeepEveryInvariantOfEveryFeature() {
         seeds.explore(75, CoordinatorSituation.values(), TopicChange.values());
     }

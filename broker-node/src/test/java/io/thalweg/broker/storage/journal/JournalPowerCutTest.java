@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.journal;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.harness.Slow;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.util.Random;
@@ -12,6 +13,7 @@ import org.junit.jupiter.api.io.TempDir;
  * Walks of appends, syncs, flushes of the database, files that become its tables and removals, ended by power cuts that
  * keep and lose what they like of what was not forced, then again from what is left. Each walk is repeated by its seed.
  */
+@Slow
 final class JournalPowerCutTest {
     private static final int WALKS = 250;
     private static final int LIVES = 4;

@@ -13,6 +13,7 @@ import com.tngtech.archunit.library.dependencies.SlicesRuleDefinition;
 import java.util.stream.Stream;
 import org.jspecify.annotations.NullMarked;
 import org.junit.jupiter.api.DynamicTest;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.TestFactory;
 
 /**
@@ -20,6 +21,7 @@ import org.junit.jupiter.api.TestFactory;
  * and thereby inherits the tests. They hold for the classes below the table's root, test classes excepted, and there
  * is no list of exceptions.
  */
+@Tag("lint")
 public interface ArchitectureRules {
 
     /** A name says what the class is in the words of the domain. */

@@ -20,6 +20,7 @@ import javax.tools.JavaCompiler;
 import javax.tools.StandardJavaFileManager;
 import javax.tools.ToolProvider;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -27,6 +28,7 @@ import org.junit.jupiter.api.io.TempDir;
  * The limits of every method in the repository. Checkstyle has the same rules, but its parser takes a minute for what
  * the compiler's does in seconds.
  */
+@Tag("lint")
 final class MethodShapeTest {
     private static final int MOST_LINES = 60;
     private static final int MOST_PARAMETERS = 7;

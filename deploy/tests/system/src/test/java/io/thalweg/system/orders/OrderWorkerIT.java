@@ -121,7 +121,7 @@ final class OrderWorkerIT {
 
     private static Function<String, List<String>> boot(String... settings) {
         Path jar = HOME.resolve("client-sdk/spring-boot-examples/boot-4/target/order-worker.jar");
-        assertThat(jar).as("`mvn package -DskipTests` builds it").exists();
+        assertThat(jar).as("`mvn package -DskipTests -Pexamples` builds it").exists();
         return bootstrap -> Stream.concat(
                         Stream.of("-jar", jar.toString(), "--thalweg.bootstrap=" + bootstrap), Stream.of(settings))
                 .toList();
