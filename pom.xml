@@ -82,7 +82,7 @@
     <skipTests>false</skipTests>
     <skipITs>${skipTests}</skipITs>
     <!-- JUnit tag expressions that select *Test and *IT classes. The profiles below widen them: see docs/testing.md. -->
-    <thalweg.test.unit>!slow &amp; !release</thalweg.test.unit>
+    <thalweg.test.unit>!slow &amp; !release &amp; !lint</thalweg.test.unit>
     <thalweg.test.integration>smoke</thalweg.test.integration>
     <!-- Multiplies the number of the simulator's seeds. -->
     <thalweg.simulation.scale>0.1</thalweg.simulation.scale>
@@ -991,13 +991,14 @@
       </modules>
     </profile>
     <!--
-      Compiler warnings, Error Prone, NullAway, format, file size and declared dependencies, for sources and tests alike.
+      Compiler warnings, Error Prone, NullAway, format, file size, declared dependencies and the architecture tests.
       Only this profile treats warnings as errors, so that a new JDK cannot break a user's build with a new warning.
     -->
     <profile>
       <id>lint</id>
       <properties>
         <thalweg.doclint>all,-missing</thalweg.doclint>
+        <thalweg.test.unit>!slow &amp; !release</thalweg.test.unit>
       </properties>
       <build>
         <pluginManagement>
@@ -1103,17 +1104,41 @@
         <thalweg.test.quiet>false</thalweg.test.quiet>
       </properties>
     </profile>
-    <!-- The tests of the profile full that a plain `mvn verify` leaves out. .ci/run runs one after the other. -->
+    <!-- Test goals on an earlier build, beside other Maven processes: see .ci/suites.sh. -->
     <profile>
-      <id>remaining</id>
+      <id>stage</id>
       <properties>
-        <thalweg.test.unit>(slow | simulator) &amp; !release</thalweg.test.unit>
-        <thalweg.test.integration>!smoke &amp; !release</thalweg.test.integration>
-        <thalweg.simulation.scale>4</thalweg.simulation.scale>
         <thalweg.test.quiet>false</thalweg.test.quiet>
+        <surefire.failIfNoSpecifiedTests>false</surefire.failIfNoSpecifiedTests>
+        <failsafe.failIfNoSpecifiedTests>false</failsafe.failIfNoSpecifiedTests>
       </properties>
+      <build>
+        <pluginManagement>
+          <plugins>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-surefire-plugin</artifactId>
+              <configuration>
+                <tempDir>${thalweg.stage}</tempDir>
+                <reportsDirectory>${project.build.directory}/${thalweg.stage}-reports</reportsDirectory>
+              </configuration>
+            </plugin>
+            <plugin>
+              <groupId>org.apache.maven.plugins</groupId>
+              <artifactId>maven-failsafe-plugin</artifactId>
+              <configuration>
+                <!-- As after the phase package. The test kit must be tested in its shaded form. -->
+                <classesDirectory>${project.build.directory}/${project.build.finalName}.jar</classesDirectory>
+                <tempDir>${thalweg.stage}</tempDir>
+                <reportsDirectory>${project.build.directory}/${thalweg.stage}-reports</reportsDirectory>
+                <summaryFile>${project.build.directory}/${thalweg.stage}-reports/failsafe-summary.xml</summaryFile>
+              </configuration>
+            </plugin>
+          </plugins>
+        </pluginManagement>
+      </build>
     </profile>
-    <!-- Only the tests that carry @ReleaseOnly. -->
+    <!-- Only the tests that carry @ReleaseOnly. Some need an earlier build with -Pdist,examples. -->
     <profile>
       <id>release</id>
       <properties>

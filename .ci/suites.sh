@@ -1,0 +1,51 @@
+# shellcheck shell=bash disable=SC2154  # The caller sets level, and stages.sh sets stage.
+# Runs tests on the result of an earlier build, so that several Maven processes can work in one checkout.
+
+profiles=dist,benchmark,examples
+
+build() { mvn -B -ntp package -DskipTests "-P$profiles"; }
+
+# Maven looks for the jars of an earlier build only in its local repository, which other checkouts share.
+# This makes a repository of links: to that repository for libraries, and to the target directories for modules.
+link_repository() { # DIRECTORY
+  local libraries=~/.m2/repository version pom artifact
+  if [ ! -d "$libraries/io" ] || grep -qs localRepository ~/.m2/settings.xml || [[ ${MAVEN_OPTS:-} = *repo.local* ]]; then
+    libraries=$(mvn -B -X -N validate | sed -n 's/.*Using local repository at //p')
+  fi
+  version=$(sed -n 's|.*<revision>\(.*\)</revision>|\1|p' pom.xml)
+  rm -rf "$1"
+  mkdir -p "$1/io"
+  find "$libraries/" -mindepth 1 -maxdepth 1 ! -name io -exec ln -s {} "$1" \;
+  find "$libraries/io/" -mindepth 1 -maxdepth 1 ! -name thalweg -exec ln -s {} "$1/io" \;
+  for pom in $(git ls-files --cached --others --exclude-standard '*/pom.xml'); do
+    artifact=$(sed -n 's|^  <artifactId>\(.*\)</artifactId>|\1|p' "$pom")
+    mkdir -p "$1/io/thalweg/$artifact"
+    ln -s "$PWD/${pom%/*}/target" "$1/io/thalweg/$artifact/$version"
+  done
+}
+
+# Runs test goals, one class at a time. The reports go to target/LEVEL-STAGE-reports.
+suite() { # MAVEN_ARGUMENT...
+  local name=$level-$stage
+  link_repository ".thalweg/repositories/$name"
+  .ci/reports clear "$name"
+  mvn -B -ntp -T1 -Pstage,dist,benchmark "-Dmaven.repo.local=$PWD/.thalweg/repositories/$name" "-Dthalweg.stage=$name" \
+    -Dthalweg.test.forks=1 -Dthalweg.test.clusters=1 "$@"
+  .ci/reports ran "$name"
+  .ci/reports skipped "$name"
+}
+
+# Selects *IT classes with the patterns of Maven's -Dit.test, and their tests with integration_tags.
+integration() { # MODULES PATTERNS [MAVEN_OPTION...]
+  suite -pl "$1" -am "-Dit.test=$2" "-Dthalweg.test.integration=$integration_tags" "${@:3}" \
+    failsafe:integration-test failsafe:verify
+}
+
+unit() { suite "-Dthalweg.test.unit=$1" surefire:test@default-test; } # TAGS
+
+# Prints patterns for the *IT classes below a package that the other patterns do not select.
+rest_of() { # PACKAGE PATTERNS...
+  local IFS=, others
+  others=${*:2}
+  echo "io/thalweg/$1/**/*IT${others:+,!${others//,/,!}}"
+}
