@@ -9,6 +9,8 @@ import io.thalweg.proto.v1.AcknowledgeRequest;
 import io.thalweg.proto.v1.AcknowledgeResponse;
 import io.thalweg.proto.v1.CreateQueueRequest;
 import io.thalweg.proto.v1.CreateQueueResponse;
+import io.thalweg.proto.v1.DescribeQueueRequest;
+import io.thalweg.proto.v1.DescribeQueueResponse;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.QueueServiceGrpc;
@@ -16,6 +18,8 @@ import io.thalweg.proto.v1.ReceiveRequest;
 import io.thalweg.proto.v1.ReceiveResponse;
 import io.thalweg.proto.v1.ReceivedRecord;
 import io.thalweg.proto.v1.RecordAck;
+import io.thalweg.proto.v1.ResetQueueRequest;
+import io.thalweg.proto.v1.ResetQueueResponse;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Deque;
@@ -27,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -48,6 +53,21 @@ public final class FakeQueues {
     private long nextOffset;
     private int acknowledgeCalls;
     private int refusedAcks;
+    private final List<ResetQueueRequest> resets = new CopyOnWriteArrayList<>();
+    private int supportedLevel = 4;
+
+    public List<ResetQueueRequest> resets() {
+        return List.copyOf(resets);
+    }
+
+    /** The highest feature level of the brokers. The cluster stays at level 3. */
+    public synchronized void supportedLevel(int level) {
+        supportedLevel = level;
+    }
+
+    synchronized int supportedLevel() {
+        return supportedLevel;
+    }
 
     public synchronized void offer(String... values) {
         for (String value : values) {
@@ -202,6 +222,21 @@ public final class FakeQueues {
 
     BindableService adminService() {
         return new QueueAdminServiceGrpc.QueueAdminServiceImplBase() {
+            @Override
+            public void describeQueue(DescribeQueueRequest request, StreamObserver<DescribeQueueResponse> out) {
+                out.onNext(DescribeQueueResponse.newBuilder()
+                        .putAllSettings(settings())
+                        .build());
+                out.onCompleted();
+            }
+
+            @Override
+            public void resetQueue(ResetQueueRequest request, StreamObserver<ResetQueueResponse> out) {
+                resets.add(request);
+                out.onNext(ResetQueueResponse.getDefaultInstance());
+                out.onCompleted();
+            }
+
             @Override
             public void createQueue(CreateQueueRequest request, StreamObserver<CreateQueueResponse> out) {
                 respond(out, () -> FakeQueues.this.create(request));

@@ -51,13 +51,20 @@ public interface QueueAdmin {
 
     /**
      * Plans a reset without applying it. If {@code topics} is empty, the queue must exist, and the plan covers all
-     * topics that it has read. A queue with {@code schedule=timestamp} needs {@link #planResetToTime} for a time.
+     * topics that it has read.
+     *
+     * <p>A plan for a time keeps that time for {@link #applyReset}. So does a plan that is built from its {@code
+     * group()} or from the keys of its {@code to()}, for each unchanged offset. A plan that was serialized has only
+     * offsets; pass it to {@link #applyResetToTime}.
      */
     CompletableFuture<OffsetPlan> planReset(String group, Collection<String> topics, Position position);
 
     /**
      * Makes the queue continue at the offsets of a plan. Records from there on are delivered again, even if they were
      * finished, and earlier ones are never delivered. Fails with {@code GROUP_NOT_EMPTY} while the queue has members.
+     *
+     * <p>If the plan is for a time, a queue with {@code schedule=timestamp} also skips the records that were due before
+     * it. If older brokers cannot do that, the call applies the offsets alone, and logs a warning.
      *
      * @param force if false, the call also fails while workers hold records of these partitions
      */
@@ -109,7 +116,7 @@ public interface QueueAdmin {
 
     /**
      * Like {@link #applyReset}. A queue with {@code schedule=timestamp} also skips the existing records that were due
-     * before the time, which requires feature level 4.
+     * before the time. Fails with {@code FEATURE_LEVEL_UNSUPPORTED} if older brokers cannot do that.
      */
     default CompletableFuture<Void> applyResetToTime(OffsetPlan plan, Instant time, boolean force) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("applyResetToTime"));
