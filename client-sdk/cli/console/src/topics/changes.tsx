@@ -131,9 +131,9 @@ export function DeleteTopic({ topic: { name, partitions } }: { topic: Topic }) {
   const apply = async (values: Values) => {
     if (values("name") !== name)
       throw new Failure("USAGE", "that is not the name of this topic", `type \`${name}\` to delete it`);
-    await call("AdminService/DeleteTopic", { name });
+    const { warnings } = await call("AdminService/DeleteTopic", { name });
     go(["topics"]);
-    return `Topic ${name} deleted`;
+    return [`Topic ${name} deleted`, ...warnings].join(". ");
   };
   return (
     <Change label="Delete topic" kind="danger" apply={apply}>

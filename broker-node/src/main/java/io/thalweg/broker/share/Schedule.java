@@ -16,7 +16,7 @@ public final class Schedule {
     private static final long SOON_MILLIS = 60_000;
 
     /** Leaves room to add margins to a delay. */
-    private static final long MAX_REPORTED_MILLIS = Long.MAX_VALUE / 4;
+    public static final long MAX_REPORTED_MILLIS = Long.MAX_VALUE / 4;
 
     /** Records are promoted in steps of this size. One step is promoted even if no worker asks. */
     private static final int STEP = 256;
@@ -64,6 +64,17 @@ public final class Schedule {
         boolean unknown = millis > DueRecord.MAX_DELAY_MILLIS
                 || !ranges.in(State.SCHEDULED).isEmpty();
         return Math.min(unknown ? retentionMillis : millis, MAX_REPORTED_MILLIS);
+    }
+
+    /** Returns {@link ShareDiagnosis#minRetentionMillis} for the records below the read position. */
+    public long minRetentionMillis(ShareTime now) {
+        if (!failures.settings().scheduled()) {
+            return 0;
+        }
+        long delayMillis = deferred.longestDelayMillis();
+        return Math.max(
+                delayMillis > DueRecord.MAX_DELAY_MILLIS ? 0 : delayMillis,
+                ranges.minRetentionMillis(now.wallMillis()));
     }
 
     /** Returns whether no record can be added until the keys of the deferred records are indexed. */
@@ -129,6 +140,7 @@ public final class Schedule {
                 record.offset(),
                 due ? Math.min(record.dueMillis(), now.wallMillis()) : record.dueMillis());
         range.keyHash = record.keyHash();
+        range.appendMillis = record.dueMillis() - record.delayMillis();
         if (due) {
             ranges.addWaiting(range);
         } else {

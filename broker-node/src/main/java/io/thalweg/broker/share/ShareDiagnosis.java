@@ -9,6 +9,8 @@ package io.thalweg.broker.share;
  * @param waitingWorkers the requests that wait for records. The native workers behind one broker count as one
  * @param problem why the leader cannot write dead letters, the state or its index; empty if it can
  * @param longestDelayMillis the longest known time from the append of a scheduled record until it is due
+ * @param minRetentionMillis a shorter retention certainly removes a record of a scheduled group, now or before it is
+ *     due; 0 if unknown
  */
 public record ShareDiagnosis(
         int attempts,
@@ -16,8 +18,14 @@ public record ShareDiagnosis(
         long lastReceiveMillis,
         int waitingWorkers,
         String problem,
-        long longestDelayMillis) {
-    public static final ShareDiagnosis NONE = new ShareDiagnosis(0, "", 0, 0, "", 0);
+        long longestDelayMillis,
+        long minRetentionMillis) {
+    public static final ShareDiagnosis NONE = new ShareDiagnosis(0, "", 0, 0, "", 0, 0);
+
+    /** Returns a copy whose {@link #minRetentionMillis} is at least this long. */
+    public ShareDiagnosis needing(long retentionMillis) {
+        return plus(new ShareDiagnosis(0, "", 0, 0, "", 0, retentionMillis));
+    }
 
     ShareDiagnosis plus(ShareDiagnosis other) {
         boolean otherError = lastError.isEmpty() || (other.attempts > attempts && !other.lastError.isEmpty());
@@ -27,6 +35,7 @@ public record ShareDiagnosis(
                 Math.max(lastReceiveMillis, other.lastReceiveMillis),
                 Math.max(waitingWorkers, other.waitingWorkers),
                 problem.isEmpty() ? other.problem : problem,
-                Math.max(longestDelayMillis, other.longestDelayMillis));
+                Math.max(longestDelayMillis, other.longestDelayMillis),
+                Math.max(minRetentionMillis, other.minRetentionMillis));
     }
 }

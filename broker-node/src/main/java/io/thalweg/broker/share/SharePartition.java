@@ -222,6 +222,7 @@ public final class SharePartition {
         }
         UnfinishedRange range = new UnfinishedRange(offset, offset, dueMillis);
         range.keyHash = hash;
+        range.appendMillis = appendMillis;
         if (!waits) {
             ranges.addWaiting(range);
             return true;
@@ -482,6 +483,6 @@ public final class SharePartition {
         int attempts = ranges.maxFailures();
         String error = attempts == 0 ? "" : failures.lastError();
         return new ShareDiagnosis(
-                attempts, error, lastReceiveMillis, waitingWorkers, problem, schedule.longestDelayMillis());
+                attempts, error, lastReceiveMillis, waitingWorkers, problem, schedule.longestDelayMillis(), 0);
     }
 }

@@ -33,6 +33,9 @@ final class UnfinishedRange {
     /** The wall-clock time at which the records were first due: their append time or their scheduled time. */
     long dueMillis;
 
+    /** The append time, if it is known and may differ from the due time. It is not stored. */
+    long appendMillis = Long.MAX_VALUE;
+
     State state = State.WAITING;
     long deadline;
     /** The length of the lock or the back-off. */
@@ -95,6 +98,7 @@ final class UnfinishedRange {
     /** Returns a copy that ends at {@code offset}. */
     UnfinishedRange copyUpTo(long offset) {
         UnfinishedRange copy = new UnfinishedRange(first, offset, dueMillis);
+        copy.appendMillis = appendMillis;
         copy.state = state;
         copy.deadline = deadline;
         copy.durationMillis = durationMillis;

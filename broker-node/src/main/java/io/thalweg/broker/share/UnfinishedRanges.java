@@ -83,6 +83,16 @@ final class UnfinishedRanges {
         return byLastOffset.isEmpty() ? readPosition : byLastOffset.firstEntry().getValue().first;
     }
 
+    /** Returns the longest known time from an append until the record can be delivered. Visits all ranges. */
+    long minRetentionMillis(long nowMillis) {
+        long millis = 0;
+        for (UnfinishedRange range : byLastOffset.values()) {
+            long neededUntil = range.state == State.SCHEDULED ? range.dueMillis : nowMillis;
+            millis = Math.max(millis, neededUntil - Math.min(range.appendMillis, nowMillis));
+        }
+        return millis;
+    }
+
     long earliestDueMillis() {
         return rangesByDueMillis.isEmpty() ? Long.MAX_VALUE : rangesByDueMillis.firstKey();
     }

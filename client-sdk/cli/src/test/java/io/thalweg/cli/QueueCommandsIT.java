@@ -7,7 +7,9 @@ import static org.awaitility.Awaitility.await;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import com.google.protobuf.Parser;
+import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.producer.ProducerRecord;
@@ -19,10 +21,13 @@ import io.thalweg.proto.v1.AcknowledgeResponse;
 import io.thalweg.proto.v1.ReceiveRequest;
 import io.thalweg.proto.v1.ReceiveResponse;
 import io.thalweg.proto.v1.ReceivedRecord;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -239,6 +244,7 @@ final class QueueCommandsIT {
         source.run("queue alter kept --dead-letter-topic kept.dead --config share.delivery.count.limit=2")
                 .ended(0);
         String unset = "queue alter kept --reset " + QueueAdmin.DEAD_LETTER_TOPIC;
+        acknowledge(source, "kept", receive(source, "kept", "kept", 1).get(0), AckOutcome.RELEASE);
 
         source.run("topic delete kept.dead").ended(4, "queue kept writes its dead letters");
         source.run("topic alter kept.dead --reset " + QueueAdmin.ACCEPTS_DEAD_LETTERS)
@@ -252,6 +258,34 @@ final class QueueCommandsIT {
 
         source.run(unset + " --config share.delivery.count.limit=0").ended(0);
         source.run("topic delete kept.dead").ended(0);
+    }
+
+    @Test
+    void shouldDeleteADeadLetterTopicBeforeItsQueue() {
+        fill("ended");
+        source.run("queue reset ended --topic ended --to earliest --yes").ended(0);
+        source.run("queue alter ended --dead-letter-topic ended.dead").ended(0);
+
+        text("topic delete ended.dead").ended(0, "queue ended writes its dead letters");
+        source.run("queue delete ended").ended(0);
+    }
+
+    @Test
+    void shouldForceChangesThatDropOrBlockJobs(@TempDir Path directory) throws IOException {
+        fill("forced");
+        source.run("queue alter forced --dead-letter-topic forced.dead").ended(0);
+        acknowledge(source, "forced", receive(source, "forced", "forced", 1).get(0), AckOutcome.RELEASE);
+        Path file = Files.writeString(
+                directory.resolve("topics.yaml"), "topics: [{name: forced, config: {retention.ms: 59s}}]");
+
+        source.run("topic delete forced.dead").ended(4, "topic delete --force");
+        text("topic delete forced.dead --force").ended(0, "by force");
+        source.run("topic alter forced --config retention.ms=1s --force --dry-run")
+                .ended(0, "by force");
+        source.run("apply --yes -f", file).ended(2, "apply --force");
+        source.run("apply --yes --force -f", file).ended(0, "by force");
+        source.run("topic alter forced --config cleanup.policy=compact --force").ended(0, "by force", "59000");
+        source.run("queue delete forced --force").ended(0);
     }
 
     @Test
@@ -294,6 +328,18 @@ final class QueueCommandsIT {
             time = Instant.now().plusMillis(100);
             producer.sendAndWait(ProducerRecord.of("timed", "key", "after").createdAt(time));
         }
+        receive(source, "timed", "timed", 2).forEach(job -> acknowledge(source, "timed", job, AckOutcome.ACCEPT));
+
+        QueueAdmin queues = source.client().admin().queues();
+        OffsetPlan toTime =
+                queues.planReset("timed", List.of(), Position.time(time)).join();
+        OffsetPlan toStart =
+                queues.planReset(toTime.group(), List.of(), Position.earliest()).join();
+        assertThat(toTime).isEqualTo(toStart);
+        queues.applyReset(new OffsetPlan("timed", Map.of(), new HashMap<>(toTime.to())), false)
+                .join();
+        assertThat(values(receive(source, "timed", "timed", 1))).containsExactly("after");
+        queues.applyReset(toStart, true).join();
         receive(source, "timed", "timed", 2).forEach(job -> acknowledge(source, "timed", job, AckOutcome.ACCEPT));
 
         source.run("queue reset timed --yes --to " + time).ended(0);

@@ -283,8 +283,12 @@ final class RoundTripIT {
     @Test
     void shouldMirrorASettingThatTheOutdatedQueueOfTheTargetForbids() {
         finishAllButTheFirst("turn");
+        CommandRun.withInput("failing\n", source.command("produce turn")).ended(0);
+        acknowledge(source, "turn", receive(source, "turn", "turn", 1).get(0), AckOutcome.RELEASE);
         source.run("queue alter turn --dead-letter-topic turn.old").ended(0);
         mirror("turn*").ended(0);
+        target.run("topic alter turn.old --dry-run --config errors.deadletterqueue.group.enable=false")
+                .ended(4, "queue turn");
         source.run("queue alter turn --dead-letter-topic turn.new").ended(0);
         source.run("topic alter turn.old --config errors.deadletterqueue.group.enable=false")
                 .ended(0);

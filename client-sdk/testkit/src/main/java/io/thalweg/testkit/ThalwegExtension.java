@@ -6,12 +6,9 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
-import io.thalweg.client.api.admin.queue.QueueDescription;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletionException;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.extension.AfterAllCallback;
@@ -105,41 +102,18 @@ public final class ThalwegExtension
     /** By the client of the test, which then knows the new topic for certain. Committed offsets go with the old one. */
     private void recreate(NewTopic topic) {
         Admin admin = testClient().admin();
+        boolean receivesDeadLetters = false;
         try {
-            admin.deleteTopic(topic.name()).join();
+            // Only the deletion of a queue's dead-letter topic causes a warning.
+            receivesDeadLetters =
+                    !admin.deleteTopicWithWarnings(topic.name(), true).join().isEmpty();
         } catch (CompletionException e) {
-            ErrorReason reason = ThalwegException.from(e).reason();
-            if (reason == ErrorReason.INVALID_CONFIG) {
-                // A queue uses the topic for its dead letters.
-                recreateDeadLetterTopic(admin, topic);
-                return;
-            }
-            if (reason != ErrorReason.TOPIC_NOT_FOUND) {
+            if (ThalwegException.from(e).reason() != ErrorReason.TOPIC_NOT_FOUND) {
                 throw e;
             }
         }
-        admin.createTopic(topic).join();
-    }
-
-    /** Detaches the queues from the topic while it is replaced. */
-    private static void recreateDeadLetterTopic(Admin admin, NewTopic topic) {
-        QueueAdmin queues = admin.queues();
-        List<QueueDescription> users = queues.listNames().join().stream()
-                .map(name -> queues.describeStored(name).join())
-                .filter(queue -> topic.name().equals(queue.settings().get(QueueAdmin.DEAD_LETTER_TOPIC)))
-                .toList();
-        String limit = "share.delivery.count.limit";
-        for (QueueDescription queue : users) {
-            queues.alter(queue.group(), Map.of(limit, "0"), Set.of(QueueAdmin.DEAD_LETTER_TOPIC))
-                    .join();
-        }
-        admin.deleteTopic(topic.name()).join();
-        admin.createTopic(topic.config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true")).join();
-        for (QueueDescription queue : users) {
-            Map<String, String> stored = queue.storedSettings();
-            queues.alter(queue.group(), stored, stored.containsKey(limit) ? Set.of() : Set.of(limit))
-                    .join();
-        }
+        admin.createTopic(receivesDeadLetters ? topic.config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true") : topic)
+                .join();
     }
 
     private ThalwegClient testClient() {

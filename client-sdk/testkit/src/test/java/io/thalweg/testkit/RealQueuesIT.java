@@ -17,6 +17,7 @@ import java.util.concurrent.CountDownLatch;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.RepeatedTest;
+import org.junit.jupiter.api.RepetitionInfo;
 import org.junit.jupiter.api.Test;
 
 /** The contract of the fakes, and listeners that share one partition, on a real broker. */
@@ -60,7 +61,11 @@ final class RealQueuesIT extends QueueContract {
 
     /** The extension recreates its topics before the second repetition. */
     @RepeatedTest(2)
-    void shouldRecreateADeclaredTopicThatAQueueUsesForDeadLetters() {
+    void shouldRecreateADeclaredTopicThatAQueueUsesForDeadLetters(RepetitionInfo repetition) {
+        if (repetition.getCurrentRepetition() == 2) {
+            assertThat(client.admin().describeTopic("declared.dead").join().config())
+                    .containsEntry(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true");
+        }
         QueueAdmin queues = client.admin().queues();
         client.admin()
                 .alterTopic(TopicAlteration.of("declared.dead").config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true"))

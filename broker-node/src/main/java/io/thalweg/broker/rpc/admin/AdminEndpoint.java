@@ -212,7 +212,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
     public void deleteTopic(DeleteTopicRequest request, StreamObserver<DeleteTopicResponse> client) {
         Replies.send(
-                log.tell(fenced(marked -> changes.apply(marked).delete(request)), done -> Deeds.deleted(request)),
+                log.tell(fenced(marked -> changes.apply(marked).delete(request)), done -> Deeds.deleted(request, done)),
                 client);
     }
 

@@ -10,6 +10,7 @@ import io.thalweg.proto.v1.CreateTopicResponse;
 import io.thalweg.proto.v1.DecommissionBrokerRequest;
 import io.thalweg.proto.v1.DecommissionBrokerResponse;
 import io.thalweg.proto.v1.DeleteTopicRequest;
+import io.thalweg.proto.v1.DeleteTopicResponse;
 import io.thalweg.proto.v1.DemoteBrokerRequest;
 import io.thalweg.proto.v1.DrainBrokerRequest;
 import io.thalweg.proto.v1.EnableTieringResponse;
@@ -22,6 +23,7 @@ import io.thalweg.proto.v1.RecoverPartitionRequest;
 import io.thalweg.proto.v1.RecoverPartitionResponse;
 import io.thalweg.proto.v1.TrimPartitionRequest;
 import io.thalweg.proto.v1.TrimPartitionResponse;
+import java.util.List;
 import java.util.TreeMap;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
@@ -42,11 +44,17 @@ final class Deeds {
         return request.getValidateOnly() || !done.getChanged()
                 ? null
                 : "Topic " + request.getName() + " altered: it has " + done.getPartitions()
-                        + " partitions and settings " + new TreeMap<>(done.getConfigMap());
+                        + " partitions and settings " + new TreeMap<>(done.getConfigMap())
+                        + warned(done.getWarningsList());
     }
 
-    static String deleted(DeleteTopicRequest request) {
-        return "Topic " + request.getName() + " deleted";
+    static String deleted(DeleteTopicRequest request, DeleteTopicResponse done) {
+        return "Topic " + request.getName() + " deleted" + warned(done.getWarningsList());
+    }
+
+    /** Kafka's responses have no field for warnings, so only the log shows them. */
+    private static String warned(List<String> warnings) {
+        return warnings.isEmpty() ? "" : ", with warnings " + warnings;
     }
 
     static @Nullable String trimmed(TrimPartitionRequest request, TrimPartitionResponse done) {

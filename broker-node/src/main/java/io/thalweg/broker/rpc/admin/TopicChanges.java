@@ -94,7 +94,7 @@ final class TopicChanges {
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
-            return guard.check(plan.before(), plan.after(), () -> describe(plan.before()))
+            return guard.check(plan.before(), plan.after(), request.getForce(), () -> describe(plan.before()))
                     .thenCompose(warnings -> alter(guard, image, request, plan, attempts)
                             .thenApply(done ->
                                     done.toBuilder().addAllWarnings(warnings).build()));
@@ -138,7 +138,7 @@ final class TopicChanges {
         TopicRules.Guard guard = guards.get();
         return images.next().thenCompose(image -> {
             try {
-                return delete(guard, named(image, request.getName(), request.getTopicId()));
+                return delete(guard, named(image, request.getName(), request.getTopicId()), request.getForce());
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -164,13 +164,16 @@ final class TopicChanges {
         }
     }
 
-    private CompletableFuture<DeleteTopicResponse> delete(TopicRules.Guard guard, Topic topic)
+    private CompletableFuture<DeleteTopicResponse> delete(TopicRules.Guard guard, Topic topic, boolean force)
             throws RejectedException {
         requireOfClients(topic);
-        return guard.check(topic, null, () -> describe(topic))
-                .thenCompose(allowed -> proposals.accepted(new Command.DeleteTopic(topic.id()), false))
-                .thenApply(index ->
-                        DeleteTopicResponse.newBuilder().setMetadataIndex(index).build());
+        return guard.check(topic, null, force, () -> describe(topic))
+                .thenCompose(warnings -> proposals
+                        .accepted(new Command.DeleteTopic(topic.id()), false)
+                        .thenApply(index -> DeleteTopicResponse.newBuilder()
+                                .setMetadataIndex(index)
+                                .addAllWarnings(warnings)
+                                .build()));
     }
 
     private CompletableFuture<DescribeTopicResponse> describe(Topic topic) {

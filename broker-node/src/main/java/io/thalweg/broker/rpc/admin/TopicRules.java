@@ -19,9 +19,13 @@ public record TopicRules(TopicPlanning planning, Supplier<Guard> guards) {
          * Returns warnings for the operator.
          *
          * @param after null if the topic is to be deleted
+         * @param force turns a rejection into a warning
          * @param sizes asks the leaders of the topic
          */
         CompletableFuture<List<String>> check(
-                Topic before, @Nullable Topic after, Supplier<CompletableFuture<DescribeTopicResponse>> sizes);
+                Topic before,
+                @Nullable Topic after,
+                boolean force,
+                Supplier<CompletableFuture<DescribeTopicResponse>> sizes);
     }
 }

@@ -61,6 +61,10 @@ final class AdminRights {
         if (request.getPartitions() == 0 || request.getConfigCount() > 0 || request.getResetConfigCount() > 0) {
             caller.require(Right.topic(Operation.ALTER_CONFIGS, request.getName()));
         }
+        if (request.getForce()) {
+            // Like a trim, a forced change deletes unfinished jobs.
+            caller.require(Right.topic(Operation.DELETE, request.getName()));
+        }
     }
 
     /** The answer, of the same type, without topics that the caller may not see. Counts stay as they are. */

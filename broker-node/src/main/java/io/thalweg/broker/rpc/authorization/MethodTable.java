@@ -232,12 +232,13 @@ final class MethodTable {
                         .with("partitions", request.getPartitions())
                         .with("config", request.getConfigMap())
                         .with("reset", request.getResetConfigList())
+                        .withIf(request.getForce(), "force", true)
                         .unless(request.getValidateOnly()),
                 response -> response.getMetadataIndex());
         change(
                 AdminServiceGrpc.getDeleteTopicMethod(),
                 (caller, request) -> caller.require(Right.topic(Operation.DELETE, request.getName())),
-                request -> topic(request.getName()),
+                request -> topic(request.getName()).withIf(request.getForce(), "force", true),
                 response -> response.getMetadataIndex());
         change(
                 AdminServiceGrpc.getTrimPartitionMethod(),

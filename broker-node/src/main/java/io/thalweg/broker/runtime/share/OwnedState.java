@@ -17,6 +17,7 @@ import java.util.Queue;
 final class OwnedState {
     private final LeaderContext context;
     private final ShareKey key;
+    private final OldestAppend oldest = new OldestAppend();
     private final SharePartition partition;
     private final RecordSource source;
     private final StateWriter writer;
@@ -179,11 +180,18 @@ final class OwnedState {
 
     private void count(ShareRequest.Figures request) {
         long position = partition.readPosition();
+        long start = partition.startOffset();
         long added = source.added();
         ShareSettings settings = partition.settings();
         long nowMillis = context.now().wallMillis();
         context.read(
-                () -> UnreadRecords.from(context.ports.partitions(), key.partition(), position, settings, nowMillis),
+                () -> {
+                    var logs = context.ports.partitions();
+                    var unread = UnreadRecords.from(logs, key.partition(), position, settings, nowMillis);
+                    return settings.scheduled() && start < position
+                            ? unread.needing(oldest.ageMillis(logs, key.partition(), start, settings, nowMillis))
+                            : unread;
+                },
                 unread -> answer(request, unread, source.added() - added),
                 request::fail);
     }
@@ -194,7 +202,10 @@ final class OwnedState {
             OptionalLong dueMillis = moved == 0 ? unread.firstDueMillis() : OptionalLong.empty();
             request.complete(partition
                     .figures(Math.max(0, unread.count() - moved), dueMillis, context.now())
-                    .with(partition.diagnosis(lastReceiveMillis, waitingWorkers, problem())));
+                    .with(partition
+                            .diagnosis(lastReceiveMillis, waitingWorkers, problem())
+                            .needing(partition.schedule().minRetentionMillis(context.now()))
+                            .needing(unread.minRetentionMillis())));
         }
     }
 

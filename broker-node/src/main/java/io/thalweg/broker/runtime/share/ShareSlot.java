@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.share;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.share.AckResult;
+import io.thalweg.broker.share.ShareDiagnosis;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareKey;
@@ -240,7 +241,8 @@ final class ShareSlot {
                     () -> UnreadRecords.from(context.ports.partitions(), key.partition(), start, settings, now),
                     unread -> {
                         long age = now - unread.firstDueMillis().orElse(now);
-                        figures.complete(new ShareFigures(start, unread.count(), 0, 0, age, 0, 0, 0, false));
+                        figures.complete(new ShareFigures(start, unread.count(), 0, 0, age, 0, 0, 0, false)
+                                .with(ShareDiagnosis.NONE.needing(unread.minRetentionMillis())));
                         changed.run();
                     },
                     figures::fail);

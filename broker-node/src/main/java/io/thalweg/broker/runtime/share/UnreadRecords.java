@@ -17,8 +17,9 @@ import java.util.OptionalLong;
  * The records from a group's read position on.
  *
  * @param firstDueMillis when the first due one became due; empty if none was found
+ * @param minRetentionMillis the retention that the examined records need; 0 unless the group is scheduled
  */
-record UnreadRecords(long count, OptionalLong firstDueMillis) {
+record UnreadRecords(long count, OptionalLong firstDueMillis, long minRetentionMillis) {
     private static final int READ_BYTES = 32 << 10;
 
     /** Limits the search behind aborted batches and batches that are not due. */
@@ -29,6 +30,7 @@ record UnreadRecords(long count, OptionalLong firstDueMillis) {
             PartitionAccess partitions, PartitionId partition, long position, ShareSettings settings, long nowMillis) {
         long count = partitions.recordsFrom(partition, position).orElseThrow(Refusals::notLeader);
         long offset = position;
+        long retentionMillis = 0;
         for (int reads = 0; count > 0 && reads < MAX_READS; reads++) {
             Outcome<CommittedBatches> outcome = LoadPending.check(partitions.read(
                     partition,
@@ -44,19 +46,27 @@ record UnreadRecords(long count, OptionalLong firstDueMillis) {
                 return new UnreadRecords(
                         count,
                         OptionalLong.of(
-                                oldest == null ? nowMillis : oldest.times().minAppendMillis()));
+                                oldest == null ? nowMillis : oldest.times().minAppendMillis()),
+                        retentionMillis);
             }
             if (!(outcome instanceof Outcome.Found<CommittedBatches> found)
                     || found.value().nextOffset() <= offset) {
                 break;
             }
+            if (settings.scheduled()) {
+                retentionMillis = Math.max(retentionMillis, neededMillis(found.value(), position, nowMillis));
+            }
             long dueMillis = earliestDueMillis(found.value(), settings.scheduled());
             if (dueMillis <= nowMillis) {
-                return new UnreadRecords(count, OptionalLong.of(dueMillis));
+                return new UnreadRecords(count, OptionalLong.of(dueMillis), retentionMillis);
             }
             offset = found.value().nextOffset();
         }
-        return new UnreadRecords(count, OptionalLong.empty());
+        return new UnreadRecords(count, OptionalLong.empty(), retentionMillis);
+    }
+
+    UnreadRecords needing(long retentionMillis) {
+        return new UnreadRecords(count, firstDueMillis, Math.max(minRetentionMillis, retentionMillis));
     }
 
     private static long earliestDueMillis(CommittedBatches read, boolean scheduled) {
@@ -71,5 +81,19 @@ record UnreadRecords(long count, OptionalLong firstDueMillis) {
             }
         }
         return earliest;
+    }
+
+    private static long neededMillis(CommittedBatches read, long position, long nowMillis) {
+        long needed = 0;
+        for (ByteBuffer buffer : read.batches()) {
+            for (RecordBatch batch : RecordBatches.of(buffer)) {
+                if (!batch.isControl()) {
+                    // The latest record of a batch that is partly read may be finished.
+                    long dueMillis = batch.baseOffset() < position ? nowMillis : batch.maxCreateTimeMillis();
+                    needed = Math.max(needed, Math.max(nowMillis, dueMillis) - batch.appendTimeMillis());
+                }
+            }
+        }
+        return needed;
     }
 }

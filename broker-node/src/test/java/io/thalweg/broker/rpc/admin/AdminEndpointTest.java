@@ -41,7 +41,7 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
             new StandingPartitions(),
             metadata,
             this,
-            new TopicRules(this, () -> (before, after, sizes) -> CompletableFuture.completedFuture(List.of())),
+            new TopicRules(this, () -> (before, after, force, sizes) -> CompletableFuture.completedFuture(List.of())),
             new AdminEndpoint.PeerWork((peer, request) -> new CompletableFuture<>(), TierEnablerTest.enabler()),
             new LocalSignals(() -> 0, new ClientActivity(() -> 0), List::of),
             () -> 2,

@@ -33,7 +33,7 @@ final class TopicChangesTest {
     private final TopicChanges changes = new TopicChanges(
             new TopicRules(
                     new PlacedTopics(() -> NEW_ID, () -> 1),
-                    () -> (before, after, sizes) -> CompletableFuture.completedFuture(List.of())),
+                    () -> (before, after, force, sizes) -> CompletableFuture.completedFuture(List.of())),
             images,
             metadata.changes,
             request -> new CompletableFuture<>());

@@ -154,6 +154,16 @@ final class AccessGateTest {
     }
 
     @Test
+    void shouldRequireDeleteToForceAChange() {
+        var forced = AlterTopicRequest.newBuilder().putConfig("a", "b").setForce(true);
+        allow(Right.topic(Operation.ALTER_CONFIGS, "t"));
+        assertThat(alters(forced)).isFalse();
+
+        allow(Right.topic(Operation.DELETE, "t"));
+        assertThat(alters(forced)).isTrue();
+    }
+
+    @Test
     void shouldTakeNotEvenASuperUserForABroker() {
         assertThat(call("admin", AdminServiceGrpc.getReportReplicasMethod()).code)
                 .isEqualTo(Status.Code.PERMISSION_DENIED);

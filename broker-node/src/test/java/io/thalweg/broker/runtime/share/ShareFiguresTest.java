@@ -18,6 +18,8 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class ShareFiguresTest {
     @Test
@@ -31,7 +33,7 @@ final class ShareFiguresTest {
 
         assertThat(rig.figures())
                 .isEqualTo(new ShareFigures(1, 18, 1, 1, 7_000, 0, 0, 0, false)
-                        .with(new ShareDiagnosis(1, "", rig.wallMillis, 0, "", 0)));
+                        .with(new ShareDiagnosis(1, "", rig.wallMillis, 0, "", 0, 0)));
         assertThat(rig.snapshot().totals()).isEqualTo(new ShareSnapshot.Totals(4, 2, 1, 0, 0, 0, 0, 0, 0));
     }
 
@@ -101,5 +103,24 @@ final class ShareFiguresTest {
         rig.diskHangs = false;
 
         assertThat(rig.await(figures).backlog()).isEqualTo(10);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {3, 4})
+    void shouldMeasureTheRetentionOfAScheduledRecordFromItsAppend(int level) {
+        LeaderRig rig = new LeaderRig(SCHEDULE, "timestamp").atFeatureLevel(level);
+        rig.produceAt(rig.wallMillis + 2 * HOUR);
+        rig.advance(HOUR);
+        assertThat(rig.figures().diagnosis().minRetentionMillis()).as("unread").isEqualTo(2 * HOUR);
+
+        rig.poll(1);
+        assertThat(rig.figures().diagnosis().minRetentionMillis()).as("read").isEqualTo(2 * HOUR);
+
+        rig.advance(2 * HOUR);
+        Acquired job = rig.receive(1);
+        assertThat(rig.figures().diagnosis().minRetentionMillis()).as("due").isEqualTo(3 * HOUR);
+
+        rig.ack(job, ACCEPT);
+        assertThat(rig.figures().diagnosis().minRetentionMillis()).isZero();
     }
 }

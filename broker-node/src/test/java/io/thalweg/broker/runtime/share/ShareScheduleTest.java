@@ -208,7 +208,13 @@ final class ShareScheduleTest {
                 List.of(new Acknowledgement(0, 0, claim, ShareOutcome.REJECT, OptionalInt.empty(), "no address"))));
         assertThat(rig.figures().diagnosis())
                 .isEqualTo(new ShareDiagnosis(
-                        1, "no address", rig.wallMillis, 0, "Cannot write dead letters to topic dead. It is gone.", 0));
+                        1,
+                        "no address",
+                        rig.wallMillis,
+                        0,
+                        "Cannot write dead letters to topic dead. It is gone.",
+                        0,
+                        0));
 
         rig.coordinator.shard.alter(GROUP, Map.of(), Map.of(), Set.of(DEAD_LETTER_TOPIC), false, 0);
         rig.advance(2_000);

@@ -37,8 +37,9 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 
 /**
- * Changes the queue and its topics, if {@link QueueConditions} allow it. Two concurrent changes can both pass that
- * check, so some runs skip it for topics, and the partition leaders must keep the jobs regardless.
+ * Changes the queue and its topics, if {@link QueueConditions} neither reject the change nor warn of it. An operator
+ * can ignore a warning or force a change, so some runs skip that check for topics, and the partition leaders must keep
+ * the jobs regardless.
  */
 final class Administrator {
     private static final String DEAD = "dead";
@@ -196,7 +197,7 @@ final class Administrator {
         boolean broken = settings.deadLetterTopic() != null
                 && (topic == null || !topic.config().acceptsDeadLetters());
         if (broken && !skipsChecks && !namedDeadLetterTopicLater) {
-            throw new Violation("A1", "a checked change has made the dead-letter topic unusable");
+            throw new Violation("A1", "a change without a warning has made the dead-letter topic unusable");
         }
         return broken;
     }
@@ -253,9 +254,10 @@ final class Administrator {
                 queue -> sum(
                         counted,
                         ShareFigures.NONE,
-                        figures -> QueueConditions.conflict(queue, topic, after, figures)
+                        figures -> QueueConditions.risks(queue, topic, after, figures).stream()
+                                .findAny()
                                 .ifPresentOrElse(
-                                        conflict -> cluster.reachIf(true, TopicChange.REFUSED),
+                                        risk -> cluster.reachIf(true, TopicChange.REFUSED),
                                         () -> clock.in(clock.delay(20, 500), apply))),
                 failure -> {});
     }

@@ -65,6 +65,9 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(names = "--yes", description = "apply the changes; without it, only the plan is shown")
     private boolean yes;
 
+    @Option(names = "--force", description = "alter topics even if that loses or blocks a queue's jobs")
+    private boolean force;
+
     private ApplyCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -115,7 +118,7 @@ public final class ApplyCommand implements Callable<Integer> {
             return;
         }
         var existing = new ExistingTopics(client);
-        var changes = new TopicChanges(client.admin(), existing, prune.contains(Prune.SETTINGS), plan, problems);
+        var changes = new TopicChanges(client.admin(), existing, prune.contains(Prune.SETTINGS), force, plan, problems);
         Workers.each(file.topics(), changes::plan);
         Set<String> unlisted = new TreeSet<>(existing.names());
         file.topics().forEach(topic -> unlisted.remove(topic.name()));

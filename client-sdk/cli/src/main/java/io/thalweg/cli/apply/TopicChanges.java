@@ -33,13 +33,16 @@ final class TopicChanges {
     private final Admin admin;
     private final ExistingTopics existing;
     private final boolean pruneSettings;
+    private final boolean force;
     private final Plan plan;
     private final Problems problems;
 
-    TopicChanges(Admin admin, ExistingTopics existing, boolean pruneSettings, Plan plan, Problems problems) {
+    TopicChanges(
+            Admin admin, ExistingTopics existing, boolean pruneSettings, boolean force, Plan plan, Problems problems) {
         this.admin = admin;
         this.existing = existing;
         this.pruneSettings = pruneSettings;
+        this.force = force;
         this.plan = plan;
         this.problems = problems;
     }
@@ -93,10 +96,8 @@ final class TopicChanges {
         if (raised == 0 && config.isEmpty() && reset.isEmpty()) {
             return;
         }
-        AlteredTopic after = dryRun(
-                topic,
-                config,
-                valid -> admin.validateAlteration(new TopicAlteration(topic.name(), valid, reset, raised)));
+        AlteredTopic after =
+                dryRun(topic, config, valid -> validate(new TopicAlteration(topic.name(), valid, reset, raised)));
         if (after == null) {
             return;
         }
@@ -119,8 +120,14 @@ final class TopicChanges {
                     Step.ALTER_TOPIC,
                     topic.name(),
                     String.join(", ", details),
-                    client -> client.admin().alterTopic(alteration)));
+                    client -> force
+                            ? client.admin().forceAlterTopic(alteration)
+                            : client.admin().alterTopic(alteration)));
         }
+    }
+
+    private CompletableFuture<AlteredTopic> validate(TopicAlteration change) {
+        return force ? admin.validateForcedAlteration(change) : admin.validateAlteration(change);
     }
 
     private static Object value(Map<String, String> config, String key) {

@@ -5,6 +5,7 @@ import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.AlteredTopic;
 import io.thalweg.client.api.admin.TopicAlteration;
 import java.util.LinkedHashMap;
@@ -13,6 +14,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.Callable;
+import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -59,6 +61,9 @@ final class TopicAlter implements Callable<Integer> {
     @Option(names = "--dry-run", description = "validate the request without changing anything")
     private boolean dryRun;
 
+    @Option(names = "--force", description = "apply the change even if it loses or blocks a queue's jobs")
+    private boolean force;
+
     TopicAlter(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -71,14 +76,20 @@ final class TopicAlter implements Callable<Integer> {
         }
         TopicAlteration change = new TopicAlteration(name, config, Set.copyOf(reset), partitions);
         try (var client = cluster.connect("topic-alter")) {
-            var admin = client.admin();
-            AlteredTopic altered = cluster.await(dryRun ? admin.validateAlteration(change) : admin.alterTopic(change));
+            AlteredTopic altered = cluster.await(send(client.admin(), change));
             if (!output.json()) {
                 altered.warnings().forEach(terminal::note);
             }
             output.print(terminal, () -> json(name, altered, dryRun), () -> text(name, altered, dryRun));
         }
         return 0;
+    }
+
+    private CompletableFuture<AlteredTopic> send(Admin admin, TopicAlteration change) {
+        if (force) {
+            return dryRun ? admin.validateForcedAlteration(change) : admin.forceAlterTopic(change);
+        }
+        return dryRun ? admin.validateAlteration(change) : admin.alterTopic(change);
     }
 
     static Object json(String name, AlteredTopic altered, boolean dryRun) {

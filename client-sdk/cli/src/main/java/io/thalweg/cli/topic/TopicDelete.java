@@ -27,6 +27,9 @@ final class TopicDelete implements Callable<Integer> {
     @Parameters(paramLabel = "NAME", description = "the topic")
     private String name = "";
 
+    @Option(names = "--force", description = "delete a dead-letter topic even if that blocks a queue's failing jobs")
+    private boolean force;
+
     TopicDelete(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -34,7 +37,7 @@ final class TopicDelete implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("topic-delete")) {
-            cluster.await(client.admin().deleteTopic(name));
+            cluster.await(client.admin().deleteTopicWithWarnings(name, force)).forEach(terminal::note);
             output.print(
                     terminal, () -> Json.object("name", name, "deleted", true), () -> "topic " + name + " deleted\n");
         }

@@ -21,6 +21,7 @@ import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
+import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -48,6 +49,17 @@ public final class QueueCensus {
         this.groupsOfShard = groupsOfShard;
         this.leaders = leaders;
         this.timeout = timeout;
+    }
+
+    /** Returns a census that repeats each failed call once, on this executor and within the same timeout. */
+    QueueCensus retrying(Executor later) {
+        return new QueueCensus(
+                image,
+                shard -> groupsOfShard
+                        .apply(shard)
+                        .exceptionallyComposeAsync(first -> groupsOfShard.apply(shard), later),
+                key -> leaders.apply(key).exceptionallyComposeAsync(first -> leaders.apply(key), later),
+                timeout);
     }
 
     /**

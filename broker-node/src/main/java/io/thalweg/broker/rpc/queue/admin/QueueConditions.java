@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.queue.admin;
 
+import io.thalweg.broker.share.Schedule;
 import io.thalweg.broker.share.ShareDiagnosis;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
@@ -12,10 +13,11 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TimestampType;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
+import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -30,61 +32,101 @@ public final class QueueConditions {
 
     private static final int REPORTED_ATTEMPTS = 3;
 
-    private static final String BACKLOG =
-            "has unfinished records in it, which the change could remove. Let the workers finish"
-                    + " them, or discard them with `thalweg queue reset` or `thalweg topic trim`";
+    private static final Risk LOSS = new Risk(true, "has unfinished records in it, which the change would remove");
+    private static final Risk POSSIBLE_LOSS = new Risk(
+            false, "has unfinished records in it, which the new retention may remove before they are finished");
 
     private QueueConditions() {}
 
-    /** Whether {@link #conflict} can reject this change for any queue. */
+    /**
+     * How a change of a topic harms a queue.
+     *
+     * @param rejects whether existing jobs would be lost or blocked; otherwise the operator is only warned
+     * @param text the rest of a sentence that begins with the queue
+     */
+    public record Risk(boolean rejects, String text) {}
+
+    /** Whether this change can have {@link #risks} for any queue. */
     static boolean concernsQueues(Topic before, @Nullable Topic after) {
-        return changesMoreThanRetention(before, after) || (after != null && removesMore(before, after));
-    }
-
-    static boolean changesMoreThanRetention(Topic before, @Nullable Topic after) {
         return endsDeadLetters(before, after)
-                || (after != null && (endsSchedules(before, after) || startsCompaction(before, after)));
+                || (after != null && (endsSchedules(before, after) || removesMore(before, after)));
     }
 
-    /** Whether the decision depends on the backlog. */
-    static boolean removesMore(Topic before, Topic after) {
+    private static boolean removesMore(Topic before, Topic after) {
         return startsCompaction(before, after)
-                || maxBytes(after) < maxBytes(before)
+                || lowersSize(before, after)
                 || maxAgeMillis(after) < maxAgeMillis(before);
     }
 
+    static boolean lowersSize(Topic before, Topic after) {
+        return maxBytes(after) < maxBytes(before);
+    }
+
+    static boolean losesDeadLetterTopic(ShareGroupDescription queue, Topic before, @Nullable Topic after) {
+        return endsDeadLetters(before, after)
+                && before.name()
+                        .equals(ShareSettingCatalogue.parse(queue.storedSettings())
+                                .deadLetterTopic());
+    }
+
     /**
-     * Returns why a topic must not change, as the rest of a sentence that begins with the queue.
+     * Returns how a change harms a queue.
      *
      * @param after null if the topic is to be deleted
-     * @param figures the queue's total in the topic
+     * @param figures the queue's total in the topic; in all topics if it {@link #losesDeadLetterTopic}
      */
-    public static Optional<String> conflict(
+    public static List<Risk> risks(
             ShareGroupDescription queue, Topic before, @Nullable Topic after, ShareFigures figures) {
-        ShareSettings settings = ShareSettingCatalogue.parse(queue.storedSettings());
-        if (before.name().equals(settings.deadLetterTopic()) && endsDeadLetters(before, after)) {
-            return Optional.of("writes its dead letters to it. Change or delete the queue first. To empty the topic,"
-                    + " use `thalweg topic trim`");
+        if (losesDeadLetterTopic(queue, before, after)) {
+            boolean failing = figures.diagnosis().attempts() > 0;
+            String effect = failing
+                    ? "has failing jobs that would be blocked"
+                    : "jobs that fail will wait until you restore the topic, or change or delete the queue";
+            return List.of(new Risk(failing, "writes its dead letters to it, and " + effect));
         }
         if (after == null || !reads(queue, before)) {
-            return Optional.empty();
+            return List.of();
         }
+        ShareSettings settings = ShareSettingCatalogue.parse(queue.storedSettings());
+        List<Risk> risks = new ArrayList<>();
         if (settings.scheduled() && endsSchedules(before, after)) {
-            return Optional.of("has schedule=timestamp, and LogAppendTime would make every new record due at once."
-                    + " Set schedule=none first");
+            risks.add(new Risk(false, "has schedule=timestamp, and LogAppendTime makes every new record due at once"));
         }
-        boolean endangered = startsCompaction(before, after)
-                || maxAgeMillis(after) < Math.min(maxAgeMillis(before), neededMillis(settings, figures));
-        return figures.backlog() > 0 && endangered ? Optional.of(BACKLOG) : Optional.empty();
+        if (figures.backlog() > 0 && startsCompaction(before, after)) {
+            risks.add(LOSS);
+        } else if (figures.backlog() > 0 && maxAgeMillis(after) < maxAgeMillis(before)) {
+            risks.addAll(limitRisks(maxAgeMillis(after), neededMillis(before, figures), safeMillis(settings, figures)));
+        }
+        return risks;
     }
 
-    /** Like {@link #conflict}, for a lower limit on the size of each partition. */
-    static Optional<String> sizeConflict(Topic before, Topic after, long neededBytes) {
-        return maxBytes(after) < Math.min(maxBytes(before), neededBytes) ? Optional.of(BACKLOG) : Optional.empty();
+    /** Like {@link #risks}, for a lower limit on the size of a partition whose backlog has about this size. */
+    static List<Risk> sizeRisks(Topic after, OptionalLong backlogBytes) {
+        return backlogBytes.isEmpty()
+                ? List.of(POSSIBLE_LOSS)
+                : limitRisks(maxBytes(after), backlogBytes.getAsLong(), 2 * backlogBytes.getAsLong());
     }
 
-    /** The retention that the backlog needs. The due time of an unread record is unknown, as is the age of a retry. */
-    private static long neededMillis(ShareSettings settings, ShareFigures figures) {
+    private static List<Risk> limitRisks(long limit, long needed, long safe) {
+        if (limit < needed) {
+            return List.of(LOSS);
+        }
+        return limit < safe ? List.of(POSSIBLE_LOSS) : List.of();
+    }
+
+    /** With a shorter retention, a known record expires before a worker has had a minute to finish it. */
+    private static long neededMillis(Topic before, ShareFigures figures) {
+        long millis = Math.max(figures.oldestDueAgeMillis(), figures.diagnosis().minRetentionMillis());
+        // A leader of 0.4.0 reports only the delay, and the whole retention if the delay is unknown.
+        long delayMillis = figures.diagnosis().longestDelayMillis();
+        if (delayMillis < Math.min(maxAgeMillis(before), Schedule.MAX_REPORTED_MILLIS)) {
+            millis = Math.max(millis, delayMillis);
+        }
+        return Math.min(millis, Schedule.MAX_REPORTED_MILLIS) + GRACE_MILLIS;
+    }
+
+    /** A retention that needs no warning. The due time of an unread record is unknown, as is the end of retries. */
+    private static long safeMillis(ShareSettings settings, ShareFigures figures) {
         boolean unread = figures.backlog() > figures.scheduled() + figures.inFlight();
         // A leader of an older release reports no delay.
         boolean unknownDelay = figures.scheduled() > 0 && figures.diagnosis().longestDelayMillis() == 0;

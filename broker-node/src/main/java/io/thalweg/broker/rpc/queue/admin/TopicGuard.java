@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.queue.admin;
 
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.admin.TopicRules;
+import io.thalweg.broker.rpc.queue.admin.QueueConditions.Risk;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
@@ -9,102 +10,140 @@ import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.DescribeTopicResponse;
+import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.List;
-import java.util.Optional;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Checks a change of a topic against all queues, and rejects it if some cannot be checked. A full disk can make
- * coordinators unavailable, and a lower retention is the remedy, so that change then passes with a warning.
+ * Checks a change of a topic against all queues. It rejects the change only on evidence that jobs would be lost or
+ * blocked. A queue that cannot be checked causes a warning, because a full disk can make coordinators unavailable, and
+ * a lower retention is the remedy.
  */
-record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<CompletableFuture<Boolean>> anyDiskFull)
-        implements TopicRules.Guard {
+record TopicGuard(QueueCensus census, Predicate<String> visibleGroup) implements TopicRules.Guard {
+    private static final int MAX_WARNINGS = 20;
+
     @Override
     public CompletableFuture<List<String>> check(
-            Topic before, @Nullable Topic after, Supplier<CompletableFuture<DescribeTopicResponse>> sizes) {
+            Topic before,
+            @Nullable Topic after,
+            boolean force,
+            Supplier<CompletableFuture<DescribeTopicResponse>> sizes) {
         if (!QueueConditions.concernsQueues(before, after)) {
             return CompletableFuture.completedFuture(List.of());
         }
         var incomplete = new AtomicBoolean();
-        return census.reachableGroups(() -> incomplete.set(true))
-                .thenCompose(all -> {
-                    all.forEach(queue -> reject(
-                            queue, before, after, QueueConditions.conflict(queue, before, after, ShareFigures.NONE)));
-                    return after != null && QueueConditions.removesMore(before, after)
-                            ? checkBacklogs(all, before, after, sizes)
-                            : CompletableFuture.completedFuture(true);
-                })
-                .thenCompose(complete -> complete && !incomplete.get()
-                        ? CompletableFuture.completedFuture(List.<String>of())
-                        : anyDiskFull.get().thenApply(full -> unchecked(before, after, full)))
+        Runnable unreachable = () -> incomplete.set(true);
+        return census.reachableGroups(unreachable)
+                .thenCompose(all -> writerRisks(all, before, after)
+                        .thenCombine(readerRisks(all, before, after, sizes, unreachable), Stream::concat))
+                .thenApply(risks -> decide(before.name(), after == null, force, risks, incomplete.get()))
                 .exceptionallyCompose(
                         problem -> CompletableFuture.failedFuture(new RejectedException(QueueFailures.of(problem))));
     }
 
-    /** Returns whether all leaders have responded. */
-    private CompletableFuture<Boolean> checkBacklogs(
-            List<ShareGroupDescription> queues,
+    /** The risks for the queues that write dead letters to the topic. */
+    private CompletableFuture<Stream<Risk>> writerRisks(
+            List<ShareGroupDescription> all, Topic before, @Nullable Topic after) {
+        List<ShareGroupDescription> writers = all.stream()
+                .filter(queue -> QueueConditions.losesDeadLetterTopic(queue, before, after))
+                .toList();
+        return census.progress(writers, topic -> true, true)
+                .thenApply(topics -> writers.stream().flatMap(queue -> {
+                    ShareFigures total = topics.stream()
+                            .filter(each -> each.group().group().equals(queue.group()))
+                            .map(QueueCensus.TopicProgress::total)
+                            .reduce(ShareFigures.NONE, ShareFigures::plus);
+                    return named(queue, QueueConditions.risks(queue, before, after, total));
+                }));
+    }
+
+    private CompletableFuture<Stream<Risk>> readerRisks(
+            List<ShareGroupDescription> all,
             Topic before,
-            Topic after,
-            Supplier<CompletableFuture<DescribeTopicResponse>> sizes) {
-        if (queues.stream().noneMatch(queue -> QueueConditions.reads(queue, before))) {
-            return CompletableFuture.completedFuture(true);
+            @Nullable Topic after,
+            Supplier<CompletableFuture<DescribeTopicResponse>> sizes,
+            Runnable unreachable) {
+        if (after == null || all.stream().noneMatch(queue -> QueueConditions.reads(queue, before))) {
+            return CompletableFuture.completedFuture(Stream.empty());
         }
-        return census.progress(queues, before.name()::equals, true).thenCombine(sizes.get(), (readers, topic) -> {
-            for (QueueCensus.TopicProgress reader : readers) {
-                reject(
-                        reader.group(),
-                        before,
-                        after,
-                        QueueConditions.conflict(reader.group(), before, after, reader.total()));
-                reject(
-                        reader.group(),
-                        before,
-                        after,
-                        QueueConditions.sizeConflict(before, after, neededBytes(reader, topic)));
+        boolean lowersSize = QueueConditions.lowersSize(before, after);
+        var unknown = DescribeTopicResponse.getDefaultInstance();
+        var logs =
+                lowersSize ? sizes.get().exceptionally(problem -> unknown) : CompletableFuture.completedFuture(unknown);
+        return census.progress(all, before.name()::equals, true).thenCombine(logs, (readers, topic) -> {
+            if (readers.stream().anyMatch(reader -> reader.unknownPartitions() > 0)) {
+                unreachable.run();
             }
-            return readers.stream().allMatch(reader -> reader.unknownPartitions() == 0);
+            return readers.stream().flatMap(reader -> {
+                List<Risk> risks =
+                        new ArrayList<>(QueueConditions.risks(reader.group(), before, after, reader.total()));
+                reader.figures().forEach((partition, figures) -> {
+                    if (lowersSize && figures.backlog() > 0) {
+                        risks.addAll(QueueConditions.sizeRisks(after, backlogBytes(topic, partition, figures)));
+                    }
+                });
+                return named(reader.group(), risks);
+            });
         });
     }
 
-    /** Twice the estimated size from the first unfinished record on, in the partition where that is largest. */
-    private static long neededBytes(QueueCensus.TopicProgress reader, DescribeTopicResponse topic) {
-        long needed = 0;
+    /** The estimated size from the first unfinished record on. */
+    private static OptionalLong backlogBytes(DescribeTopicResponse topic, int partition, ShareFigures figures) {
         for (var log : topic.getPositionsList()) {
-            ShareFigures figures = reader.figures().get(log.getPartition());
-            if (figures != null && figures.backlog() > 0) {
+            if (log.getPartition() == partition && log.hasSizeBytes()) {
                 double share = (double) (log.getLogEnd() - figures.startOffset())
                         / Math.max(1, log.getLogEnd() - log.getLogStart());
-                needed =
-                        Math.max(needed, log.hasSizeBytes() ? (long) (2 * share * log.getSizeBytes()) : Long.MAX_VALUE);
+                return OptionalLong.of((long) (share * log.getSizeBytes()));
             }
         }
-        return needed;
+        return OptionalLong.empty();
     }
 
-    private void reject(ShareGroupDescription queue, Topic before, @Nullable Topic after, Optional<String> conflict) {
-        if (conflict.isPresent()) {
-            String name = queue.group().value();
-            String subject = visibleGroup.test(name) ? "queue " + name : "a queue";
-            throw new ShareException(
-                    ShareError.INVALID_SETTING,
-                    "Topic " + before.name() + " cannot be " + (after == null ? "deleted" : "changed in this way")
-                            + ", because " + subject + " " + conflict.get() + ".");
-        }
+    private Stream<Risk> named(ShareGroupDescription queue, List<Risk> risks) {
+        String name = queue.group().value();
+        String subject = visibleGroup.test(name) ? "queue " + name : "a queue";
+        return risks.stream().map(risk -> new Risk(risk.rejects(), subject + " " + risk.text()));
     }
 
-    private static List<String> unchecked(Topic before, @Nullable Topic after, boolean diskFull) {
-        String cause = "The queues of topic " + before.name() + " cannot be checked, because a coordinator or a leader"
-                + " does not respond.";
-        if (!diskFull || QueueConditions.changesMoreThanRetention(before, after)) {
-            throw new ShareException(
-                    ShareError.COORDINATOR_UNAVAILABLE,
-                    cause + " Retry the request. To free space, use `thalweg topic trim`.");
+    private static List<String> decide(
+            String topic, boolean deletes, boolean force, Stream<Risk> risks, boolean incomplete) {
+        List<Risk> worst = risks.distinct()
+                .sorted(Comparator.comparing(Risk::rejects).reversed())
+                .limit(MAX_WARNINGS)
+                .toList();
+        List<String> warnings = new ArrayList<>();
+        for (Risk risk : worst) {
+            if (risk.rejects() && !force) {
+                throw rejection(topic, deletes, risk);
+            }
+            warnings.add(
+                    "Topic " + topic + (risk.rejects() ? " is changed by force, although " : ": ") + risk.text() + ".");
         }
-        return List.of(cause + " The new retention may remove unfinished jobs.");
+        if (incomplete) {
+            warnings.add("The queues of topic " + topic + " cannot be checked, because a coordinator or a leader does"
+                    + " not respond. If a queue uses the topic, the change may remove or block unfinished jobs.");
+        }
+        return warnings;
+    }
+
+    private static ShareException rejection(String topic, boolean deletes, Risk risk) {
+        String outcome = deletes ? "deleted" : "changed in this way";
+        String remedy = deletes
+                ? "Change or delete the queue first, or empty the topic with `thalweg topic trim`"
+                : "Let the workers finish them, or discard them with `thalweg queue reset` or `thalweg topic trim`";
+        String override = deletes
+                ? "`thalweg topic delete --force` (Java: deleteTopicWithWarnings with force; gRPC: force)"
+                : "`thalweg topic alter --force` or `thalweg apply --force` (Java: forceAlterTopic; gRPC: force)";
+        return new ShareException(
+                ShareError.INVALID_SETTING,
+                "Topic %s cannot be %s, because %s. %s. To override this check, use %s."
+                        .formatted(topic, outcome, risk.text(), remedy, override));
     }
 }

@@ -172,6 +172,7 @@ public final class LocalLeader {
                 .setWaitingWorkers(figures.diagnosis().waitingWorkers())
                 .setProblem(figures.diagnosis().problem())
                 .setLongestDelayMillis(figures.diagnosis().longestDelayMillis())
+                .setMinRetentionMillis(figures.diagnosis().minRetentionMillis())
                 .build();
     }
 

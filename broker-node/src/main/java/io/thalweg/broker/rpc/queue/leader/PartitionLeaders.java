@@ -134,7 +134,8 @@ public final class PartitionLeaders extends PeerCalls<PeerQueueRequest, PeerQueu
                         figures.getLastReceiveMillis(),
                         figures.getWaitingWorkers(),
                         figures.getProblem(),
-                        figures.getLongestDelayMillis()));
+                        figures.getLongestDelayMillis(),
+                        figures.getMinRetentionMillis()));
     }
 
     public boolean isLocal(ClusterImage image, PartitionId id) {

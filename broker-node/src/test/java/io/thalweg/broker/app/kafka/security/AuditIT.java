@@ -78,7 +78,7 @@ final class AuditIT {
     private static final String GRPC_CHANGES = """
             CreateTopic          | name: "new"                               | done topic:new
             AlterTopic           | name: "new" partitions: 2                 | done topic:new partitions=2
-            DeleteTopic          | name: "new"                               | done topic:new
+            DeleteTopic          | name: "new" force: true                   | done topic:new force=true
             TrimPartition        | topic: "grpc"                             | done topic:grpc partition=0 offset=0
             CopyBatches          | $ID start_log:true expected_log_end:$END  | done topic:grpc partition=0 start=
             ReassignPartition    | topic: "grpc" replicas: 1                 | done topic:grpc partition=0

@@ -137,16 +137,24 @@ final class QueueDeadLetterRightsIT {
     void shouldGuardANativeQueueAgainstKafkasAdminClient() throws Exception {
         String dead = prepare("kept");
         create(ROOT, "kept", Map.of(DEAD_LETTER_TOPIC, dead));
-        QueueServiceGrpc.newBlockingStub(kafka.channel())
-                .receive(ReceiveRequest.newBuilder()
-                        .setGroup("kept")
-                        .addTopics("kept")
-                        .setLockMillis(600_000)
-                        .setWaitMillis(40_000)
-                        .build());
+        var worker = QueueServiceGrpc.newBlockingStub(kafka.channel());
+        var receive = ReceiveRequest.newBuilder()
+                .setGroup("kept")
+                .addTopics("kept")
+                .setLockMillis(600_000)
+                .setWaitMillis(40_000)
+                .build();
+        var release = RecordAck.newBuilder()
+                .setReceipt(worker.receive(receive).getRecords(0).getReceipt())
+                .setOutcome(AckOutcome.RELEASE);
+        worker.acknowledge(AcknowledgeRequest.newBuilder()
+                .setGroup("kept")
+                .addAcks(release)
+                .build());
+        worker.receive(receive);
 
         assertThatThrownBy(() -> kafka.admin.deleteTopics(List.of(dead)).all().get())
-                .hasMessageContaining("queue kept");
+                .hasMessageContainingAll("queue kept", "thalweg topic delete --force");
         try (RawKafka raw = kafka.rawWith(ROOT)) {
             var requests = new ShareRequests("kept", "kept", Uuid.ZERO_UUID);
             assertThat(ApiWalk.errors(ApiWalk.ask(raw, requests.reset(), 0))).contains(Errors.NON_EMPTY_GROUP);

@@ -26,6 +26,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
+import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
@@ -34,30 +37,37 @@ final class QueueConditionsTest {
     private static final long HOUR = 3_600_000;
     private static final TopicId ID = new TopicId(new UUID(1, 1));
 
-    private boolean diskFull;
+    private static final Map<String, String> SCHEDULED = Map.of("schedule", "timestamp");
+
+    private Supplier<CompletableFuture<List<ShareGroupDescription>>> coordinator = serving(Map.of());
+    private CompletableFuture<ShareFigures> leader =
+            CompletableFuture.completedFuture(new ShareFigures(90, 10, 0, 0, 0, 0, 0, 0, false));
+    private Topic before = topic(Map.of());
+
+    enum Result {
+        PASSED,
+        WARNED,
+        REJECTED
+    }
 
     @ParameterizedTest
     @CsvSource({
-        "retention.ms, 30m, 10, true",
-        "retention.ms, 2h, 10, false",
-        "retention.ms, 2h, 11, true",
-        "retention.ms, 30d, 11, false",
-        "retention.ms, 1m, 0, false",
-        "cleanup.policy, compact, 10, true",
-        "cleanup.policy, compact, 0, false",
-        "message.timestamp.type, LogAppendTime, 0, true",
-        "max.message.bytes, 2MiB, 10, false"
+        "retention.ms, 30m, 10, REJECTED",
+        "retention.ms, 2h, 10, PASSED",
+        "retention.ms, 2h, 11, WARNED",
+        "retention.ms, 30d, 11, PASSED",
+        "retention.ms, 1m, 0, PASSED",
+        "cleanup.policy, compact, 10, REJECTED",
+        "cleanup.policy, compact, 0, PASSED",
+        "message.timestamp.type, LogAppendTime, 0, WARNED",
+        "max.message.bytes, 2MiB, 10, PASSED"
     })
-    void shouldProtectTenJobsThatAreDueInAnHour(String setting, String value, long backlog, boolean rejected) {
-        var figures = new ShareFigures(
-                0, backlog, 0, Math.min(backlog, 10), 0, 0, 0, 0, false, new ShareDiagnosis(0, "", 0, 0, "", HOUR));
-        Topic before = topic(Map.of());
-        Topic after = topic(Map.of(setting, value));
+    void shouldProtectTenJobsThatAreDueInAnHour(String setting, String value, long backlog, Result expected) {
+        coordinator = serving(SCHEDULED);
+        leader = CompletableFuture.completedFuture(new ShareFigures(
+                0, backlog, 0, Math.min(backlog, 10), 0, 0, 0, 0, false, new ShareDiagnosis(0, "", 0, 0, "", HOUR, 0)));
 
-        assertThat(QueueConditions.concernsQueues(before, after)
-                        && QueueConditions.conflict(queue(Map.of("schedule", "timestamp")), before, after, figures)
-                                .isPresent())
-                .isEqualTo(rejected);
+        assertThat(result(setting, value)).isEqualTo(expected);
     }
 
     @Test
@@ -74,65 +84,130 @@ final class QueueConditionsTest {
                 .contains("dead does not exist");
     }
 
-    @Test
-    void shouldNotShortenTheRetentionUnderJobsWhoseDelayIsUnknown() {
-        var figures = new ShareFigures(0, 1, 0, 1, 0, 0, 0, 0, false);
+    @ParameterizedTest
+    @CsvSource({"0, 0, WARNED", "168, 0, WARNED", "168, 1, WARNED", "168, 3, REJECTED"})
+    void shouldRejectOnlyOnEvidenceIfADelayIsUnknown(long reportedHours, long knownHours, Result expected) {
+        coordinator = serving(SCHEDULED);
+        leader = oneJob(0, new ShareDiagnosis(0, "", 0, 0, "", reportedHours * HOUR, knownHours * HOUR));
 
-        assertThat(QueueConditions.conflict(
-                        queue(Map.of("schedule", "timestamp")),
-                        topic(Map.of()),
-                        topic(Map.of("retention.ms", "1h")),
-                        figures))
-                .isPresent();
+        assertThat(result("retention.ms", "2h")).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldCompareALowerRetentionWithTheAgeOfARetriedJob() {
+        leader = oneJob(HOUR, new ShareDiagnosis(1, "", 0, 0, "", 0, 0));
+
+        assertThat(result("retention.ms", "90m")).isEqualTo(Result.WARNED);
+        assertThat(result("retention.ms", "1h")).isEqualTo(Result.REJECTED);
     }
 
     @Test
     void shouldCompareALowerSizeLimitWithTheBacklog() {
-        var queues = CompletableFuture.completedFuture(List.of(queue(Map.of())));
-
-        assertThat(check(queues, "retention.bytes", "300MiB")).isCompletedWithValue(List.of());
-        assertThatThrownBy(check(queues, "retention.bytes", "100MiB")::join)
+        assertThat(result("retention.bytes", "300MiB")).isEqualTo(Result.PASSED);
+        assertThat(result("retention.bytes", "150MiB")).isEqualTo(Result.WARNED);
+        assertThatThrownBy(check("retention.bytes", "100MiB", false)::join)
                 .hasMessageContaining("because a queue has unfinished");
     }
 
-    @Test
-    void shouldAllowOnlyALowerRetentionOnAFullDiskWhileACoordinatorIsUnavailable() {
-        CompletableFuture<List<ShareGroupDescription>> queues =
-                CompletableFuture.failedFuture(new ShareException(ShareError.NOT_COORDINATOR, "full"));
+    @ParameterizedTest
+    @CsvSource({"0, WARNED", "1, REJECTED"})
+    void shouldKeepADeadLetterTopicOnlyForFailingJobs(int attempts, Result expected) {
+        before = new Topic(
+                new TopicId(new UUID(1, 3)),
+                "dead",
+                false,
+                topic(Map.of(TopicConfig.DEAD_LETTERS, "true")).config(),
+                1,
+                1,
+                before.partitions());
+        coordinator = serving(Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, "dead"));
+        leader = oneJob(0, new ShareDiagnosis(attempts, "", 0, 0, "", 0, 0));
 
-        assertThatThrownBy(check(queues, "retention.ms", "1m")::join).hasMessageContaining("cannot be checked");
+        assertThat(result(TopicConfig.DEAD_LETTERS, "false")).isEqualTo(expected);
+    }
 
-        diskFull = true;
-        assertThat(check(queues, "retention.ms", "1m").join())
+    @ParameterizedTest
+    @CsvSource({"retention.ms, 1s", "retention.bytes, 1", "cleanup.policy, compact"})
+    void shouldWarnWhileALeaderOrACoordinatorIsUnavailable(String setting, String value) {
+        leader = unavailable();
+        assertThat(check(setting, value, false).join())
+                .singleElement()
+                .asString()
+                .contains("cannot be checked");
+
+        coordinator = QueueConditionsTest::unavailable;
+        assertThat(check(setting, value, false).join())
                 .singleElement()
                 .asString()
                 .contains("may remove");
-        assertThatThrownBy(check(queues, "cleanup.policy", "compact")::join).hasMessageContaining("cannot be checked");
     }
 
-    /** The last tenth of 1 GiB is unfinished, and the caller may not describe the queue. */
-    private CompletableFuture<List<String>> check(
-            CompletableFuture<List<ShareGroupDescription>> queues, String setting, String value) {
+    @Test
+    void shouldStillRejectALossDuringAFailover() {
+        var calls = new AtomicInteger();
+        coordinator = () ->
+                calls.getAndIncrement() == 0 ? unavailable() : serving(Map.of()).get();
+
+        assertThat(result("retention.ms", "1s")).isEqualTo(Result.REJECTED);
+    }
+
+    @Test
+    void shouldResetToATimeOnlyIfAllBrokersSupportIt() {
+        assertThat(QueueAdminEndpoint.allBrokersApplyFilters(new LaggingMetadata(2, 3).image()))
+                .isFalse();
+        assertThat(QueueAdminEndpoint.allBrokersApplyFilters(new LaggingMetadata(2, 4).image()))
+                .isTrue();
+    }
+
+    private static <T> CompletableFuture<T> unavailable() {
+        return CompletableFuture.failedFuture(new ShareException(ShareError.NOT_COORDINATOR, "full"));
+    }
+
+    private static Supplier<CompletableFuture<List<ShareGroupDescription>>> serving(Map<String, String> settings) {
+        return () -> CompletableFuture.completedFuture(List.of(queue(settings)));
+    }
+
+    private static CompletableFuture<ShareFigures> oneJob(long ageMillis, ShareDiagnosis diagnosis) {
+        return CompletableFuture.completedFuture(new ShareFigures(0, 1, 0, 1, ageMillis, 0, 0, 0, false, diagnosis));
+    }
+
+    /** Also checks that a rejection names the override, and that the override works. */
+    private Result result(String setting, String value) {
+        try {
+            return check(setting, value, false).join().isEmpty() ? Result.PASSED : Result.WARNED;
+        } catch (CompletionException e) {
+            assertThat(e).hasMessageContaining("--force");
+            assertThat(check(setting, value, true).join()).first().asString().contains("by force");
+            return Result.REJECTED;
+        }
+    }
+
+    /** By default, the last tenth of 1 GiB is unfinished. The caller may not describe the queue. */
+    private CompletableFuture<List<String>> check(String setting, String value, boolean force) {
         var metadata = new LaggingMetadata(2, 1);
         var replicas = List.of(List.of(new BrokerId(1), new BrokerId(2)));
         metadata.elsewhere(new Command.CreateTopic(ID, "mails", false, Map.of(), replicas));
         metadata.elsewhere(new Command.CreateTopic(
                 new TopicId(new UUID(1, 2)), GroupCoordinators.TOPIC, true, Map.of(), replicas));
-        var figures = CompletableFuture.completedFuture(new ShareFigures(90, 10, 0, 0, 0, 0, 0, 0, false));
         var sizes = DescribeTopicResponse.newBuilder();
         sizes.addPositionsBuilder().setLogEnd(100).setSizeBytes(1 << 30);
         return new TopicGuard(
-                        new QueueCensus(metadata::image, shard -> queues, key -> figures, Duration.ofMinutes(5)),
-                        group -> false,
-                        () -> CompletableFuture.completedFuture(diskFull))
+                        new QueueCensus(
+                                        metadata::image,
+                                        shard -> coordinator.get(),
+                                        key -> leader,
+                                        Duration.ofMinutes(5))
+                                .retrying(Runnable::run),
+                        group -> false)
                 .check(
-                        topic(Map.of()),
+                        before,
                         topic(Map.of(setting, value)),
+                        force,
                         () -> CompletableFuture.completedFuture(sizes.build()));
     }
 
     private static List<String> problems(Map<String, String> settings, long nowMillis) {
-        var figures = new ShareFigures(0, 5, 0, 0, HOUR, 0, 0, 0, false, new ShareDiagnosis(0, "", HOUR, 0, "", 0));
+        var figures = new ShareFigures(0, 5, 0, 0, HOUR, 0, 0, 0, false, new ShareDiagnosis(0, "", HOUR, 0, "", 0, 0));
         var progress = new QueueCensus.TopicProgress(queue(settings), topic(Map.of()), Map.of(0, figures));
         return QueueConditions.problems(
                 new LaggingMetadata(2, 1).image(), queue(settings), List.of(progress), nowMillis);

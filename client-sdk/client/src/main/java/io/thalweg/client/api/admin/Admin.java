@@ -70,6 +70,29 @@ public interface Admin {
     CompletableFuture<Void> deleteTopic(String name);
 
     /**
+     * Like {@link #alterTopic}, but a change that would lose or block a queue's jobs causes a warning instead of
+     * {@code INVALID_CONFIG}. Also requires {@code DELETE} on the topic. Fails with {@code FEATURE_LEVEL_UNSUPPORTED}
+     * if a broker of 0.4.0, which has no override, rejects the change.
+     */
+    default CompletableFuture<AlteredTopic> forceAlterTopic(TopicAlteration change) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("forceAlterTopic"));
+    }
+
+    /** Performs the validation of {@link #forceAlterTopic} without changing the topic. */
+    default CompletableFuture<AlteredTopic> validateForcedAlteration(TopicAlteration change) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("validateForcedAlteration"));
+    }
+
+    /**
+     * Like {@link #deleteTopic}, but returns the warnings about queues instead of logging them.
+     *
+     * @param force also deletes the dead-letter topic of a queue with failing jobs; see {@link #forceAlterTopic}
+     */
+    default CompletableFuture<List<String>> deleteTopicWithWarnings(String name, boolean force) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("deleteTopicWithWarnings"));
+    }
+
+    /**
      * Plans the deletion of the records before a position in every partition of a topic, without deleting them.
      * {@link Position#latest()} selects all records. Fails with {@code TOPIC_NOT_FOUND}, with
      * {@code OFFSET_OUT_OF_RANGE} for an offset above the high watermark, with {@code INVALID_CONFIG} if

@@ -1,6 +1,8 @@
 package io.thalweg.client.internal.rpc;
 
 import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.AlteredTopic;
 import io.thalweg.client.api.admin.ClusterDescription;
@@ -88,9 +90,13 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.regex.Pattern;
 
 /** The admin calls on gRPC. */
 final class GrpcAdminCalls implements AdminCalls {
+    private static final Pattern QUEUE_REJECTION =
+            Pattern.compile("cannot be (deleted|changed in this way|checked), because (queue|a queue|a coordinator) ");
+
     private final Channels channels;
     private final long attemptMillis;
 
@@ -120,25 +126,42 @@ final class GrpcAdminCalls implements AdminCalls {
 
     @Override
     public CompletableFuture<Indexed<AlteredTopic>> alterTopic(
-            BrokerAddress broker, TopicAlteration change, boolean validateOnly) {
+            BrokerAddress broker, TopicAlteration change, boolean validateOnly, boolean force) {
         AlterTopicRequest request = AlterTopicRequest.newBuilder()
                 .setName(change.name())
                 .putAllConfig(change.config())
                 .addAllResetConfig(change.reset())
                 .setPartitions(change.partitions())
+                .setForce(force)
                 .setValidateOnly(validateOnly)
                 .build();
-        return UnaryCall.<AlterTopicResponse, Indexed<AlteredTopic>>start(
+        var call = UnaryCall.<AlterTopicResponse, Indexed<AlteredTopic>>start(
                 answer -> stub(broker).alterTopic(request, answer),
                 altered -> new Indexed<>(AdminMapping.toAltered(altered), altered.getMetadataIndex()));
+        return force ? forced(broker, call) : call;
     }
 
     @Override
-    public CompletableFuture<Long> deleteTopic(BrokerAddress broker, String name) {
+    public CompletableFuture<Indexed<List<String>>> deleteTopic(BrokerAddress broker, String name, boolean force) {
         DeleteTopicRequest request =
-                DeleteTopicRequest.newBuilder().setName(name).build();
-        return UnaryCall.<DeleteTopicResponse, Long>start(
-                answer -> stub(broker).deleteTopic(request, answer), DeleteTopicResponse::getMetadataIndex);
+                DeleteTopicRequest.newBuilder().setName(name).setForce(force).build();
+        var call = UnaryCall.<DeleteTopicResponse, Indexed<List<String>>>start(
+                answer -> stub(broker).deleteTopic(request, answer),
+                deleted -> new Indexed<>(List.copyOf(deleted.getWarningsList()), deleted.getMetadataIndex()));
+        return force ? forced(broker, call) : call;
+    }
+
+    /** Only a broker that does not know {@code force} rejects a forced change because of a queue. */
+    private static <T> CompletableFuture<T> forced(BrokerAddress broker, CompletableFuture<T> call) {
+        return call.exceptionallyCompose(problem -> {
+            ThalwegException failure = ThalwegException.from(problem);
+            if (!QUEUE_REJECTION.matcher(String.valueOf(failure.getMessage())).find()) {
+                return CompletableFuture.failedFuture(failure);
+            }
+            String message = "the broker at " + broker + " runs 0.4.0 and cannot force a change; upgrade it. ";
+            return CompletableFuture.failedFuture(
+                    ThalwegException.of(ErrorReason.FEATURE_LEVEL_UNSUPPORTED, message + failure.getMessage()));
+        });
     }
 
     @Override

@@ -51,9 +51,13 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The admin service. */
 public final class ClusterAdmin implements Admin {
+    private static final Logger LOG = LoggerFactory.getLogger(ClusterAdmin.class);
+
     private final ClientCore core;
     private final GroupAdmin groups;
     private final TopicTrims trims;
@@ -88,17 +92,27 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<AlteredTopic> alterTopic(TopicAlteration change) {
-        return alter(change, false);
+        return alter(change, false, false);
     }
 
     @Override
     public CompletableFuture<AlteredTopic> validateAlteration(TopicAlteration change) {
-        return alter(change, true);
+        return alter(change, true, false);
     }
 
-    private CompletableFuture<AlteredTopic> alter(TopicAlteration change, boolean validateOnly) {
+    @Override
+    public CompletableFuture<AlteredTopic> forceAlterTopic(TopicAlteration change) {
+        return alter(change, false, true);
+    }
+
+    @Override
+    public CompletableFuture<AlteredTopic> validateForcedAlteration(TopicAlteration change) {
+        return alter(change, true, true);
+    }
+
+    private CompletableFuture<AlteredTopic> alter(TopicAlteration change, boolean validateOnly, boolean force) {
         Objects.requireNonNull(change, "the change must not be null");
-        return change(broker -> core.network().admin().alterTopic(broker, change, validateOnly));
+        return change(broker -> core.network().admin().alterTopic(broker, change, validateOnly, force));
     }
 
     @Override
@@ -119,8 +133,17 @@ public final class ClusterAdmin implements Admin {
     public CompletableFuture<Void> deleteTopic(String name) {
         Objects.requireNonNull(name, "the name of a topic must not be null");
         return core.callbacks()
-                .handOver(core.changeOnAny(broker -> core.network().admin().deleteTopic(broker, name))
-                        .thenAccept(core::changedAt));
+                .handOver(core.changeOnAny(broker -> core.network().admin().deleteTopic(broker, name, false))
+                        .thenAccept(deleted -> {
+                            core.changedAt(deleted.index());
+                            deleted.value().forEach(LOG::warn);
+                        }));
+    }
+
+    @Override
+    public CompletableFuture<List<String>> deleteTopicWithWarnings(String name, boolean force) {
+        Objects.requireNonNull(name, "the name of a topic must not be null");
+        return change(broker -> core.network().admin().deleteTopic(broker, name, force));
     }
 
     @Override

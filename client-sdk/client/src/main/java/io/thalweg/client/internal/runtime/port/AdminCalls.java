@@ -39,10 +39,10 @@ public interface AdminCalls {
     CompletableFuture<Indexed<CreatedTopic>> createTopic(BrokerAddress broker, NewTopic topic, boolean validateOnly);
 
     CompletableFuture<Indexed<AlteredTopic>> alterTopic(
-            BrokerAddress broker, TopicAlteration change, boolean validateOnly);
+            BrokerAddress broker, TopicAlteration change, boolean validateOnly, boolean force);
 
-    /** Answers with the index of the metadata in which the topic is gone. */
-    CompletableFuture<Long> deleteTopic(BrokerAddress broker, String name);
+    /** Returns the warnings, and the index of the metadata in which the topic is gone. */
+    CompletableFuture<Indexed<List<String>>> deleteTopic(BrokerAddress broker, String name, boolean force);
 
     /** Asks the partition's leader; an offset of -1 stands for the high watermark. */
     CompletableFuture<PartitionTrim> trim(
