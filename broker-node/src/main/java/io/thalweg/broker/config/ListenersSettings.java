@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
  * @param peer gRPC for other brokers
  * @param raft Raft, used by voters only
  * @param http metrics and health
- * @param mostConnections how many connections there may be at once
+ * @param configuredConnections the values of the two settings; {@link #mostConnections} has the effective totals
  * @param reconnectsPerSecond the rate limit of each client port for addresses that keep reconnecting
  */
 public record ListenersSettings(
@@ -28,8 +28,11 @@ public record ListenersSettings(
         ListenerSettings peer,
         ListenerSettings raft,
         ListenerSettings http,
-        MostConnections mostConnections,
+        MostConnections configuredConnections,
         int reconnectsPerSecond) {
+
+    /** The registry's requests are rare and short, so it gets only a tenth. */
+    private static final int REGISTRY_DIVISOR = 10;
 
     /** The ports that serve clients. */
     public List<ListenerSettings> forClients() {
@@ -56,21 +59,44 @@ public record ListenersSettings(
     }
 
     /**
+     * Returns the totals of all ports. The supplied deployments open {@code kafka.internal}, and {@code --dev} opens
+     * the registry, without being asked to. Their shares are therefore added to the setting, so that they do not lower
+     * the limits of the other ports.
+     */
+    public MostConnections mostConnections() {
+        boolean hasInternal = forKafkaClients().stream()
+                .anyMatch(listener -> listener.name().equals("kafka.internal") && listener.maxConnections() == 0);
+        int internalShare = hasInternal ? unreservedConnections() / (portsWithEqualShares() - 1) : 0;
+        return new MostConnections(
+                configuredConnections.client() + internalShare + registryShare(), configuredConnections.peer());
+    }
+
+    /**
      * Returns a client port's connection limit. Ports without a configured share divide the remainder equally.
      *
-     * @param total for all client ports; if the open file limit has lowered it, all shares shrink in proportion
+     * @param total for all client ports; if the open file limit has lowered it below the setting, all shares shrink in
+     *     proportion
      */
     public int maxConnections(String listener, int total) {
         Map<String, Integer> shares = new HashMap<>(configuredShares());
-        int remainder = unreservedConnections();
         if (registry != null) {
-            // Its requests are rare and short, so enabling it should take little from the other ports.
-            shares.put(registry.address().name(), remainder / 10);
-            remainder -= remainder / 10;
+            shares.put(registry.address().name(), registryShare());
         }
-        long share = shares.getOrDefault(listener, remainder);
-        int ports = shares.containsKey(listener) ? 1 : forClients().size() - shares.size();
-        return Math.max(1, (int) (share * total / mostConnections.client() / ports));
+        int setting = configuredConnections.client();
+        int added = Math.max(0, total - setting);
+        long share = shares.getOrDefault(listener, unreservedConnections() - registryShare() + added);
+        int ports = shares.containsKey(listener) ? 1 : portsWithEqualShares();
+        return Math.max(1, (int) (share * (total - added) / setting / ports));
+    }
+
+    private int registryShare() {
+        return registry == null ? 0 : unreservedConnections() / REGISTRY_DIVISOR;
+    }
+
+    private int portsWithEqualShares() {
+        return forGrpcClients().size()
+                + forKafkaClients().size()
+                - configuredShares().size();
     }
 
     void requireConnectionsForEachPort() throws SettingsException {
@@ -78,13 +104,14 @@ public record ListenersSettings(
         if (configured > 0 && unreservedConnections() < forClients().size() - configured) {
             throw new SettingsException(
                     "The Kafka listeners leave no connections for the other client ports",
-                    "Their connections are shares of listener.client.connections = " + mostConnections.client() + ".",
+                    "Their connections are shares of listener.client.connections = " + configuredConnections.client()
+                            + ".",
                     "Raise listener.client.connections, or lower the connections of a Kafka listener.");
         }
     }
 
     private int unreservedConnections() {
-        return mostConnections.client()
+        return configuredConnections.client()
                 - configuredShares().values().stream()
                         .mapToInt(Integer::intValue)
                         .sum();

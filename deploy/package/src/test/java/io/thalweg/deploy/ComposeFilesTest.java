@@ -51,6 +51,8 @@ final class ComposeFilesTest {
                     .endsWith(registry ? "81:7480-7481" : "80:7480");
             assertThat(internal.bind()).hasToString("0.0.0.0:19092");
             assertThat(internal.advertised()).hasToString(service.getKey() + ":19092");
+            int total = settings.listeners().mostConnections().client();
+            assertThat(settings.listeners().maxConnections(host.name(), total)).isEqualTo(1_666);
         }
     }
 }

@@ -94,9 +94,13 @@ final class KafkaComponentsTest {
     }
 
     private static void assertInternalListener(RenderedOverlay overlay) throws Exception {
-        ListenerSettings internal =
-                overlay.settings(2).listeners().forKafkaClients().get(1).address();
+        var listeners = overlay.settings(2).listeners();
+        ListenerSettings internal = listeners.forKafkaClients().get(1).address();
+        int total = listeners.mostConnections().client();
 
+        assertThat(listeners.forClients())
+                .map(port -> listeners.maxConnections(port.name(), total))
+                .containsOnly(1_666);
         assertThat(internal.advertised()).hasToString("a-thalweg-2.a-thalweg-headless.thalweg.svc:19092");
         assertThat(overlay.object("Service", "thalweg").at("/spec/ports").values())
                 .filteredOn(port -> port.get("port").intValue() == 19092)
