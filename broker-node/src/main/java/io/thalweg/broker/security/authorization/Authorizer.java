@@ -44,6 +44,11 @@ public final class Authorizer {
         return policy.get();
     }
 
+    /** The finalized feature level of the newest image. */
+    public int featureLevel() {
+        return image.get().counters().featureLevel();
+    }
+
     /** The image has become the newest. From one thread at a time. */
     public void onImage(ClusterImage next, ImageChanges changes) {
         topics.onImage(next, changes);

@@ -1,6 +1,7 @@
 package io.thalweg.broker.security.quota;
 
 import io.thalweg.metadata.image.AccessImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.access.Quota;
 import io.thalweg.metadata.model.access.UserNames;
 import java.util.List;
@@ -54,13 +55,15 @@ final class UserUsage {
 
     /** The first quota in Kafka's order of precedence that limits this direction, or null. */
     @Nullable
-    Quota quotaFor(AccessImage image, String clientId, Direction direction) {
+    Quota quotaFor(AccessImage image, int featureLevel, String clientId, Direction direction) {
         if (image.quotas().isEmpty()) {
             return null;
         }
+        // Anonymous clients count as a user only while the cluster has no others. Release 0.3.0 exempts them, so a
+        // quota that it stored must not throttle them before the operator finalizes a later level.
+        boolean isUser = !anonymous || (image.isUnsecured() && featureLevel >= FeatureLevel.CLIENT_QUOTAS);
         // A user's own quota replaces the entire quota of the default user.
-        // Anonymous clients count as a user only while the cluster has no others.
-        boolean skipsDefault = (anonymous && !image.isUnsecured()) || image.quota(user) != null;
+        boolean skipsDefault = !isUser || image.quota(user) != null;
         for (String name : List.of(user, UserNames.EVERYONE, "")) {
             for (String id : List.of(clientId.isEmpty() ? Quota.EACH_CLIENT : clientId, Quota.EACH_CLIENT, "")) {
                 boolean skipped = skipsDefault && id.isEmpty() && name.equals(UserNames.EVERYONE);

@@ -65,7 +65,7 @@ public final class ScriptedAccess {
                 new Actor(user, "jwt", "host"),
                 "Call",
                 authorizer,
-                Objects.requireNonNull(quotas.begin(user, "connection")),
+                Objects.requireNonNull(quotas.begin(user, "connection", authorizer::featureLevel)),
                 quotas.activity());
     }
 

@@ -3,11 +3,13 @@ package io.thalweg.broker.security.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.rpc.authorization.ScriptedAccess;
+import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.Quota;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class QuotasTest {
@@ -17,6 +19,7 @@ final class QuotasTest {
     private final Quotas quotas = access.quotas;
 
     QuotasTest() {
+        setLevel(4);
         access.change(edit -> edit.mode(AccessMode.ENFORCE)
                 .put(new Quota("*", 1_000, 1_000, 1))
                 .put(new Quota("big", 4_000, 0, 0)));
@@ -52,21 +55,21 @@ final class QuotasTest {
 
     @Test
     void shouldCountAConnectionUntilItsLastCallEnds() {
-        CallQuota first = Objects.requireNonNull(quotas.begin("alice", "one"));
-        CallQuota second = Objects.requireNonNull(quotas.begin("alice", "one"));
+        CallQuota first = Objects.requireNonNull(begin("alice", "one"));
+        CallQuota second = Objects.requireNonNull(begin("alice", "one"));
 
         first.end();
-        assertThat(quotas.begin("alice", "two")).isNull();
+        assertThat(begin("alice", "two")).isNull();
         second.end();
-        assertThat(quotas.begin("alice", "two")).isNotNull();
+        assertThat(begin("alice", "two")).isNotNull();
     }
 
     @Test
     void shouldRefuseNoConnectionWhileItObserves() {
         access.change(edit -> edit.mode(AccessMode.OBSERVE));
 
-        assertThat(quotas.begin("alice", "one")).isNotNull();
-        assertThat(quotas.begin("alice", "two")).isNotNull();
+        assertThat(begin("alice", "one")).isNotNull();
+        assertThat(begin("alice", "two")).isNotNull();
     }
 
     @Test
@@ -77,7 +80,7 @@ final class QuotasTest {
             ordered.add(new Quota(names[0], names[1], 50L * (ordered.size() + 1), 0, 0));
         }
         ordered.forEach(quota -> access.change(edit -> edit.put(quota)));
-        Throttle open = Objects.requireNonNull(quotas.begin("ann", "one")).throttle(Direction.PRODUCE, "web");
+        Throttle open = Objects.requireNonNull(begin("ann", "one")).throttle(Direction.PRODUCE, "web");
 
         for (Quota quota : ordered) {
             assertThat(open.portion(100) * 50L).as("%s", quota).isEqualTo(quota.produceBytesPerSecond());
@@ -110,6 +113,31 @@ final class QuotasTest {
     }
 
     @Test
+    void shouldExemptAnonymousClientsFromTheDefaultUntilLevelFourIsFinalized() {
+        setLevel(3);
+        access.change(edit -> edit.mode(AccessMode.OPEN));
+        Throttle open = access.caller("").throttle(Direction.PRODUCE);
+
+        assertThat(open.isLimited()).isFalse();
+        assertThat(waitAfter("alice", 2_000)).isEqualTo(2 * SECOND);
+
+        setLevel(4);
+        assertThat(open.isLimited()).isTrue();
+    }
+
+    @Test
+    void shouldReplaceTheDefaultWithTheQuotaOfAnonymousAtEveryLevel() {
+        access.change(edit -> edit.mode(AccessMode.OPEN).put(new Quota("ANONYMOUS", 4_000, 0, 0)));
+
+        for (int level : List.of(3, 4)) {
+            setLevel(level);
+            assertThat(access.caller("").throttle(Direction.PRODUCE).isLimited())
+                    .isTrue();
+            assertThat(access.caller("").throttle(Direction.FETCH).isLimited()).isFalse();
+        }
+    }
+
+    @Test
     void shouldBoundTheBucketsOfClientIds() {
         access.change(edit -> edit.put(new Quota("", "*", 1_000, 0, 0)).put(new Quota("", "named", 1_000, 0, 0)));
         for (int id = 0; id <= ClientAccounts.MAX_ACCOUNTS; id++) {
@@ -128,11 +156,21 @@ final class QuotasTest {
     }
 
     private long waitAfter(String user, String clientId, int bytes) {
-        CallQuota call = Objects.requireNonNull(quotas.begin(user, new Object()));
+        CallQuota call = Objects.requireNonNull(begin(user, new Object()));
         Throttle throttle = call.throttle(Direction.PRODUCE, clientId);
         throttle.charge(bytes);
         long wait = throttle.waitNanos();
         call.end();
         return wait;
+    }
+
+    private @Nullable CallQuota begin(String user, Object connection) {
+        return quotas.begin(user, connection, access.authorizer::featureLevel);
+    }
+
+    private void setLevel(int level) {
+        var edit = new ImageEdit(access.view.image(), access.view.image().index() + 1);
+        edit.counters(edit.counters().withFeatureLevel(level));
+        access.view.publish(edit.image(), edit.changes());
     }
 }
