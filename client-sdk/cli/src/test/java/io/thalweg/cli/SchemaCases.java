@@ -18,6 +18,8 @@ import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** {@code thalweg schema}, and records with registered schemas. It runs within a test that has a broker already. */
@@ -49,6 +51,8 @@ interface SchemaCases {
 
         List<String> lines = List.of("{\"name\":\"Al\"}", "{\"name\":\"Zoë\",\"team\":\"none\"}", "ab");
         assertThat(run("", "consume staff --until-end").lines()).isEqualTo(lines);
+        assertThat(run("", "consume staff --until-end").err()).containsOnlyOnce("--value-format text");
+        assertThat(run("", "consume staff --max 2 --value-format schema").err()).isEmpty();
         run("", "consume staff --until-end --value-format schema").ended(0, lines.get(1), "hex:6162");
         assertThat(run("", "consume staff --max 1 --value-format text").out())
                 .startsWith("\0")
@@ -138,6 +142,49 @@ interface SchemaCases {
         run("", "dead-letter show hires.dead -o json 0:" + offset).ended(0, "\\u0006Ann");
         run("", "dead-letter list hires.dead").ended(0, "{\"name\":\"Ann\"}");
         run("", "dead-letter show hires.dead 0:" + offset).ended(0, "value     {\"name\":\"Ann\"}");
+        run("", "consume hires.dead --until-end").ended(0, "{\"name\":\"Ann\"}");
+        assertThat(run("", "dead-letter list hires.dead").err()).containsOnlyOnce("--key-format text");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "own1, own1-value, true",
+        "own2, own2-key, true",
+        "own3, own3-a.own3, true",
+        "own4, a.own4, true",
+        "own5, shared-events, true",
+        "not1, other-value, false",
+        "not2, not2-eu-value, false",
+        "not3, not3-eu-a.not3, false"
+    })
+    default void shouldDecodeByDefaultUnlessTheSubjectBelongsToAnotherTopic(
+            String topic, String subject, boolean decodes) {
+        writeAnn(topic, subject);
+        run("", "schema delete " + subject).ended(0);
+
+        CommandRun consumed = run("", "consume " + topic + " --max 1").ended(0);
+
+        assertThat(consumed.out()).endsWith(decodes ? "{\"name\":\"Ann\"}\n" : "\6Ann\n");
+        assertThat(consumed.err()).contains(decodes ? "--value-format text" : "--value-format schema");
+        run("", "consume " + topic + " --max 1 --value-format schema").ended(0, "{\"name\":\"Ann\"}");
+    }
+
+    @Test
+    default void shouldDecodeASchemaThatTheTopicsSubjectReferences() {
+        writeAnn("union", "member-value");
+        run("['a.union']", "schema register union-value - --type avro --reference a.union=member-value")
+                .ended(0);
+
+        run("", "consume union --max 1").ended(0, "{\"name\":\"Ann\"}");
+    }
+
+    /** The record's name is {@code a.TOPIC}, so that no other subject shares its id. */
+    private void writeAnn(String topic, String subject) {
+        run("", "topic create " + topic + " --partitions 1").ended(0);
+        run(staff("").replace("Staff", "a." + topic), "schema register " + subject + " - --type avro")
+                .ended(0);
+        run("{'name':'Ann'}", "produce " + topic + " --value-format schema --value-schema " + subject)
+                .ended(0);
     }
 
     private static String staff(String moreFields) {

@@ -12,9 +12,7 @@ import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
-import io.thalweg.client.api.schema.SchemaRegistry;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -28,7 +26,6 @@ import picocli.CommandLine.Parameters;
 @Command(name = "list", description = "List pending dead letters, oldest first in each partition.")
 final class DeadLetterList implements Callable<Integer> {
     private final Terminal terminal;
-    private final Map<String, FieldFormat> keysBySubject = new HashMap<>();
     private final List<Object> json = new ArrayList<>();
     private final Table table = LetterView.table();
     private boolean more;
@@ -67,8 +64,9 @@ final class DeadLetterList implements Callable<Integer> {
         try (var client = cluster.connect("dead-letter-list");
                 var reader = ConsumerReader.forRanges(client, cluster.requestTimeout());
                 var log = new LetterLog(client, reader, topic)) {
+            FieldFormat keys = FieldFormat.decoding(keyFormat, output.json(), client.schemas(), "key", terminal);
             log.scan(new LetterId(0, 0), all, (record, resolved) -> {
-                add(record, resolved, client.schemas());
+                add(record, resolved, keys);
                 return !more;
             });
         }
@@ -82,17 +80,14 @@ final class DeadLetterList implements Callable<Integer> {
         return 0;
     }
 
-    private void add(ConsumerRecord<byte[], byte[]> record, boolean resolved, SchemaRegistry registry) {
+    private void add(ConsumerRecord<byte[], byte[]> record, boolean resolved, FieldFormat keys) {
         DeadLetter letter = DeadLetter.read(record).orElse(null);
         if (letter == null) {
             foreign++;
         } else if ((all || !resolved) && options.filter().accepts(letter)) {
             more = json.size() == limit;
             if (!more) {
-                FieldFormat keys = keysBySubject.computeIfAbsent(
-                        letter.source().topic() + "-key",
-                        subject -> FieldFormat.decoding(keyFormat, output.json(), registry, subject, terminal::note));
-                var formats = new RecordFormats(keys, FieldFormat.TEXT);
+                var formats = new RecordFormats(keys.select(record), FieldFormat.TEXT);
                 Map<String, @Nullable Object> summary = LetterView.summary(letter, formats);
                 summary.put("resolved", resolved);
                 json.add(summary);

@@ -44,7 +44,8 @@ final class DeadLetterShow implements Callable<Integer> {
                 var reader = ConsumerReader.forRanges(client, cluster.requestTimeout());
                 var log = new LetterLog(client, reader, topic)) {
             DeadLetter letter = log.find(id).orElseThrow(() -> id.notFoundIn(topic, "dead letter"));
-            var formats = data.decoding(client.schemas(), letter.source().topic(), output.json(), terminal::note);
+            var formats =
+                    data.decoding(client.schemas(), output.json(), terminal).select(letter.stored());
             output.print(terminal, () -> LetterView.whole(letter, formats), () -> LetterView.text(letter, formats));
         }
         return 0;

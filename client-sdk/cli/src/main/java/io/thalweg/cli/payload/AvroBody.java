@@ -17,6 +17,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Conversions;
 import org.apache.avro.LogicalTypes;
@@ -31,6 +32,11 @@ import tools.jackson.databind.JsonNode;
 /** Avro data as plain JSON. It accepts the output of {@link AvroPrinter}, and gives missing fields their defaults. */
 record AvroBody(Schema root) implements PayloadCodec.Body {
     private static final Set<String> NOT_FINITE = Set.of("NaN", "Infinity", "-Infinity");
+
+    @Override
+    public Stream<String> recordNames() {
+        return Stream.of(root.getFullName());
+    }
 
     @Override
     public String read(byte[] data) throws IOException {

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
@@ -44,6 +45,8 @@ public final class PayloadCodec {
         String read(byte[] data) throws IOException;
 
         void write(JsonNode json, OutputStream out) throws IOException;
+
+        Stream<String> recordNames();
     }
 
     /** Only writing needs the schema, so the data of an imported schema is readable even if the schema is invalid. */
@@ -58,6 +61,11 @@ public final class PayloadCodec {
         @Override
         public String read(byte[] data) {
             return ExactJson.parse(data).toString();
+        }
+
+        @Override
+        public Stream<String> recordNames() {
+            return ExactJson.parse(schema.schema().text().getBytes(UTF_8)).path("title").stringValueOpt().stream();
         }
 
         @Override
@@ -114,6 +122,11 @@ public final class PayloadCodec {
         return bytes.length >= HEADER_BYTES && bytes[0] == 0
                 ? Math.max(0, ByteBuffer.wrap(bytes).getInt(1))
                 : 0;
+    }
+
+    /** Returns the names that Confluent's record name strategies put into a subject. */
+    Stream<String> recordNames() {
+        return body.recordNames();
     }
 
     /** Returns JSON on one line. */

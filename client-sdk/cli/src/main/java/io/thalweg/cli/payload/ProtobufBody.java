@@ -75,6 +75,11 @@ final class ProtobufBody implements PayloadCodec.Body {
     }
 
     @Override
+    public Stream<String> recordNames() {
+        return withNested(file.getMessageTypes()).map(Descriptor::getFullName);
+    }
+
+    @Override
     public String read(byte[] data) throws IOException {
         // The printer escapes characters such as < and =, which a search of the output would miss.
         return ExactJson.parse(printer.print(parse(data)).getBytes(UTF_8)).toString();

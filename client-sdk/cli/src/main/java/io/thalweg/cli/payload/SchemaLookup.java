@@ -3,12 +3,13 @@ package io.thalweg.cli.payload;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.ResolvedSchema;
-import io.thalweg.client.api.schema.SchemaRegistry;
+import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.schema.SchemaVersion;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -16,55 +17,79 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Decodes the keys or the values of one topic with the schemas whose ids they carry. Not thread-safe.
+ * Decodes keys or values with the schemas whose ids they carry. Not thread-safe.
  *
  * <p>Other binary data can look like any number of ids. Therefore, unless the user asked for schemas, the lookups are
- * limited, and a registry failure does not fail the command.
+ * limited, and the schemas of other topics are not used. An outage of the registry never changes the format: a lookup
+ * fails, unless the cluster has no schemas.
  */
 public final class SchemaLookup {
     static final int MAX_MISSES = 20;
     static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_CACHED = 1_000;
-    private static final int OPTIONAL_TIMEOUT_SECONDS = 10;
+    private static final int EMPTY_REGISTRY_TIMEOUT_SECONDS = 10;
+    private static final long UNKNOWN_REVISION = -1;
 
-    private final SchemaRegistry registry;
-    private final String subject;
+    private record Use(int id, List<String> topics) {}
+
+    private final SchemaAdmin registry;
+    private final String part;
     private final boolean required;
     private final Consumer<String> notes;
     private final LongSupplier nanoClock;
-    private final Map<Integer, PayloadCodec> codecs = new HashMap<>();
+    private final Map<Use, PayloadCodec> codecs = new HashMap<>();
     private final Set<String> notedCauses = new HashSet<>();
 
-    // These three fields are reset after RETRY_NANOS.
-    private final Set<Integer> misses = new HashSet<>();
-    private @Nullable Set<Integer> ownIds;
-    private boolean unavailable;
+    // These results last until the revision changes, so that they outlast an outage.
+    private final Set<Use> misses = new HashSet<>();
+    private final Set<Use> unlisted = new HashSet<>();
+    private final Map<String, Set<Integer>> idsByTopic = new HashMap<>();
+    private long revision = UNKNOWN_REVISION;
+
+    // These two fields are reset after RETRY_NANOS.
+    private int recentMisses;
+    private boolean emptyAndUnavailable;
 
     private long resetNanos;
 
-    /** @param required whether the user said that the data has schemas */
+    /**
+     * @param part {@code key} or {@code value}
+     * @param required whether the user said that the data has schemas
+     */
     public SchemaLookup(
-            SchemaRegistry registry, String subject, boolean required, Consumer<String> notes, LongSupplier nanoClock) {
+            SchemaAdmin registry, String part, boolean required, Consumer<String> notes, LongSupplier nanoClock) {
         this.registry = registry;
-        this.subject = subject;
+        this.part = part;
         this.required = required;
         this.notes = notes;
         this.nanoClock = nanoClock;
-        resetNanos = nanoClock.getAsLong();
+        resetNanos = nanoClock.getAsLong() - RETRY_NANOS;
     }
 
-    /** Returns JSON, or null if the bytes are not data of a registered schema. */
-    public @Nullable String decode(byte[] bytes) {
+    public String part() {
+        return part;
+    }
+
+    /**
+     * Returns JSON, or null if the bytes are not data of a registered schema.
+     *
+     * @param topics the topics that the record was written to, the original one first; asked only if there is an id
+     * @throws ThalwegException if the registry cannot tell
+     */
+    public @Nullable String decode(byte[] bytes, Supplier<List<String>> topics) {
         int id = PayloadCodec.idOf(bytes);
         if (id == 0) {
             return null;
         }
+        var use = new Use(id, topics.get());
         try {
-            PayloadCodec codec = codecs.containsKey(id) ? codecs.get(id) : fetch(id, bytes.length);
+            PayloadCodec codec = codecs.containsKey(use) ? codecs.get(use) : fetch(use, bytes.length);
             return codec == null ? null : codec.decode(bytes);
         } catch (IllegalArgumentException e) {
             note("mismatch", "data that starts with schema id " + id + " cannot be decoded: " + e.getMessage());
@@ -72,73 +97,147 @@ public final class SchemaLookup {
         }
     }
 
-    private @Nullable PayloadCodec fetch(int id, int length) {
-        if (nanoClock.getAsLong() - resetNanos >= RETRY_NANOS || misses.size() >= MAX_CACHED) {
-            misses.clear();
-            ownIds = null;
-            unavailable = false;
-            resetNanos = nanoClock.getAsLong();
-        }
-        // A long also starts with a zero, and its next bytes may equal the id of an unrelated schema.
-        boolean doubtful = !required && (length == Long.BYTES || misses.size() >= MAX_MISSES);
-        if (unavailable || !isCandidate(id, doubtful)) {
+    private @Nullable PayloadCodec fetch(Use use, int length) {
+        expireMisses();
+        // A long also starts with a zero, and its next bytes may equal the id of a shared schema.
+        boolean doubtful = !required && (length == Long.BYTES || recentMisses >= MAX_MISSES);
+        if (emptyAndUnavailable || misses.contains(use) || (doubtful && !isListed(use))) {
             return null;
         }
-        misses.add(id);
-        ResolvedSchema schema = await(registry.resolve(id));
+        misses.add(use);
+        recentMisses++;
+        ResolvedSchema schema = await(registry.resolve(use.id()));
         if (schema == null) {
             return null;
         }
         var codec = new PayloadCodec(schema, null);
+        if (!required && !doubtful && !isRelated(use, codec)) {
+            note(
+                    "unrelated",
+                    "a " + part + " starts with the id of schema " + use.id()
+                            + ", which belongs to another topic; to decode such data, add --" + part
+                            + "-format schema");
+            return null;
+        }
         if (codecs.size() >= MAX_CACHED) {
             codecs.clear();
         }
-        codecs.put(id, codec);
-        misses.remove(id);
+        codecs.put(use, codec);
+        misses.remove(use);
+        recentMisses--;
         return codec;
     }
 
-    private boolean isCandidate(int id, boolean doubtful) {
-        if (misses.contains(id)) {
-            return false;
+    private void expireMisses() {
+        boolean full = misses.size() + unlisted.size() + idsByTopic.size() >= MAX_CACHED;
+        if (!full && nanoClock.getAsLong() - resetNanos < RETRY_NANOS) {
+            return;
         }
-        if (!doubtful) {
+        long current = localRevision();
+        // A new ACL does not change the revision.
+        if (full
+                || current != revision
+                || current == UNKNOWN_REVISION
+                || notedCauses.contains(ErrorReason.FORBIDDEN.name())) {
+            misses.clear();
+            unlisted.clear();
+            idsByTopic.clear();
+        }
+        revision = current;
+        recentMisses = 0;
+        emptyAndUnavailable = false;
+        resetNanos = nanoClock.getAsLong();
+    }
+
+    /** A broker reports its revision even without a metadata quorum. */
+    private long localRevision() {
+        return registry.revision(false).exceptionally(unreachable -> revision).join();
+    }
+
+    /** Returns whether the id is a version of {@code TOPIC-key} or {@code TOPIC-value}, whichever is decoded. */
+    private boolean isListed(Use use) {
+        boolean mayRefresh = recentMisses < MAX_MISSES && !unlisted.contains(use);
+        for (String topic : use.topics()) {
+            Set<Integer> ids = idsByTopic.get(topic);
+            // An existing subject may have gained a version since it was listed.
+            if (ids == null || (mayRefresh && !ids.isEmpty() && !ids.contains(use.id()))) {
+                ids = versions(topic).stream().map(SchemaVersion::id).collect(Collectors.toSet());
+                idsByTopic.put(topic, ids);
+                unlisted.add(use);
+                recentMisses++;
+            }
+            if (ids.contains(use.id())) {
+                return true;
+            }
+        }
+        return false;
+    }
+
+    private List<SchemaVersion> versions(String topic) {
+        return Objects.requireNonNullElse(await(registry.versions(topic + "-" + part, true)), List.of());
+    }
+
+    private boolean isRelated(Use use, PayloadCodec codec) {
+        // Lists need a metadata quorum, but these two calls, which cover the usual case, do not.
+        boolean found = registry.get(use.id())
+                .thenCompose(schema -> registry.find(use.topics().get(0) + "-" + part, schema))
+                .handle((version, failure) -> failure == null)
+                .join();
+        if (found) {
             return true;
         }
-        // An existing subject may have gained a version since it was listed.
-        if (ownIds == null || (!ownIds.isEmpty() && !ownIds.contains(id) && misses.size() < MAX_MISSES)) {
-            List<SchemaVersion> versions = await(registry.versions(subject, true));
-            ownIds = versions == null
-                    ? Set.of()
-                    : versions.stream().map(SchemaVersion::id).collect(Collectors.toSet());
-            misses.add(id);
-        }
-        return ownIds.contains(id);
+        List<String> subjects = Objects.requireNonNullElse(await(registry.subjectsOf(use.id())), List.of());
+        return subjects.stream().anyMatch(subject -> isOwnOrShared(subject, use.topics(), codec))
+                || use.topics().stream().anyMatch(topic -> isReferenced(use.id(), topic));
+    }
+
+    /** The subjects {@code TOPIC-key}, {@code TOPIC-value} and {@code TOPIC-RECORD} have a topic; others are shared. */
+    private static boolean isOwnOrShared(String subject, List<String> topics, PayloadCodec codec) {
+        return Stream.concat(Stream.of("key", "value"), codec.recordNames())
+                .filter(name -> subject.endsWith("-" + name))
+                .findFirst()
+                .map(name -> topics.contains(subject.substring(0, subject.length() - name.length() - 1)))
+                .orElse(true);
+    }
+
+    /** A topic with several record types can list them as references of its latest version. */
+    private boolean isReferenced(int id, String topic) {
+        List<SchemaVersion> versions = versions(topic);
+        ResolvedSchema latest = versions.isEmpty()
+                ? null
+                : await(registry.resolve(versions.get(versions.size() - 1).id()));
+        return latest != null && latest.dependencies().stream().anyMatch(version -> version.id() == id);
     }
 
     private <T> @Nullable T await(CompletableFuture<T> response) {
         try {
-            return required
+            return required || revision != 0
                     ? response.join()
                     : response.copy()
-                            .orTimeout(OPTIONAL_TIMEOUT_SECONDS, TimeUnit.SECONDS)
+                            .orTimeout(EMPTY_REGISTRY_TIMEOUT_SECONDS, TimeUnit.SECONDS)
                             .join();
         } catch (CompletionException e) {
             ThalwegException failure = e.getCause() instanceof TimeoutException
                     ? ThalwegException.of(ErrorReason.TIMED_OUT, "the registry does not respond")
                     : ThalwegException.from(e);
-            ErrorReason reason = failure.reason();
-            if (reason == ErrorReason.SCHEMA_NOT_FOUND) {
-                return null;
-            }
-            if (required) {
-                throw failure;
-            }
-            unavailable = reason != ErrorReason.FORBIDDEN;
-            if (reason != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-                note(reason.name(), "data that may have a schema is printed undecoded: " + failure.getMessage());
+            if (failure.reason() != ErrorReason.SCHEMA_NOT_FOUND) {
+                tolerateOrThrow(failure);
             }
             return null;
+        }
+    }
+
+    private void tolerateOrThrow(ThalwegException failure) {
+        ErrorReason reason = failure.reason();
+        if (required) {
+            throw failure;
+        }
+        if (reason == ErrorReason.FORBIDDEN || reason == ErrorReason.SCHEMA_INVALID) {
+            note(reason.name(), "data that may have a schema is printed undecoded: " + failure.getMessage());
+        } else if (reason == ErrorReason.FEATURE_LEVEL_UNSUPPORTED || localRevision() == 0) {
+            emptyAndUnavailable = true;
+        } else {
+            throw failure;
         }
     }
 

@@ -10,17 +10,15 @@ import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.admin.queue.QueuePartition;
 import io.thalweg.client.api.admin.queue.ScheduledJob;
-import io.thalweg.client.api.schema.SchemaRegistry;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.Callable;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -36,7 +34,6 @@ import picocli.CommandLine.Spec;
 @Command(name = "scheduled", description = "List the jobs of a queue that are not due yet, in offset order.")
 final class QueueScheduled implements Callable<Integer> {
     private final Terminal terminal;
-    private final Map<String, FieldFormat> keysBySubject = new HashMap<>();
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
@@ -87,10 +84,9 @@ final class QueueScheduled implements Callable<Integer> {
                     break;
                 }
             }
+            FieldFormat keys = FieldFormat.decoding(keyFormat, output.json(), client.schemas(), "key", terminal);
             output.print(
-                    terminal,
-                    () -> jobs.stream().map(job -> json(job, client.schemas())).toList(),
-                    () -> text(jobs, client.schemas()));
+                    terminal, () -> jobs.stream().map(job -> json(job, keys)).toList(), () -> text(jobs, keys));
             if (jobs.size() >= limit && !output.json()) {
                 terminal.note("there may be more jobs; raise --limit, or use --topic, --partition and --from");
             }
@@ -121,19 +117,19 @@ final class QueueScheduled implements Callable<Integer> {
         return selected;
     }
 
-    private Object json(ScheduledJob job, SchemaRegistry registry) {
+    private Object json(ScheduledJob job, FieldFormat keys) {
         return Json.object(
                 "topic", job.partition().topic(),
                 "partition", job.partition().partition(),
                 "offset", job.offset(),
                 "dueMillis", job.due().toEpochMilli(),
-                "key", key(job, registry));
+                "key", key(job, keys));
     }
 
-    private String text(List<ScheduledJob> jobs, SchemaRegistry registry) {
+    private String text(List<ScheduledJob> jobs, FieldFormat keys) {
         Table table = Table.of("TOPIC", "PARTITION", "OFFSET", "DUE", "KEY");
         for (ScheduledJob job : jobs) {
-            String key = key(job, registry);
+            String key = key(job, keys);
             table.row(
                     job.partition().topic(),
                     job.partition().partition(),
@@ -144,17 +140,13 @@ final class QueueScheduled implements Callable<Integer> {
         return table.text();
     }
 
-    private @Nullable String key(ScheduledJob job, SchemaRegistry registry) {
+    private @Nullable String key(ScheduledJob job, FieldFormat keys) {
         ByteBuffer key = job.key();
         if (key == null) {
             return null;
         }
         byte[] bytes = new byte[key.remaining()];
         key.duplicate().get(bytes);
-        return keysBySubject
-                .computeIfAbsent(
-                        job.partition().topic() + "-key",
-                        subject -> FieldFormat.decoding(keyFormat, output.json(), registry, subject, terminal::note))
-                .format(bytes);
+        return keys.select(job.partition().topic(), Headers.empty()).format(bytes);
     }
 }

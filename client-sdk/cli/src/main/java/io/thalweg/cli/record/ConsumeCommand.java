@@ -106,8 +106,7 @@ final class ConsumeCommand implements Callable<Integer> {
             throw new IllegalArgumentException("--max must not be negative");
         }
         try (ThalwegClient client = cluster.connect("consume", rack)) {
-            RecordFormats formats =
-                    data.decoding(client.schemas(), topic, output.json() || format != null, terminal::note);
+            RecordFormats formats = data.decoding(client.schemas(), output.json() || format != null, terminal);
             RecordWriter writer = RecordPrinter.of(output.json(), format, formats, terminal::note)::print;
             TopicDescription described = cluster.await(client.admin().describeTopic(topic));
             List<TopicPartition> wanted = TopicPartitions.select(
@@ -171,7 +170,10 @@ final class ConsumeCommand implements Callable<Integer> {
                     "--key cannot be combined with --group, which would commit the records that are not printed");
         }
         Predicate<byte[]> matcher = keys.keyMatcher(key);
-        return record -> record.key() != null && matcher.test(record.key());
+        return record -> {
+            keys.select(record);
+            return record.key() != null && matcher.test(record.key());
+        };
     }
 
     private OffsetReset reset() {

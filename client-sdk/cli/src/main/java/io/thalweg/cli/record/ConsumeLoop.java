@@ -91,19 +91,23 @@ final class ConsumeLoop {
 
     private void print(ConsumerRecords<byte[], byte[]> records) throws IOException {
         Map<TopicPartition, CommittedOffset> printed = new HashMap<>();
-        for (ConsumerRecord<byte[], byte[]> record : records) {
-            if (left == 0) {
-                break;
+        try {
+            for (ConsumerRecord<byte[], byte[]> record : records) {
+                if (left == 0) {
+                    break;
+                }
+                if (wanted.test(record)) {
+                    writer.write(record, out);
+                    left--;
+                }
+                if (commits) {
+                    printed.put(record.topicPartition(), CommittedOffset.after(record));
+                }
             }
-            if (wanted.test(record)) {
-                writer.write(record, out);
-                left--;
-            }
-            if (commits) {
-                printed.put(record.topicPartition(), CommittedOffset.after(record));
-            }
+        } finally {
+            // If a schema lookup fails, the output still ends with a complete record.
+            out.flush();
         }
-        out.flush();
         if (!printed.isEmpty()) {
             commit(printed);
         }

@@ -5,19 +5,42 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import io.thalweg.cli.payload.ExactJson;
 import io.thalweg.cli.payload.PayloadCodec;
 import io.thalweg.cli.payload.SchemaLookup;
-import io.thalweg.client.api.schema.SchemaRegistry;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.Header;
+import io.thalweg.client.api.Headers;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.schema.SchemaAdmin;
 import java.util.Arrays;
-import java.util.function.Consumer;
+import java.util.List;
+import java.util.Set;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The format of keys or of values, together with the schemas that it needs. Not thread-safe. */
 public final class FieldFormat {
     public static final FieldFormat TEXT = of(DataFormat.TEXT);
 
+    /** The headers in which Thalweg, Spring Kafka, Kafka's queues, Connect and Streams name a dead letter's topic. */
+    private static final Set<String> SOURCE_HEADERS = Set.of(
+            "thalweg.dead.topic",
+            "kafka_dlt-original-topic",
+            "__dlq.errors.topic",
+            "__connect.errors.topic",
+            "__streams.errors.topic");
+
+    private static final int MAX_SOURCES = 8;
+
     private final DataFormat kind;
     private final @Nullable SchemaLookup lookup;
     private final @Nullable PayloadCodec encoder;
+
+    private Supplier<List<String>> topics = List::of;
+    private @Nullable Runnable onFirstJson;
 
     // The last result of the lookup, because printing a record asks about the same array several times.
     private byte @Nullable [] lastBytes;
@@ -38,25 +61,49 @@ public final class FieldFormat {
     }
 
     /**
-     * Returns a format for printing.
+     * Returns a format for printing. Call {@code select} before each record.
      *
-     * @param chosen null prints data with a registered schema as JSON, and other data as text
+     * @param chosen null prints data with a schema of its topic as JSON, and other data as text
      * @param scripted whether a program reads the output, which must not change when a schema is registered
+     * @param part {@code key} or {@code value}
      */
     public static FieldFormat decoding(
-            @Nullable DataFormat chosen,
-            boolean scripted,
-            SchemaRegistry registry,
-            String subject,
-            Consumer<String> notes) {
+            @Nullable DataFormat chosen, boolean scripted, SchemaAdmin registry, String part, Terminal terminal) {
         if (chosen == null && scripted) {
             return TEXT;
         }
         if (chosen != null && chosen != DataFormat.SCHEMA) {
             return of(chosen);
         }
-        var lookup = new SchemaLookup(registry, subject, chosen != null, notes, System::nanoTime);
-        return new FieldFormat(chosen == null ? DataFormat.TEXT : chosen, lookup, null);
+        var lookup = new SchemaLookup(registry, part, chosen != null, terminal::note, System::nanoTime);
+        var format = new FieldFormat(chosen == null ? DataFormat.TEXT : chosen, lookup, null);
+        if (chosen == null && !terminal.outIsTerminal()) {
+            format.onFirstJson = () ->
+                    terminal.note(part + "s with a registered schema are printed as JSON; for the stored bytes, add --"
+                            + part + "-format text");
+        }
+        return format;
+    }
+
+    /** Selects the schemas of the record's topic and, for a dead letter, of the topics that it came from. */
+    public FieldFormat select(ConsumerRecord<?, ?> record) {
+        return select(record.topic(), record.headers());
+    }
+
+    public FieldFormat select(String topic, Headers headers) {
+        if (lookup != null) {
+            topics = () -> topicsOf(topic, headers);
+        }
+        return this;
+    }
+
+    private static List<String> topicsOf(String topic, Headers headers) {
+        Stream<String> sources = headers.asList().stream()
+                .filter(header -> SOURCE_HEADERS.contains(header.name()))
+                .map(Header::text)
+                .distinct()
+                .limit(MAX_SOURCES);
+        return Stream.concat(sources, Stream.of(topic)).toList();
     }
 
     DataFormat kind() {
@@ -65,10 +112,38 @@ public final class FieldFormat {
 
     private @Nullable String json(byte[] bytes) {
         if (lookup != null && bytes != lastBytes) {
-            lastJson = lookup.decode(bytes);
+            try {
+                lastJson = lookup.decode(bytes, topics);
+            } catch (ThalwegException e) {
+                throw kind == DataFormat.SCHEMA ? e : lookupFailure(lookup.part(), e);
+            }
             lastBytes = bytes;
         }
         return lastJson;
+    }
+
+    private static CommandFailure lookupFailure(String part, ThalwegException cause) {
+        return new CommandFailure(
+                ExitCode.of(cause.reason()),
+                cause.reason().name(),
+                "cannot look up the schema of a " + part + ": " + cause.getMessage(),
+                "retry when the registry is available, or add --" + part + "-format text for the stored bytes");
+    }
+
+    /** Looks the schema up now, so that a failure does not leave half a line. */
+    void prefetch(byte @Nullable [] bytes) {
+        if (bytes != null) {
+            json(bytes);
+        }
+    }
+
+    private @Nullable String printedJson(byte[] bytes) {
+        String json = json(bytes);
+        if (json != null && onFirstJson != null) {
+            onFirstJson.run();
+            onFirstJson = null;
+        }
+        return json;
     }
 
     boolean fits(byte @Nullable [] bytes) {
@@ -81,12 +156,12 @@ public final class FieldFormat {
     }
 
     public String format(byte[] bytes) {
-        String json = json(bytes);
+        String json = printedJson(bytes);
         return json == null ? kind.format(bytes) : json;
     }
 
     byte[] print(byte[] bytes) {
-        String json = json(bytes);
+        String json = printedJson(bytes);
         return json == null ? kind.print(bytes) : json.getBytes(UTF_8);
     }
 

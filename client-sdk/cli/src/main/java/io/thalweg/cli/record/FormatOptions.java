@@ -1,7 +1,7 @@
 package io.thalweg.cli.record;
 
-import io.thalweg.client.api.schema.SchemaRegistry;
-import java.util.function.Consumer;
+import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.schema.SchemaAdmin;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -9,7 +9,7 @@ import picocli.CommandLine.Option;
 public final class FormatOptions {
     public static final String CHOICES =
             "text, int, long, uuid, hex, base64, or schema for JSON with a registered schema"
-                    + " (default: text, but data with a registered schema is printed as JSON in the default output)";
+                    + " (default: text, but data with a schema of its topic is printed as JSON in the default output)";
 
     @Option(names = "--key-format", paramLabel = "FORMAT", description = "format of keys: " + CHOICES)
     private @Nullable DataFormat key;
@@ -39,13 +39,13 @@ public final class FormatOptions {
     }
 
     /**
-     * Returns the formats for printing records that were written to this topic.
+     * Returns the formats for printing records.
      *
      * @param scripted whether the output is JSON or follows a template
      */
-    public RecordFormats decoding(SchemaRegistry registry, String topic, boolean scripted, Consumer<String> notes) {
+    public RecordFormats decoding(SchemaAdmin registry, boolean scripted, Terminal terminal) {
         return new RecordFormats(
-                FieldFormat.decoding(key, scripted, registry, topic + "-key", notes),
-                FieldFormat.decoding(value, scripted, registry, topic + "-value", notes));
+                FieldFormat.decoding(key, scripted, registry, "key", terminal),
+                FieldFormat.decoding(value, scripted, registry, "value", terminal));
     }
 }

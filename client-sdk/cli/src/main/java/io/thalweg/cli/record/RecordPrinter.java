@@ -43,6 +43,7 @@ public final class RecordPrinter {
     }
 
     public void print(ConsumerRecord<byte[], byte[]> record, OutputStream out) throws IOException {
+        formats.select(record).value().prefetch(record.value());
         noteMismatch(record, "key", formats.key(), record.key());
         noteMismatch(record, "value", formats.value(), record.value());
         writer.write(record, out);

@@ -32,6 +32,12 @@ public interface SchemaAdmin extends SchemaRegistry {
      */
     CompletableFuture<List<SubjectSummary>> subjects(String prefix, boolean includeEmpty);
 
+    /** Lists the subjects that have a version with this id, even a soft-deleted one, and that the user may read. */
+    default CompletableFuture<List<String>> subjectsOf(int id) {
+        return CompletableFuture.failedFuture(
+                new UnsupportedOperationException("this SchemaAdmin cannot list the subjects of an id"));
+    }
+
     /**
      * Deletes a version, and returns its number. A soft-deleted schema stays readable by id.
      *

@@ -93,6 +93,17 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels) implements SchemaAdmi
                 .setSubject(subject)
                 .setIncludeDeleted(includeDeleted)
                 .setIncludeText(true);
+        return versions(request);
+    }
+
+    @Override
+    public CompletableFuture<List<String>> subjectsOf(int id) {
+        return versions(ListSchemasRequest.newBuilder().setId(id).setIncludeDeleted(true))
+                .thenApply(all ->
+                        all.stream().map(SchemaVersion::subject).distinct().toList());
+    }
+
+    private CompletableFuture<List<SchemaVersion>> versions(ListSchemasRequest.Builder request) {
         List<SchemaVersion> all = new ArrayList<>();
         return pages(
                 "",
