@@ -52,7 +52,22 @@ async function read(cluster: Cluster, user: Visitor) {
   assert.equal((await user.column("Records", 4))[0], "long 25198593");
 }
 
+async function readElsewhere(cluster: Cluster, user: Visitor) {
+  const value = Buffer.from("000000000102", "hex").toString("base64");
+  const source = { name: "thalweg.dead.topic", value: btoa("staff") };
+  for (const { topic, headers, shown } of [
+    { topic: "staff-eu", headers: [], shown: "hex 00 00 00 00 01 02" },
+    { topic: "staff-failed", headers: [source], shown: '{"badge":1}' },
+  ]) {
+    await cluster.call("AdminService/CreateTopic", { name: topic, partitions: 1 });
+    await cluster.call("ConsoleService/ProduceRecord", { topic, value, headers });
+    await user.open(`topics/${topic}`);
+    await user.seesColumn("Records", 5, [shown]);
+  }
+}
+
 export function registry(cluster: Cluster, user: () => Visitor) {
   test("a schema is registered, checked, compared and deleted", () => manage(user()));
   test("records with registered schemas are shown and searched without setup", () => read(cluster, user()));
+  test("another topic's schema decodes only its dead letters", () => readElsewhere(cluster, user()));
 }

@@ -37,6 +37,22 @@ export function registeredSchema(id: number, { version, dependencies }: GetSchem
   return { id, format, decode };
 }
 
+/** The topic of `TOPIC-key`, `TOPIC-value` or `TOPIC-RECORD`. Other subjects are shared, and have none. */
+export function topicOf(subject: string, schemaText: string): string | undefined {
+  const [, topic, suffix = ""] = /^(.+)-([^-]+)$/.exec(subject) ?? [];
+  const isRecord = recordNames(schemaText).some((name) => suffix === name || suffix.endsWith(`.${name}`));
+  return suffix === "key" || suffix === "value" || isRecord ? topic : undefined;
+}
+
+function recordNames(schemaText: string): string[] {
+  try {
+    const { name, title } = JSON.parse(schemaText);
+    return [name, title].filter(Boolean);
+  } catch {
+    return [...schemaText.matchAll(/\bmessage\s+(\w+)/g)].map(([, name = ""]) => name);
+  }
+}
+
 /** What the page knows about the ids in one topic's keys, or in its values. */
 export interface Lookups {
   schemas: Map<number, Schema>;

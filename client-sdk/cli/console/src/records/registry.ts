@@ -1,6 +1,6 @@
 // Fetches the schemas of records before they are shown or searched, because decoding is synchronous.
 import { call, Failure, SESSION_CHANGED } from "../core/api";
-import { LOOKUPS, type Lookups, registeredSchema, schemaIdOf } from "../decode/registered";
+import { LOOKUPS, type Lookups, registeredSchema, schemaIdOf, topicOf } from "../decode/registered";
 import { listVersions } from "../schemas/calls";
 import { fromBase64 } from "./bytes";
 import { PARTS, type Part } from "./decoding";
@@ -12,6 +12,11 @@ const MAX_MISSES = 20;
 const RETRY_MILLIS = 30_000;
 const TIMEOUT_MILLIS = 10_000;
 const LONG_BYTES = 8;
+/** The headers that name the topic from which a dead letter came. */
+const SOURCE_HEADER = /^(thalweg\.dead\.|kafka_dlt-original-|__(dlq|connect|streams)\.errors\.)topic$/;
+const MAX_SOURCES = 8;
+
+type Stored = Partial<Record<Part, string>> & { headers?: { name: string; value: string }[] };
 
 addEventListener(SESSION_CHANGED, () => LOOKUPS.clear());
 
@@ -41,7 +46,27 @@ function ownIds(subject: string): Promise<number[]> {
   return lookups.ownIds;
 }
 
-async function load(subject: string, start: Uint8Array) {
+/** Follows the rule of `thalweg consume`: the schema is the topic's own, shared, or referenced by its subject. */
+async function isRelated(id: number, text: string, topics: string[], part: Part) {
+  const signal = AbortSignal.timeout(TIMEOUT_MILLIS);
+  for (const topic of topics) {
+    // Unlike a list, this call needs no metadata quorum.
+    const request = { subject: `${topic}-${part}`, version: -1, includeDeleted: true, includeDependencies: true };
+    const latest = await call("SchemaService/GetSchema", request, signal).catch(() => undefined);
+    if (latest && [latest.version, ...latest.dependencies].some((each) => each?.id === id)) return true;
+  }
+  const owners = (await listVersions({ id }, signal)).map(({ subject }) => topicOf(subject, text));
+  return owners.some((owner) => owner === undefined || topics.includes(owner));
+}
+
+const sourcesOf = ({ headers = [] }: Stored) =>
+  headers
+    .filter(({ name }) => SOURCE_HEADER.test(name))
+    .slice(0, MAX_SOURCES)
+    .map(({ value }) => atob(value));
+
+async function load(topic: string, part: Part, record: Stored, start: Uint8Array) {
+  const subject = `${topic}-${part}`;
   const id = schemaIdOf(start);
   const lookups = lookupsOf(subject);
   const { schemas, misses, outage } = lookups;
@@ -52,7 +77,10 @@ async function load(subject: string, start: Uint8Array) {
   try {
     const request = { id, includeDependencies: true };
     const response = await call("SchemaService/GetSchema", request, AbortSignal.timeout(TIMEOUT_MILLIS));
-    putNewest(schemas, id, registeredSchema(id, response), MAX_SCHEMAS);
+    const text = response.version?.schema?.text ?? "";
+    if (doubtful || (await isRelated(id, text, [...sourcesOf(record), topic], part)))
+      putNewest(schemas, id, registeredSchema(id, response), MAX_SCHEMAS);
+    else misses.set(id, `schema ${id} belongs to another topic`);
   } catch (thrown) {
     const { reason, message } = Failure.of(thrown);
     if (reason === "SCHEMA_NOT_FOUND") misses.set(id, "");
@@ -62,10 +90,11 @@ async function load(subject: string, start: Uint8Array) {
 }
 
 /** Never fails: a key or value without a schema is shown as bytes. */
-export async function loadSchemas(topic: string, records: Partial<Record<Part, string>>[]) {
+export async function loadSchemas(topic: string, records: Stored[]) {
   for (const part of PARTS) {
-    for (const { [part]: base64 } of records) {
-      if (base64?.startsWith("A")) await load(`${topic}-${part}`, fromBase64(base64.slice(0, 12)));
+    for (const record of records) {
+      const base64 = record[part];
+      if (base64?.startsWith("A")) await load(topic, part, record, fromBase64(base64.slice(0, 12)));
     }
   }
 }
