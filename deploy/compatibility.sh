@@ -1,10 +1,11 @@
 #!/usr/bin/env bash
 # Checks on real processes that what works with a release also works with this build. See docs/compatibility.md.
 #
-#   compatibility.sh [--build | --prepare] [RELEASE...]
+#   compatibility.sh [--build | --prepare | --directory] [RELEASE...]
 #
 # RELEASE is a version in compatibility/releases.txt, or a commit. Without one, all releases are checked.
-# Each release is built from git once, into .thalweg/released; --build does only that. --prepare also makes its class archive.
+# Each release is built from git once, into ${XDG_CACHE_HOME:-~/.cache}/thalweg; --build does only that. --prepare also
+# makes its class archive and downloads japicmp. --directory only prints where the build is kept. Runs may overlap.
 # The exit code is 0 only if every check passes. With CI=true, a check that cannot run is a failure.
 # shellcheck source-path=SCRIPTDIR
 set -euo pipefail
@@ -12,6 +13,7 @@ set -euo pipefail
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 
 . "$home/deploy/compatibility/assertions.sh"
+. "$home/deploy/compatibility/cache.sh"
 . "$home/deploy/compatibility/releases.sh"
 . "$home/deploy/compatibility/builds.sh"
 . "$home/deploy/compatibility/clusters.sh"
@@ -37,10 +39,19 @@ check_release() {
 }
 
 prepare=
-case ${1:-} in --build | --prepare) prepare=$1 && shift ;; esac
+case ${1:-} in --build | --prepare | --directory) prepare=$1 && shift ;; esac
 # shellcheck disable=SC2046  # Versions contain no spaces.
 [ $# -gt 0 ] || set -- $(released_versions)
 
+if [ "$prepare" = --directory ]; then
+  for name in "$@"; do
+    commit=$(commit_of "$name")
+    release_directory "$commit"
+  done
+  exit
+fi
+
+open_cache
 scratch=$(mktemp -d)
 cleanup() {
   local status=$?
@@ -56,12 +67,12 @@ trap 'exit 143' TERM
 [ -n "$prepare" ] || find_kcat
 for name in "$@"; do
   select_release "$name"
-  build_release
-  [ "$prepare" = --build ] || archive_release_classes
+  locked "$commit" build_release
+  [ "$prepare" = --build ] || locked "$commit" archive_release_classes
 done
+[ "$prepare" = --build ] || locked japicmp fetch_japicmp
 [ -z "$prepare" ] || exit 0
-build_checkout
-fetch_japicmp
+locked checkout build_checkout
 for name in "$@"; do
   select_release "$name"
   check_release

@@ -44,9 +44,9 @@ if [ "${1:-}" = --micro ]; then
 fi
 
 if [[ " $* " = *" regression "* && " $* " != *" --release"* && " $* " != *" --help "* ]]; then
-  read -r version commit _ < <(tail -n1 "$home/deploy/compatibility/releases.txt")
+  read -r version _ < <(tail -n1 "$home/deploy/compatibility/releases.txt")
   "$home/deploy/compatibility.sh" --prepare "$version"
-  set -- "$@" --release "$home/.thalweg/released/$(git -C "$home" rev-parse "$commit")"
+  set -- "$@" --release "$("$home/deploy/compatibility.sh" --directory "$version")"
 fi
 
 [[ " $* " = *" regression "* ]] || "$home/deploy/benchmark/get-kafka.sh" "$kafka"

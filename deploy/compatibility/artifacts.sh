@@ -3,14 +3,17 @@
 
 # Not the version in the pom, whose jar with dependencies does not resolve.
 japicmp_version=0.26.1
-japicmp=$home/.thalweg/japicmp-$japicmp_version-jar-with-dependencies.jar
+japicmp=$cache/japicmp-$japicmp_version-jar-with-dependencies.jar
 
 # japicmp takes a new annotation attribute for an abstract method, even if it has a default. 0.3.0 added these.
 attributes_with_defaults='io.thalweg.spring.ThalwegListener#queue();io.thalweg.spring.ThalwegListener#scheduled()'
 
 fetch_japicmp() {
-  [ -f "$japicmp" ] || (cd "$home" && mvn -B -ntp -q -N dependency:copy -DoutputDirectory=.thalweg \
+  [ ! -f "$japicmp" ] || return 0
+  (cd "$home" && mvn -B -ntp -q -N dependency:copy -DoutputDirectory="$scratch" \
     -Dartifact="com.github.siom79.japicmp:japicmp:$japicmp_version:jar:jar-with-dependencies")
+  cp "$scratch/${japicmp##*/}" "$japicmp.partial"
+  mv "$japicmp.partial" "$japicmp"
 }
 
 # The client is on the class path so that japicmp sees the methods that classes of the other artifacts inherit from it.

@@ -1,6 +1,9 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
 # Runs steps, reports their results, and ends the script at the first failure.
 
+# How long a check waits. A busy machine is not an incompatibility.
+timeout_seconds=180
+
 say() { printf '%s\n' "$*"; }
 
 passed() { say "$release: $*"; }
@@ -22,21 +25,21 @@ equal() { # WHAT EXPECTED ACTUAL
   [ "$2" = "$3" ] || fail "unexpected $1: expected '$2', but got '$3'"
 }
 
-# Repeats a command until it succeeds, for a minute at most.
+# Repeats a command until it succeeds. Most commands start a JVM, so a shorter pause would slow down what they wait for.
 await() { # WHAT COMMAND...
-  local deadline=$((SECONDS + 60))
+  local deadline=$((SECONDS + timeout_seconds))
   until "${@:2}"; do
     [ "$SECONDS" -lt "$deadline" ] || fail "timed out waiting until $1"
-    sleep 0.2
+    sleep 1
   done
 }
 
-# Repeats a command until it prints the expected text, for a minute at most.
+# Repeats a command until it prints the expected text.
 await_output() { # WHAT EXPECTED COMMAND...
-  local actual deadline=$((SECONDS + 60))
+  local actual deadline=$((SECONDS + timeout_seconds))
   until actual=$("${@:3}" 2>"$tmp/err") && [ "$actual" = "$2" ]; do
     [ "$SECONDS" -lt "$deadline" ] || fail "unexpected $1: expected '$2', but got '$actual'" "$(cat "$tmp/err")"
-    sleep 0.2
+    sleep 1
   done
 }
 

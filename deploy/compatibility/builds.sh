@@ -11,17 +11,24 @@ published_modules() { # SOURCES
   done
 }
 
-# Prints the path of the jar that a module publishes.
-artifact() { # SOURCES MODULE
-  say "$1/client-sdk/$2/target/thalweg-$2-$(sed -n '/<version>/{s/ *<[^>]*>//g;p;q;}' "$1/pom.xml").jar"
+# Prints the version of a source tree: the property revision, or else the first version in the root pom.
+version_of() { # SOURCES
+  local element=version
+  ! grep -q '<revision>' "$1/pom.xml" || element=revision
+  sed -n "/<$element>/{s/ *<[^>]*>//g;p;q;}" "$1/pom.xml"
 }
+
+# Prints the path of the jar that a module publishes.
+artifact() { say "$1/client-sdk/$2/target/thalweg-$2-$(version_of "$1").jar"; } # SOURCES MODULE
 
 # Builds the distribution and the published artifacts, without tests, lint and packages.
 build() { # SOURCES [MAVEN_OPTION...]
   local modules
   modules=$(published_modules "$1" | sed 's|^|client-sdk/|' | paste -sd, -)
-  (cd "$1" && mvn -B -ntp -Dstyle.color=never -Dorg.slf4j.simpleLogger.defaultLogLevel=error -Dmaven.test.skip=true \
-    -Dpackages.skip=true -Dthalweg.errorprone.checks=-XepDisableAllChecks "${@:2}" -pl "client-sdk/cli,$modules" -am package)
+  (cd "$1" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${MAVEN_OPTS:-}" mvn -B -ntp \
+    -Dstyle.color=never -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
+    -D{maven.test,packages,enforcer,checkstyle,spotless.check,mdep.analyze,maven.source}.skip=true \
+    -Dthalweg.errorprone.checks=-XepDisableAllChecks "${@:2}" -pl "client-sdk/cli,$modules" -am package)
 }
 
 # Leaves deploy/, the jars of the distribution and artifacts/MODULE.jar in $released.
@@ -29,11 +36,14 @@ build_release() {
   local sources=$work/sources built module
   [ ! -d "$released/artifacts" ] || return 0
   say "building $release"
-  mkdir -p "$sources" "${released%/*}"
+  mkdir -p "$sources"
   git -C "$home" archive "$commit" | tar -x -C "$sources"
+  # Releases before 0.3.0 always run Error Prone, which takes time even without checks, and changes no class.
+  git -C "$home" show "$commit:pom.xml" | grep -v '<arg>-Xplugin:ErrorProne .*</arg>' >"$sources/pom.xml"
   # The skipped steps make the web console, which no check needs, and a class archive that would not survive the move.
   build "$sources" -Dexec.skip=true
   # The last step is a rename within one file system, so an interrupted run never leaves half a release.
+  # The caller holds the lock of the release.
   built=$released.partial
   rm -rf "$built" "$released"
   mkdir -p "$built/$lib" "$built/artifacts"
@@ -61,7 +71,10 @@ checkout_is_built() {
 }
 
 build_checkout() {
-  ! checkout_is_built || return 0
-  say "building this checkout"
-  build "$home"
+  if ! checkout_is_built; then
+    say "building this checkout"
+    build "$home"
+  fi
+  # The checks only take longer without the archive.
+  [ -f "$home/$lib/../classes.jsa" ] || "$home/deploy/bin/thalweg" archive-classes >/dev/null || true
 }

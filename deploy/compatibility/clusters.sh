@@ -5,12 +5,12 @@
 cluster=
 background=()
 
-# Clients get a minute to connect, because a busy machine is not an incompatibility.
 launch() { # LAUNCHER COMMAND...
   case "$2 ${3:-}" in
-    local\ *) "$@" --dir "$cluster" ;;
+    # These brokers do not run long enough to benefit from the optimizing compiler.
+    local\ *) THALWEG_JAVA_OPTS="-XX:TieredStopAtLevel=1 $quick_tiering ${THALWEG_JAVA_OPTS:-}" "$@" --dir "$cluster" ;;
     'backup verify') "$@" ;;
-    *) "$@" --timeout 1m ;;
+    *) "$@" --timeout "${timeout_seconds}s" ;;
   esac
 }
 
@@ -23,8 +23,25 @@ new() { THALWEG_PROFILE=${profile:-none} launch "$home/deploy/bin/thalweg" "$@";
 
 # Runs a command and archives the classes that it loads, which halves the start time of later commands.
 archiving() { # FILE COMMAND...
-  rm -f "$1"
-  THALWEG_JAVA_OPTS="-XX:ArchiveClassesAtExit=$1 -Xlog:disable" "${@:2}"
+  [ ! -f "$1" ] || { "${@:2}"; return; }
+  THALWEG_JAVA_OPTS="-XX:ArchiveClassesAtExit=$1.$$ -Xlog:disable" "${@:2}" || return
+  # Another run must never see half an archive.
+  [ ! -f "$1.$$" ] || mv -f "$1.$$" "$1"
+}
+
+# With --base-port 0, another cluster could take the ports of a broker while it is being upgraded. These ranges are above
+# those of the other tests and Linux's ephemeral ports, and descriptor 8 holds a lock on one until the cluster is down.
+up_on_reserved_ports() { # BUILD OPTION...
+  local port
+  for ((port = 61000; port <= 64000; port += 300)); do
+    exec 8>"$cache/locks/port-$port"
+    flock -n 8 || continue
+    if "$1" local up --base-port "$port" "${@:2}" >"$tmp/out" 2>&1; then return 0; fi
+    grep -q PORT_IN_USE "$tmp/out" || fail "$1 local up failed:" "$(cat "$tmp/out")"
+    "$1" local down >/dev/null 2>&1 || true
+    rm -rf "$cluster"
+  done
+  fail "all port ranges from 61000 to 64299 are in use" "run fewer checks at the same time"
 }
 
 # Starts a cluster on free loopback ports. Later commands connect to it, as its administrator if it is secured.
@@ -32,7 +49,7 @@ up() { # BUILD NAME BROKERS [OPTION...]
   cluster=$work/$2
   profile=
   unset THALWEG_BOOTSTRAP
-  quietly "$1" local up --brokers "$3" --base-port 0 --output json "${@:4}"
+  up_on_reserved_ports "$1" --brokers "$3" --output json "${@:4}"
   THALWEG_BOOTSTRAP=$(grep -o '"client":"[^"]*"' "$tmp/out" | cut -d'"' -f4 | paste -sd, -)
   export THALWEG_BOOTSTRAP
   [ ! -d "$cluster/security" ] || profile=$cluster/security/admin.properties
@@ -41,6 +58,7 @@ up() { # BUILD NAME BROKERS [OPTION...]
 down() {
   quietly new local down
   cluster=
+  exec 8>&-
 }
 
 stop_everything() { # EXIT_STATUS

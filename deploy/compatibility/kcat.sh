@@ -17,7 +17,7 @@ kafka_bootstrap() {
   done | paste -sd, -
 }
 
-kafka() { timeout 120 kcat -b "$(kafka_bootstrap)" -m 60 -q "$@"; }
+kafka() { timeout $((2 * timeout_seconds)) kcat -b "$(kafka_bootstrap)" -m "$timeout_seconds" -q "$@"; }
 
 # Connects to a secured cluster as the user ann of sample-data.sh.
 kafka_as_ann() {

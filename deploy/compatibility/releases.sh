@@ -26,7 +26,7 @@ select_release() { # RELEASE
     if git -C "$home" merge-base --is-ancestor "$listed" "$commit"; then contained+=" $version "; fi
   done
   release=$1
-  released=$home/.thalweg/released/$commit
+  released=$(release_directory "$commit")
   work=$scratch/$commit
   rm -rf "$work"
   mkdir "$work"

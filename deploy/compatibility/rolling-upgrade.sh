@@ -20,14 +20,14 @@ start_load() {
   local thalweg=("$released/deploy/bin/thalweg")
   if since 0.2.0; then thalweg=(env THALWEG_PROFILE=none "${thalweg[@]}"); fi
   quietly old topic create load --partitions 6
-  "${thalweg[@]}" consume load --group readers --timeout 1m --format '%k=%v%n' >"$work/group" 2>"$work/group.err" &
+  "${thalweg[@]}" consume load --group readers --timeout "${timeout_seconds}s" --format '%k=%v%n' >"$work/group" 2>"$work/group.err" &
   reader=$!
-  "${thalweg[@]}" produce load --key-separator = --timeout 1m < <(numbers "$work/load.sent") >>"$work/produced" 2>&1 &
+  "${thalweg[@]}" produce load --key-separator = --timeout "${timeout_seconds}s" < <(numbers "$work/load.sent") >>"$work/produced" 2>&1 &
   producers=($!)
   if has_kafka_load; then
     quietly old topic create kafka-load --partitions 6
-    kcat -b "$(kafka_bootstrap)" -m 60 -E -P -t kafka-load -K = -X enable.idempotence=true -X message.timeout.ms=120000 \
-      < <(numbers "$work/kafka-load.sent") >>"$work/produced" 2>&1 &
+    kcat -b "$(kafka_bootstrap)" -m "$timeout_seconds" -E -P -t kafka-load -K = -X enable.idempotence=true \
+      -X message.timeout.ms=$((timeout_seconds * 1000)) < <(numbers "$work/kafka-load.sent") >>"$work/produced" 2>&1 &
     producers+=($!)
   fi
   background=("$reader" "${producers[@]}")
@@ -46,7 +46,7 @@ upgrade_broker() { # ID stop|kill
   quietly old local "$2" "$1"
   # A cluster of 0.1.0 has no Kafka port yet.
   since 0.2.0 || local -x THALWEG_LISTENER_KAFKA_BIND=127.0.0.1:0
-  THALWEG_JAVA_OPTS="${THALWEG_JAVA_OPTS:-} $quick_tiering" quietly new local start "$1"
+  quietly new local start "$1"
   await "the cluster is healthy after the upgrade of broker $1" is_healthy
 }
 

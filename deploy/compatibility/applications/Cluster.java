@@ -17,13 +17,14 @@ import org.apache.kafka.common.serialization.StringSerializer;
 /** Connects to the local cluster that applications.sh names, and exchanges signals with the script. */
 final class Cluster {
     private static final String BOOTSTRAP = System.getProperty("bootstrap");
+    static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("timeout"));
     static final Path DIRECTORY = Path.of(System.getProperty("cluster"));
     private static final Path SECURITY = DIRECTORY.resolve("security");
 
     private Cluster() {}
 
     static ThalwegClient client() {
-        var builder = ThalwegClient.builder().connectTimeout(Duration.ofMinutes(1));
+        var builder = ThalwegClient.builder().connectTimeout(TIMEOUT);
         return Files.exists(SECURITY)
                 ? builder.profile(SECURITY.resolve("admin.properties")).connect()
                 : builder.bootstrap(BOOTSTRAP).connect();

@@ -129,7 +129,7 @@ final class Queues {
     private void checkRestored() {
         expectStored("retried");
         List<String> due = List.of("retried", "locked", "soon", "behind-locked");
-        Instant deadline = Instant.now().plusSeconds(60);
+        Instant deadline = Instant.now().plus(Cluster.TIMEOUT);
         while (!received.keySet().containsAll(due) && Instant.now().isBefore(deadline)) {
             receive().keySet().forEach(job -> acknowledge(job, ACCEPT));
         }
@@ -142,7 +142,7 @@ final class Queues {
     private void expectStored(String firstUnfinished) {
         List<Long> expected = List.of((long) JOBS.indexOf(firstUnfinished));
         List<Long> offsets;
-        Instant deadline = Instant.now().plusSeconds(30);
+        Instant deadline = Instant.now().plus(Cluster.TIMEOUT);
         do {
             var stored = client.admin().queues().describeStored(queue).join();
             settings().forEach((key, value) -> Cluster.expect(key + " of " + queue, value, stored.settings().get(key)));
@@ -154,7 +154,7 @@ final class Queues {
     /** The queue delivers these jobs, and no others. */
     private void expectAttempts(Map<String, Integer> expected) {
         Map<String, Integer> attempts = new TreeMap<>();
-        Instant deadline = Instant.now().plusSeconds(60);
+        Instant deadline = Instant.now().plus(Cluster.TIMEOUT);
         while (attempts.size() < expected.size() && Instant.now().isBefore(deadline)) {
             attempts.putAll(receive());
         }
@@ -197,6 +197,6 @@ final class Queues {
     }
 
     private QueueServiceBlockingStub call() {
-        return service.withDeadlineAfter(1, TimeUnit.MINUTES);
+        return service.withDeadlineAfter(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 }

@@ -4,11 +4,7 @@
 image_name() { tar -xOf "$1" manifest.json | sed -n 's/.*"RepoTags": *\[ *"\([^"]*\)".*/\1/p'; }
 
 # Prints the directory in which deploy/compatibility.sh builds a release.
-released() { # VERSION
-  local commit
-  commit=$(awk -v version="$1" '$1 == version { print $2 }' "$home/deploy/compatibility/releases.txt")
-  echo "$home/.thalweg/released/$(git -C "$home" rev-parse "$commit")"
-}
+released() { "$home/deploy/compatibility.sh" --directory "$1"; } # VERSION
 
 build_kcat_image() { # FILE
   local root=$1.root programs library
