@@ -20,17 +20,19 @@ home=${here%/*/*/*}
 . "$here/scenarios.sh"
 
 default_plan=(
-  "kustomize-plain:upgrade-0.3.0,eviction,scale,second-cluster"
+  "kustomize-plain:upgrade-0.4.0,eviction,scale,second-cluster"
   "kustomize-tls:install,external,lost-volume"
   "helm-plain:install,restart"
   "helm-tls:upgrade-0.2.0,chart,external,scale"
+  "helm-tls:upgrade-0.4.0"
   "helm-tls:upgrade-0.3.0"
+  "kustomize-plain:upgrade-0.3.0"
   "kustomize-plain:upgrade-0.1.0"
   "helm-tls:install,eviction,lost-volume"
 )
 common=restart,eviction,lost-volume,scale
 full_plan=(
-  {kustomize,helm}-{plain,tls}:upgrade-{0.3.0,0.2.0} kustomize-plain:upgrade-0.1.0
+  {kustomize,helm}-{plain,tls}:upgrade-{0.4.0,0.3.0,0.2.0} kustomize-plain:upgrade-0.1.0
   "kustomize-plain:install,$common,second-cluster" "kustomize-tls:install,$common,external"
   "helm-plain:install,$common,chart" "helm-tls:install,$common,external,chart"
 )
@@ -99,7 +101,7 @@ done
 images=$(mktemp -d)
 trap 'rm -rf "$images"' EXIT
 build_kcat_image "$images/kcat.tar"
-for version in 0.3.0 0.2.0 0.1.0; do
+for version in 0.4.0 0.3.0 0.2.0 0.1.0; do
   [[ ${plan[*]} != *upgrade-$version* ]] || build_released_image $version "$images/$version.tar"
 done
 options=()

@@ -7,12 +7,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.command.AccessChange;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.BrokerSecurity;
+import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.AccessRule;
@@ -23,6 +28,9 @@ import io.thalweg.metadata.model.access.Quota;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.metadata.model.access.ScramMechanism;
 import io.thalweg.metadata.model.access.ScramVerifier;
+import io.thalweg.metadata.model.schema.CompressedText;
+import io.thalweg.metadata.model.schema.SchemaType;
+import io.thalweg.metadata.model.schema.StoredSchema;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
@@ -112,6 +120,36 @@ final class ReleasedImageTest {
         cluster.fence(1);
 
         assertThat(digestAndChecksum(cluster)).isEqualTo("c56a7f68f8e2fb4b b77bac8a");
+    }
+
+    /** Release 0.4.0 introduced feature level 4. */
+    @Test
+    void shouldHashAndEncodeTiersSchemasAndBrokerStatesAsTheReleaseOfFeatureLevel4() {
+        ClusterFixture cluster = AccessFixture.withBrokers(3, 4);
+        Partition tiered = cluster.createTopic("tiered", 1, 1, 2);
+        cluster.accept(TierFixture.ENABLE);
+        cluster.accept(
+                TierFixture.advance(cluster.identity(1), tiered, TierFixture.uploaded(TierRoot.NONE, 10, 50), 10));
+        cluster.accept(new TierChange.CommitCatalog(4).command());
+        // Fixed bytes, because compressed text depends on the version of the compression library.
+        var schema = new StoredSchema(
+                SchemaType.AVRO, CompressedText.wrap(new byte[] {1, 2}), List.of(), new UUID(4, 4), new UUID(5, 5), 0);
+        cluster.accept(SchemaFixture.register(cluster.image().schemas(), "tiered-value", schema)
+                .command());
+        cluster.accept(
+                AccessFixture.command(cluster.image(), new AccessChange.SetQuota(new Quota("", "importer", 1, 2, 0))));
+        cluster.accept(
+                new Command.ConfigureGroup("readers", Map.of("consumer.session.timeout.ms", "50000"), List.of()));
+        cluster.accept(new Command.SetBrokerRates(1, Map.of(BrokerRates.LEADER, 1_000_000L), List.of()));
+        cluster.accept(new Command.Attempt(new CallAttempt(new UUID(6, 6), 2), new Command.Barrier()));
+        cluster.accept(new Command.DegradeBroker(
+                new BrokerId(1),
+                Degradation.Cause.OPERATOR,
+                "detail",
+                cluster.image().index()));
+        cluster.accept(new Command.DrainBroker(new BrokerId(3), true, true));
+
+        assertThat(digestAndChecksum(cluster)).isEqualTo("cd5d8acc2d152906 c818c35e");
     }
 
     private static AccessRule allow(ResourceType type, Operation operation) {
