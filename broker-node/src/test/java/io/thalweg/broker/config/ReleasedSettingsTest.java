@@ -42,7 +42,7 @@ final class ReleasedSettingsTest {
         ReleasedList.assertKept("queue-settings", lines);
     }
 
-    /** Returns the default at the feature levels of the releases. */
+    /** Returns the default below feature level 4; the command line's ClusterFeaturesTest checks the later one. */
     private static @Nullable String releasedDefault(Setting setting) {
         return setting.names().contains("session.timeout")
                 ? Supervision.LONG_SESSION_MILLIS / 1_000 + "s"

@@ -6,6 +6,7 @@ import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.FeatureLevels;
+import java.util.List;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
@@ -39,16 +40,15 @@ final class ClusterFeatures implements Callable<Integer> {
     public Integer call() {
         Integer wanted = level;
         try (var client = cluster.connect("cluster-features")) {
-            FeatureLevels levels = cluster.await(
-                    wanted == null
-                            ? client.admin().describeFeatures()
-                            : client.admin().finaliseFeatureLevel(wanted));
-            output.print(terminal, () -> json(levels), () -> text(levels));
+            FeatureLevels before = cluster.await(client.admin().describeFeatures());
+            FeatureLevels levels =
+                    wanted == null ? before : cluster.await(client.admin().finaliseFeatureLevel(wanted));
+            output.print(terminal, () -> json(before.finalised(), levels), () -> text(before.finalised(), levels));
         }
         return 0;
     }
 
-    static Object json(FeatureLevels levels) {
+    static Object json(int previous, FeatureLevels levels) {
         return Json.object(
                 "finalised",
                 levels.finalised(),
@@ -57,16 +57,51 @@ final class ClusterFeatures implements Callable<Integer> {
                 "brokers",
                 levels.supported().entrySet().stream()
                         .map(broker -> Json.object("broker", broker.getKey(), "level", broker.getValue()))
-                        .toList());
+                        .toList(),
+                "changes",
+                changesJson(previous, levels.finalised()),
+                "pendingChanges",
+                changesJson(levels.finalised(), levels.highest()));
     }
 
-    static String text(FeatureLevels levels) {
+    private static List<?> changesJson(int from, int to) {
+        return LevelChange.levelsBetween(from, to).stream()
+                .flatMap(level -> LevelChange.of(level).stream()
+                        .map(change -> Json.object(
+                                "level",
+                                level,
+                                "name",
+                                change.name(),
+                                "before",
+                                change.before(),
+                                "after",
+                                change.after(),
+                                "note",
+                                change.note())))
+                .toList();
+    }
+
+    private static String changesText(String verb, int from, int to) {
+        StringBuilder text = new StringBuilder();
+        for (int level : LevelChange.levelsBetween(from, to)) {
+            List<LevelChange> changes = LevelChange.of(level);
+            text.append("\nlevel " + level + " " + verb + (changes.isEmpty() ? " no defaults or limits" : ":"));
+            for (LevelChange change : changes) {
+                text.append("\n  " + change.name() + ": " + change.before() + " -> " + change.after());
+                text.append("\n    " + change.note());
+            }
+        }
+        return text.toString();
+    }
+
+    static String text(int previous, FeatureLevels levels) {
         Table table = Table.of("BROKER", "SUPPORTS");
         levels.supported().forEach((broker, level) -> table.row(broker, level));
         String next = levels.highest() > levels.finalised()
                 ? "\nall brokers support " + levels.highest() + ": run `thalweg cluster features --finalise "
                         + levels.highest() + "` once you are sure that you will not downgrade"
                 : "";
-        return "feature level " + levels.finalised() + next + "\n" + table.text();
+        return "feature level " + levels.finalised() + next + changesText("changed", previous, levels.finalised())
+                + changesText("will change", levels.finalised(), levels.highest()) + "\n" + table.text();
     }
 }
