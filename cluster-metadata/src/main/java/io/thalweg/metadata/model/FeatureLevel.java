@@ -1,6 +1,9 @@
 package io.thalweg.metadata.model;
 
-/** The feature levels, by what they bring. Release 0.1.0 supports level 1, 0.2.0 level 2, and 0.3.0 level 3. */
+/**
+ * The feature levels, by what they bring. docs/compatibility.md lists the level of each release, and the steps to add a
+ * level. A released level never gains a feature.
+ */
 public final class FeatureLevel {
 
     /** Users, tokens, rules, quotas, the access mode, and how brokers are secured. */

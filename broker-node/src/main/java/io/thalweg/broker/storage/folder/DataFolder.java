@@ -25,19 +25,26 @@ import org.slf4j.LoggerFactory;
  * was left. Layout: docs/design/storage.md. Order at start: {@link #open}, open the log store in {@link #logs},
  * {@link #recordDamage} if its journal was damaged, register with {@link #lastShutdown} and
  * {@link #previousEpoch}, then {@link #registered}. Thread-safe.
+ *
+ * <p>Opening leaves the {@linkplain DirectoryFormats format} unchanged. Only {@link #beforeOpeningStore},
+ * {@link #beforeStoreWrite} and {@link #beforeUsingLevel} raise it, and they return once it is durable.
  */
 public final class DataFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
 
     private final Path folder;
     private final FileChannel lockFile;
-    private final FolderIdentity identity;
+    private final DirectoryFormats formats;
     private final String bootId;
+    private volatile FolderIdentity identity;
 
     @GuardedBy("this")
     private RestartMarker marker;
 
-    private DataFolder(Path folder, FileChannel lockFile, FolderIdentity identity, String bootId) throws IOException {
+    private DataFolder(
+            Path folder, FileChannel lockFile, FolderIdentity identity, String bootId, DirectoryFormats formats)
+            throws IOException {
+        this.formats = formats;
         this.folder = folder;
         this.lockFile = lockFile;
         this.identity = identity;
@@ -58,12 +65,26 @@ public final class DataFolder implements AutoCloseable {
      */
     public static DataFolder open(
             Path folder, UUID clusterId, int brokerId, String bootId, Supplier<UUID> newStorageId) {
+        return open(folder, clusterId, brokerId, bootId, newStorageId, DirectoryFormats.SUPPORTED);
+    }
+
+    static DataFolder open(
+            Path folder,
+            UUID clusterId,
+            int brokerId,
+            String bootId,
+            Supplier<UUID> newStorageId,
+            DirectoryFormats formats) {
         @Nullable FileChannel lockFile = null;
         try {
             DurableFiles.createPrivateFolder(folder);
             lockFile = lock(folder);
-            FolderIdentity identity = identify(folder, clusterId, brokerId, newStorageId);
-            return new DataFolder(folder, lockFile, identity, bootId);
+            FolderIdentity identity = identityIn(folder, clusterId, brokerId, formats);
+            if (identity == null) {
+                identity = new FolderIdentity(DirectoryFormats.BASE, clusterId, brokerId, newStorageId.get());
+            }
+            storeIdentity(folder, identity);
+            return new DataFolder(folder, lockFile, identity, bootId, formats);
         } catch (IOException e) {
             release(lockFile);
             throw new DataFolderException(
@@ -85,7 +106,7 @@ public final class DataFolder implements AutoCloseable {
      * @throws DataFolderException if it cannot be used
      */
     public static boolean inspect(Path folder, UUID clusterId, int brokerId) {
-        return identityIn(folder, clusterId, brokerId) != null;
+        return identityIn(folder, clusterId, brokerId, DirectoryFormats.SUPPORTED) != null;
     }
 
     /** Returns the cluster that the directory belongs to, or null if it has no readable identity. Writes nothing. */
@@ -101,6 +122,43 @@ public final class DataFolder implements AutoCloseable {
         } catch (NoSuchFileException e) {
             return false;
         }
+    }
+
+    /** Marks a directory that its release could no longer use after this version has opened the store. */
+    public void beforeOpeningStore() {
+        if (identity.format() < DirectoryFormats.RUN_TABLES) {
+            raiseFormat(DirectoryFormats.BASE);
+        }
+    }
+
+    /** Marks a directory whose release cannot read the rows that this version writes. */
+    public void beforeStoreWrite() {
+        raiseFormat(DirectoryFormats.BASE);
+    }
+
+    /** Marks the directory with the format of a finalized feature level. Blocks only if the format changes. */
+    public void beforeUsingLevel(int featureLevel) {
+        raiseFormat(formats.at(featureLevel));
+    }
+
+    private void raiseFormat(int format) {
+        if (identity.format() < format) {
+            storeFormat(format);
+        }
+    }
+
+    private synchronized void storeFormat(int format) {
+        if (identity.format() >= format) {
+            return;
+        }
+        FolderIdentity raised = identity.withFormat(format);
+        try {
+            storeIdentity(folder, raised);
+        } catch (IOException e) {
+            throw new StorageFault("cannot mark the data directory as format " + format + ": " + e.getMessage(), e);
+        }
+        LOG.info("data directory format raised from {} to {}: older versions reject it", identity.format(), format);
+        identity = raised;
     }
 
     /** Id of this folder: the same as long as its content is. */
@@ -220,29 +278,23 @@ public final class DataFolder implements AutoCloseable {
         return channel;
     }
 
-    private static FolderIdentity identify(Path folder, UUID clusterId, int brokerId, Supplier<UUID> newStorageId)
-            throws IOException {
-        Path first = folder.resolve("node.json");
-        Path second = folder.resolve("node.copy.json");
-        FolderIdentity stored = identityIn(folder, clusterId, brokerId);
-        FolderIdentity found = stored == null
-                ? new FolderIdentity(FolderIdentity.FORMAT, clusterId, brokerId, newStorageId.get())
-                : stored.inThisFormat();
-        for (Path file : new Path[] {second, first}) {
-            if (!found.equals(FolderIdentity.ofJson(DurableFiles.readOrEmpty(file)))) {
-                DurableFiles.replace(file, found.toJson());
+    /** Readers prefer node.json, so replacing it commits the change. */
+    private static void storeIdentity(Path folder, FolderIdentity identity) throws IOException {
+        for (Path file : List.of(folder.resolve("node.copy.json"), folder.resolve("node.json"))) {
+            if (!identity.equals(FolderIdentity.ofJson(DurableFiles.readOrEmpty(file)))) {
+                DurableFiles.replace(file, identity.toJson());
             }
         }
-        return found;
     }
 
     /** Null for a new folder. */
-    private static @Nullable FolderIdentity identityIn(Path folder, UUID clusterId, int brokerId) {
+    private static @Nullable FolderIdentity identityIn(
+            Path folder, UUID clusterId, int brokerId, DirectoryFormats formats) {
         FolderIdentity found = storedIdentity(folder);
         if (found == null) {
             requireNew(folder);
         } else {
-            requireOurs(folder, found, clusterId, brokerId);
+            requireOurs(folder, found, clusterId, brokerId, formats.newest());
         }
         return found;
     }
@@ -268,12 +320,12 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    private static void requireOurs(Path folder, FolderIdentity found, UUID clusterId, int brokerId) {
-        if (found.format() > FolderIdentity.FORMAT) {
+    private static void requireOurs(Path folder, FolderIdentity found, UUID clusterId, int brokerId, int newestFormat) {
+        if (found.format() > newestFormat) {
             throw new DataFolderException(
                     DataFolderException.Reason.NEWER_FORMAT,
                     "the data directory " + folder + " has format " + found.format() + ", but this version supports "
-                            + FolderIdentity.FORMAT + ". Start the version that wrote it, or a newer one.");
+                            + newestFormat + ". Start the version that wrote it, or a newer one.");
         }
         if (!found.clusterId().equals(clusterId)) {
             throw new DataFolderException(

@@ -14,8 +14,8 @@ import org.jspecify.annotations.Nullable;
  * @param storageId made once with the folder; another folder of the same broker has another
  */
 record FolderIdentity(int format, UUID clusterId, int brokerId, UUID storageId) {
-    /** The layout that this version writes: producer rows may be in a table that format 4 does not have. */
-    static final int FORMAT = 5;
+    /** The newest layout that this version reads. */
+    static final int FORMAT = DirectoryFormats.SUPPORTED.newest();
 
     String toJson() {
         return FlatJson.sealed(String.format(Locale.ROOT, """
@@ -28,27 +28,24 @@ record FolderIdentity(int format, UUID clusterId, int brokerId, UUID storageId) 
                 """, format, clusterId, brokerId, storageId));
     }
 
-    /** The same data in the layout of this version. */
-    FolderIdentity inThisFormat() {
-        return new FolderIdentity(FORMAT, clusterId, brokerId, storageId);
+    FolderIdentity withFormat(int newFormat) {
+        return new FolderIdentity(newFormat, clusterId, brokerId, storageId);
     }
 
     /** The identity in a file's content, or null if it is none. A newer format need only name its number; an older
      * one says the same as this. */
     static @Nullable FolderIdentity ofJson(String json) {
         Map<String, String> fields = FlatJson.readSealed(json);
+        int format = 0;
         try {
-            int format = Integer.parseInt(fields.getOrDefault("format", ""));
-            if (format > FORMAT) {
-                return new FolderIdentity(format, new UUID(0, 0), 0, new UUID(0, 0));
-            }
+            format = Integer.parseInt(fields.getOrDefault("format", ""));
             return new FolderIdentity(
                     format,
                     UUID.fromString(fields.getOrDefault("cluster", "")),
                     Integer.parseInt(fields.getOrDefault("broker", "")),
                     UUID.fromString(fields.getOrDefault("storage", "")));
         } catch (IllegalArgumentException e) {
-            return null;
+            return format > FORMAT ? new FolderIdentity(format, new UUID(0, 0), 0, new UUID(0, 0)) : null;
         }
     }
 }

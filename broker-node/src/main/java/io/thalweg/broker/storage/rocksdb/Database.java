@@ -38,6 +38,7 @@ final class Database implements AutoCloseable {
     private final TableIngester ingester;
     private final JournalReplay.Outcome replayed;
     private long nextPosition;
+    private volatile Runnable beforeWrite = () -> {};
 
     /**
      * Opens or creates the database and replays the journal. If that was damaged, {@link #journalDamage} says so, and
@@ -141,8 +142,17 @@ final class Database implements AutoCloseable {
         return journal.nextPlace();
     }
 
+    void beforeEachWrite(Runnable action) {
+        beforeWrite = action;
+    }
+
     void write(Rows rows) {
         failIfFaulty();
+        try {
+            beforeWrite.run();
+        } catch (StorageFault e) {
+            throw fail("write failed", e);
+        }
         try {
             pending.add(rows, journal.append(rows.frame()));
         } catch (IOException | RocksDBException e) {

@@ -116,6 +116,14 @@ public final class RocksDbLogStore implements LogStore {
         return Optional.ofNullable(database.journalDamage());
     }
 
+    /**
+     * Runs an action before each write to the journal, including those of recovery and garbage collection. Call it
+     * before {@link #recover}. If the action throws a {@link StorageFault}, the store fails without writing.
+     */
+    public void beforeEachWrite(Runnable action) {
+        database.beforeEachWrite(action);
+    }
+
     @Override
     public List<StoredLog> recover() {
         return whileOpen(() -> {

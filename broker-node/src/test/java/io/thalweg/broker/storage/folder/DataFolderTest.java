@@ -131,6 +131,11 @@ class DataFolderTest {
 
         try (DataFolder folder = DataFolder.open(path, CLUSTER, 3, "boot-1", UUID::randomUUID)) {
             assertThat(folder.storageId()).isEqualTo(STORAGE);
+            folder.beforeUsingLevel(3);
+            assertThat(path.resolve("node.json")).hasContent(before);
+            folder.beforeOpeningStore();
+            assertThat(path.resolve("node.json")).content().contains("\"format\": " + (format == 4 ? 4 : 5));
+            folder.beforeStoreWrite();
         }
 
         assertThat(path.resolve("node.json")).content().contains("\"format\": 5");
