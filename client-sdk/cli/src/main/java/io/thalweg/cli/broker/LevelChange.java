@@ -22,7 +22,7 @@ record LevelChange(String name, String before, String after, String note) {
                                     "offsets",
                                     "with gaps",
                                     "without gaps",
-                                    "A partition switches at its next leader election. Stored records keep their offsets."),
+                                    "A partition switches at its next election. Stored records keep their offsets."),
                             new LevelChange(
                                     "largest max.message.bytes",
                                     "8 MiB",
