@@ -28,6 +28,7 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/deploy/compatibility/queues.sh"
 . "$home/deploy/compatibility/tiering.sh"
 . "$home/deploy/compatibility/schemas.sh"
+. "$home/deploy/compatibility/rollback.sh"
 
 check_release() {
   local started=$SECONDS

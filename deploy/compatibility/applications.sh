@@ -9,7 +9,8 @@ compile_applications() {
 exec_application() { # CLASS ARGUMENT...
   exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
     -XX:SharedArchiveFile="$released/$lib/../classes.jsa" -cp "$released/$lib/*:$work/classes" \
-    -Dtimeout="$timeout_seconds" -Dcluster="$cluster" -Dbootstrap="$THALWEG_BOOTSTRAP" -Dkafka="$(kafka_bootstrap)" "$@"
+    -Dtimeout="$timeout_seconds" -Dround="$round" \
+    -Dcluster="$cluster" -Dbootstrap="$THALWEG_BOOTSTRAP" -Dkafka="$(kafka_bootstrap)" "$@"
 }
 
 application() { (exec_application "$@"); }

@@ -45,13 +45,13 @@ await_output() { # WHAT EXPECTED COMMAND...
 
 # Runs independent steps at the same time, each with its own $tmp. Most of a step is the start of JVMs, one at a time.
 together() { # FUNCTION...
-  local step pid pids=() status=0
+  local step pid pids=() status=0 others=${#background[@]}
   for step in "$@"; do
     (tmp=$(mktemp -d "$work/$step.XXXXXX"); "$step") &
     pids+=($!)
   done
-  background=("${pids[@]}")
+  background+=("${pids[@]}")
   for pid in "${pids[@]}"; do wait "$pid" || status=$?; done
-  background=()
+  background=("${background[@]:0:others}")
   [ "$status" -eq 0 ] || exit "$status"
 }

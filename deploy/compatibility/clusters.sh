@@ -5,6 +5,10 @@
 cluster=
 background=()
 
+# The build that checks queues and transactions, and the suffix of their names. A rollback sets both for a second round.
+checker=new
+round=
+
 launch() { # LAUNCHER COMMAND...
   case "$2 ${3:-}" in
     # These brokers do not run long enough to benefit from the optimizing compiler.

@@ -2,15 +2,15 @@
 # Checks that queues continue where the release left them. applications/Queues.java lists the jobs and their states.
 
 write_queues() {
-  quietly old topic create dead-jobs --partitions 1 --config errors.deadletterqueue.group.enable=true
+  quietly old topic create "dead-jobs$round" --partitions 1 --config errors.deadletterqueue.group.enable=true
   quietly application Queues write
-  await_output "dead letters" "rejected rejected" values old dead-jobs
+  await_output "dead letters" "rejected rejected" values old "dead-jobs$round"
 }
 
 # A redelivery reads the headers of each dead letter, and compares the dead letter with its original.
 check_redelivery() { # JOBS
-  quietly new dead-letter redeliver dead-jobs --yes
-  equal "redelivered jobs" "$1" "$(values new unordered | sed 's/.*behind-locked //')"
+  quietly "$checker" dead-letter redeliver "dead-jobs$round" --yes
+  equal "redelivered jobs" "$1" "$(values "$checker" "unordered$round" | sed 's/.*behind-locked //')"
 }
 
 check_upgraded_queues() {
@@ -20,7 +20,9 @@ check_upgraded_queues() {
 }
 
 check_restored_queues() {
-  quietly application Queues restored
+  local mode=restored
+  if since 0.4.0; then mode=restored-progress; fi
+  quietly application Queues "$mode"
   check_redelivery rejected
   passed "restored queues have their settings, unfinished jobs, scheduled jobs and dead letters"
 }

@@ -2,9 +2,11 @@
 # Upgrades three brokers of the release one at a time, while clients of the release write and read.
 
 # Prints numbered records, 100 per second, until the file "enough" exists. Also writes them to a file.
+# Prints nothing while the file "paused" exists.
 numbers() { # FILE
   local i=0
   while [ ! -e "$work/enough" ] && [ -d "$work" ]; do
+    if [ -e "$work/paused" ]; then sleep 1 && continue; fi
     for _ in {1..10}; do
       i=$((i + 1))
       printf 'k%d=%d\n' $((i % 13)) "$i"
@@ -20,6 +22,7 @@ start_load() {
   local thalweg=("$released/deploy/bin/thalweg")
   if since 0.2.0; then thalweg=(env THALWEG_PROFILE=none "${thalweg[@]}"); fi
   quietly old topic create load --partitions 6
+  if since 0.4.0; then quietly old topic alter load --config local.retention.ms=0; fi
   "${thalweg[@]}" consume load --group readers --timeout "${timeout_seconds}s" --format '%k=%v%n' >"$work/group" 2>"$work/group.err" &
   reader=$!
   "${thalweg[@]}" produce load --key-separator = --timeout "${timeout_seconds}s" < <(numbers "$work/load.sent") >>"$work/produced" 2>&1 &
@@ -42,12 +45,12 @@ start_listeners() {
 
 is_healthy() { new cluster health >"$tmp/health" 2>&1; }
 
-upgrade_broker() { # ID stop|kill
-  quietly old local "$2" "$1"
+replace_broker() { # FROM TO ID stop|kill
+  quietly "$1" local "$4" "$3"
   # A cluster of 0.1.0 has no Kafka port yet.
   since 0.2.0 || local -x THALWEG_LISTENER_KAFKA_BIND=127.0.0.1:0
-  quietly new local start "$1"
-  await "the cluster is healthy after the upgrade of broker $1" is_healthy
+  quietly "$2" local start "$3"
+  await "the cluster is healthy with the $2 build on broker $3" is_healthy
 }
 
 read_load() { "$1" consume "$2" --until-end --format '%k=%v%n' >"$tmp/read"; } # BUILD TOPIC
@@ -67,37 +70,52 @@ check_read() { # TOPIC READ_FROM
 
 has_whole_load() { cmp -s <(LC_ALL=C sort "$work/load.sent") <(LC_ALL=C sort -u "$1"); } # FILE
 
-load_is_copied() { read_load new copies && has_whole_load "$tmp/read"; }
+load_is_copied() { read_load "$checker" copies && has_whole_load "$tmp/read"; }
 
-finish_load() {
+# The clients stay connected for the rollback, which must not hide that one of them was stuck on this build.
+pause_load() {
+  touch "$work/paused"
+  await "the group has read every record" has_whole_load "$work/group"
+  await_listeners
+  check_load new load
+  check_tiered new old
+}
+
+finish_load() { # EVENT
   local pid
   touch "$work/enough"
   for pid in "${producers[@]}"; do
-    wait "$pid" || fail "a producer failed during the upgrade:" "$(tail -n 20 "$work/produced")"
+    wait "$pid" || fail "a producer failed during the $1:" "$(tail -n 20 "$work/produced")"
   done
   background=("$reader")
-  check_load new load
-  if has_kafka_load; then check_load new kafka-load; fi
+  check_load "$checker" load
+  if has_kafka_load; then check_load "$checker" kafka-load; fi
   await "the group has read every record" has_whole_load "$work/group"
   kill "$reader"
   wait "$reader" || true
   background=()
+  passed "rolling $1: of $(cat "$work"/*load.sent | grep -c '') records, none is lost, duplicated or out of order"
+  if since 0.3.0; then finish_listeners; fi
+}
+
+await_listeners() {
+  await "the queue has delivered every record" has_whole_load "$cluster/Listeners.out"
+  await "the exactly-once listener has copied every record" load_is_copied
 }
 
 finish_listeners() {
-  await "the queue has delivered every record" has_whole_load "$cluster/Listeners.out"
-  await "the exactly-once listener has copied every record" load_is_copied
+  await_listeners
   finish_application Listeners
-  read_load new copies
+  read_load "$checker" copies
   check_read load copies
   # A queue may deliver a record again.
   awk '!seen[$0]++' "$cluster/Listeners.out" >"$tmp/read"
   check_read load "the queue"
-  passed "during the upgrade, a listener copied each record exactly once, and a queue delivered each key in order"
+  passed "meanwhile, a listener copied each record exactly once, and a queue delivered each key in order"
 }
 
 check_demotion_is_refused() {
-  [[ $(new cluster features --output json) = *'"finalised":'[123],* ]] || return 0
+  [ "$level" -lt 4 ] || return 0
   ! new broker demote 3 >"$tmp/out" 2>&1 || fail "a broker was demoted before the feature level was raised"
   grep -q 'features --finalise' "$tmp/out" || fail "the refusal of a demotion names no remedy:" "$(cat "$tmp/out")"
 }
@@ -111,9 +129,10 @@ check_demotion() {
 }
 
 check_feature_level() {
-  local level
+  local previous=$level
   level=$(new cluster features | awk 'END { print $2 }')
   quietly new cluster features --finalise "$level"
+  [ "$previous" = "$level" ] || grep -q "^level $level changed" "$tmp/out" || fail "finalizing printed no changes:" "$(cat "$tmp/out")"
   check_load old load
   passed "at feature level $level, the released command line still reads every record"
 }
@@ -132,20 +151,19 @@ check_kafka_records() {
 }
 
 check_rolling_upgrade() {
+  local level
   if since 0.2.0; then up old rolling 3 --kafka; else up old rolling 3; fi
   check_backup_without_registry
   if since 0.3.0; then
-    write_queues
+    together write_queues write_released_tier
     open_transactions
   fi
   start_load
   if since 0.3.0; then start_listeners; fi
-  upgrade_broker 1 stop
-  upgrade_broker 2 kill
-  upgrade_broker 3 stop
-  finish_load
-  passed "rolling upgrade: of $(cat "$work"/*load.sent | grep -c '') records, none is lost, duplicated or out of order"
-  if since 0.3.0; then finish_listeners; fi
+  replace_broker old new 1 stop
+  replace_broker old new 2 kill
+  replace_broker old new 3 stop
+  if can_roll_back; then pause_load; else finish_load upgrade; fi
   check_command_line
   if since 0.3.0; then
     check_open_transactions
@@ -153,6 +171,8 @@ check_rolling_upgrade() {
   else
     check_transactions_are_refused
   fi
+  if can_roll_back; then check_rolling_rollback; fi
+  level=$(new cluster features | awk 'NR == 1 { print $3 }')
   check_demotion_is_refused
   check_tiering_is_refused
   check_schemas_are_refused

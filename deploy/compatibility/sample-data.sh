@@ -108,4 +108,7 @@ write_sample_data() {
   topics+=(__stamped ended dead-jobs)
   groups+=(ended)
   together write_level_3 write_queues
+  since 0.4.0 || return 0
+  quietly old quota set --client-id importer --produce 5MiB
+  together write_released_tier write_schemas
 }

@@ -16,7 +16,7 @@ check_backup_without_registry() {
 }
 
 check_schemas_are_refused() {
-  [[ $(new cluster features --output json) = *'"finalised":'[123],* ]] || return 0
+  [ "$level" -lt 4 ] || return 0
   ! register_schema >"$tmp/out" 2>&1 || fail "a schema was registered before the feature level was raised"
   grep -q 'features --finalise' "$tmp/out" || fail "the refusal of a schema names no remedy:" "$(cat "$tmp/out")"
 }
@@ -31,4 +31,22 @@ check_schemas() {
     grep -q 'version' "$tmp/out" || fail "the refusal of a backup with schemas names no cause:" "$(cat "$tmp/out")"
   fi
   passed "the upgraded cluster registers a schema, and decodes a record with it"
+}
+
+# Subject orders-value: a soft-deleted version, a version with a reference, and its own compatibility level.
+write_schemas() {
+  quietly old schema register money - --type protobuf <<<'syntax = "proto3"; message Money { int64 cents = 1; }'
+  quietly old schema register orders-value - --type protobuf <<<'syntax = "proto3"; message Order {}'
+  quietly old schema register orders-value - --type protobuf --reference money.proto=money:1 \
+    <<<'syntax = "proto3"; import "money.proto"; message Order { Money price = 1; }'
+  quietly old schema delete orders-value:1
+  quietly old schema config orders-value --compatibility full
+  quietly old schema register events-value - --type json <<<'{"type":"object"}'
+}
+
+dump_schemas() {
+  since 0.4.0 || return 0
+  old schema list --output json >"$directory/subjects"
+  old schema list orders-value --deleted --output json >"$directory/versions"
+  check_tiered "$build" old
 }

@@ -6,7 +6,7 @@
 dump() { # BUILD DIRECTORY
   local build=$1 directory=$2
   mkdir "$directory"
-  together dump_records dump_topics dump_groups_and_access
+  together dump_records dump_topics dump_groups_and_access dump_schemas
 }
 
 dump_records() {
@@ -76,12 +76,16 @@ check_compaction_continues() {
   same "records after another compaction" "$tmp/wanted" "$work/accounts"
 }
 
+directory_format() { grep -o '"format": *[0-9]*' "$cluster/broker-$1/data/node.json" | tr -dc 0-9; } # BROKER
+
 check_data_directory() {
   local format listed
   quietly old local kill 1
-  format=$(grep -o '"format": *[0-9]*' "$cluster/broker-1/data/node.json" | tr -dc 0-9)
+  format=$(directory_format 1)
   listed=$(released_format)
   equal "data directory format" "${listed:-$format}" "$format"
+  if can_roll_back; then keep_bucket old; fi
+  if since 0.3.0; then check_failed_start; fi
   quietly new local start 1
   dump new "$work/after"
   same "content of the data directory" "$work/before" "$work/after"
@@ -100,6 +104,7 @@ check_backup() {
   same "content of the restored cluster" "$work/before" "$work/after-restore"
   together check_ann check_shop check_kafka_group
   if since 0.3.0; then check_restored_queues; fi
+  if since 0.4.0; then check_tier_restore new old; fi
   down
   passed "a full and an incremental backup are restored, with offsets, users and ACLs"
 }
@@ -117,6 +122,7 @@ check_stored_data() {
   # A backup would wait for these transactions.
   if since 0.3.0; then open_transactions; fi
   check_data_directory
+  if can_roll_back; then check_single_rollback; else check_directory_is_marked; fi
   down
   if since 0.2.0; then check_backup; fi
 }

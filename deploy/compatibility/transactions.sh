@@ -40,21 +40,21 @@ committed_offsets() { # GROUP
 # The topic and the group of this name have what applications/Transactions.java committed, and nothing that was aborted.
 # The outcome of a transaction can reach its partitions after the producer has learned it.
 check_committed() { # NAME RECORDS
-  await_output "committed records of $1" "$2" values new "$1"
+  await_output "committed records of $1" "$2" values "$checker" "$1"
   await_output "offset of the group $1" '"committed":1' committed_offsets "$1"
 }
 
 write_ended_transactions() { quietly application Transactions ended; }
 
-check_ended_transactions() { check_committed ended "native kafka"; }
+check_ended_transactions() { check_committed "ended$round" "native kafka"; }
 
 open_transactions() { start_application Transactions open; }
 
 check_open_transactions() {
-  quietly new transaction describe kafka --output json
+  quietly "$checker" transaction describe kafka --output json
   grep -q '"blocksFrom":0' "$tmp/out" || fail "the oldest open transaction does not block consumers:" "$(cat "$tmp/out")"
-  quietly new transaction abort kafka-aborted
+  quietly "$checker" transaction abort kafka-aborted
   finish_application Transactions
-  check_committed open "kafka native native-after kafka-after next"
-  passed "transactions that were open during the upgrade commit or abort, with their offsets"
+  check_committed "open$round" "kafka native native-after kafka-after next"
+  passed "transactions that were open during the change of version commit or abort, with their offsets"
 }

@@ -21,6 +21,9 @@ final class Cluster {
     static final Path DIRECTORY = Path.of(System.getProperty("cluster"));
     private static final Path SECURITY = DIRECTORY.resolve("security");
 
+    /** The suffix of topics and queues, so that a program can run twice in one cluster. */
+    static final String ROUND = System.getProperty("round");
+
     private Cluster() {}
 
     static ThalwegClient client() {

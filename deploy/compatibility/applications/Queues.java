@@ -25,11 +25,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Usage: Queues write|upgraded|restored. Leaves a job in each state in the queues ordered and unordered, or checks what
- * these queues deliver afterwards. Each queue reads the topic of its name, and a job's value names its state.
+ * Usage: Queues write|upgraded|restored|restored-progress. Leaves a job in each state in the queues ordered and
+ * unordered, or checks what these queues deliver afterwards.
+ * Each queue reads the topic of its name, and a job's value names its state.
  */
 final class Queues {
-    private static final String DEAD_LETTERS = "dead-jobs";
+    private static final String DEAD_LETTERS = "dead-jobs" + Cluster.ROUND;
     private static final int HOUR_MILLIS = 3_600_000;
 
     /** The first jobs of a topic, by offset. The accepted ones leave gaps between the unfinished ones. */
@@ -49,18 +50,19 @@ final class Queues {
         this.client = client;
         this.service = Cluster.queueService();
         this.queue = queue;
-        this.ordered = queue.equals("ordered");
+        this.ordered = queue.startsWith("ordered");
         this.lockedJob = Cluster.DIRECTORY.resolve(queue + ".locked");
     }
 
     public static void main(String[] args) throws IOException {
         try (var client = Cluster.client()) {
             for (String name : List.of("ordered", "unordered")) {
-                var queue = new Queues(client, name);
+                var queue = new Queues(client, name + Cluster.ROUND);
                 switch (args[0]) {
                     case "write" -> queue.write();
                     case "upgraded" -> queue.checkUpgraded();
                     case "restored" -> queue.checkRestored();
+                    case "restored-progress" -> queue.checkRestoredProgress();
                     default -> throw new IllegalArgumentException(args[0]);
                 }
             }
@@ -136,6 +138,14 @@ final class Queues {
         Cluster.expect("jobs of " + queue, due, due.stream().filter(received::containsKey).toList());
         Cluster.expect("delivery below the start offset of " + queue, false, received.containsKey("first"));
         expectStored(received.containsKey("postponed") ? "tomorrow" : "postponed");
+    }
+
+    /** From 0.4.0 on, a backup also has the finished jobs, the attempts and the delays. */
+    private void checkRestoredProgress() {
+        checkRestored();
+        Cluster.expect(
+                "jobs of " + queue, List.of("behind-locked", "locked", "retried", "soon"), List.copyOf(received.keySet()));
+        Cluster.expect("attempt of the retried job of " + queue, 3, received.get("retried").getAttempt());
     }
 
     /** Waits for the start offset, which passes a failed job only when its dead letter is stored. */

@@ -18,12 +18,13 @@ final class Transactions {
     private static final Duration TIMEOUT = Duration.ofMinutes(30);
 
     public static void main(String[] args) throws Exception {
+        String topic = args[0] + Cluster.ROUND;
         try (var client = Cluster.client()) {
-            client.admin().createTopic(NewTopic.named(args[0]).partitions(1)).join();
+            client.admin().createTopic(NewTopic.named(topic).partitions(1)).join();
             if (args[0].equals("ended")) {
-                commitAndAbort(client, args[0]);
+                commitAndAbort(client, topic);
             } else {
-                keepOpen(client, args[0]);
+                keepOpen(client, topic);
             }
         }
     }
