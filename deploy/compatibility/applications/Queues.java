@@ -25,11 +25,12 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Usage: Queues write|upgraded|restored. Leaves a job in each state in the queues ordered and unordered, or checks what
- * these queues deliver afterwards. Each queue reads the topic of its name, and a job's value names its state.
+ * Usage: Queues write|upgraded|restored|restored-progress. Leaves a job in each state in the queues ordered and
+ * unordered, or checks what these queues deliver afterwards.
+ * Each queue reads the topic of its name, and a job's value names its state.
  */
 final class Queues {
-    private static final String DEAD_LETTERS = "dead-jobs";
+    private static final String DEAD_LETTERS = "dead-jobs" + Cluster.ROUND;
     private static final int HOUR_MILLIS = 3_600_000;
 
     /** The first jobs of a topic, by offset. The accepted ones leave gaps between the unfinished ones. */
@@ -49,18 +50,19 @@ final class Queues {
         this.client = client;
         this.service = Cluster.queueService();
         this.queue = queue;
-        this.ordered = queue.equals("ordered");
+        this.ordered = queue.startsWith("ordered");
         this.lockedJob = Cluster.DIRECTORY.resolve(queue + ".locked");
     }
 
     public static void main(String[] args) throws IOException {
         try (var client = Cluster.client()) {
             for (String name : List.of("ordered", "unordered")) {
-                var queue = new Queues(client, name);
+                var queue = new Queues(client, name + Cluster.ROUND);
                 switch (args[0]) {
                     case "write" -> queue.write();
                     case "upgraded" -> queue.checkUpgraded();
                     case "restored" -> queue.checkRestored();
+                    case "restored-progress" -> queue.checkRestoredProgress();
                     default -> throw new IllegalArgumentException(args[0]);
                 }
             }
@@ -129,7 +131,7 @@ final class Queues {
     private void checkRestored() {
         expectStored("retried");
         List<String> due = List.of("retried", "locked", "soon", "behind-locked");
-        Instant deadline = Instant.now().plusSeconds(60);
+        Instant deadline = Instant.now().plus(Cluster.TIMEOUT);
         while (!received.keySet().containsAll(due) && Instant.now().isBefore(deadline)) {
             receive().keySet().forEach(job -> acknowledge(job, ACCEPT));
         }
@@ -138,11 +140,19 @@ final class Queues {
         expectStored(received.containsKey("postponed") ? "tomorrow" : "postponed");
     }
 
+    /** From 0.4.0 on, a backup also has the finished jobs, the attempts and the delays. */
+    private void checkRestoredProgress() {
+        checkRestored();
+        Cluster.expect(
+                "jobs of " + queue, List.of("behind-locked", "locked", "retried", "soon"), List.copyOf(received.keySet()));
+        Cluster.expect("attempt of the retried job of " + queue, 3, received.get("retried").getAttempt());
+    }
+
     /** Waits for the start offset, which passes a failed job only when its dead letter is stored. */
     private void expectStored(String firstUnfinished) {
         List<Long> expected = List.of((long) JOBS.indexOf(firstUnfinished));
         List<Long> offsets;
-        Instant deadline = Instant.now().plusSeconds(30);
+        Instant deadline = Instant.now().plus(Cluster.TIMEOUT);
         do {
             var stored = client.admin().queues().describeStored(queue).join();
             settings().forEach((key, value) -> Cluster.expect(key + " of " + queue, value, stored.settings().get(key)));
@@ -154,7 +164,7 @@ final class Queues {
     /** The queue delivers these jobs, and no others. */
     private void expectAttempts(Map<String, Integer> expected) {
         Map<String, Integer> attempts = new TreeMap<>();
-        Instant deadline = Instant.now().plusSeconds(60);
+        Instant deadline = Instant.now().plus(Cluster.TIMEOUT);
         while (attempts.size() < expected.size() && Instant.now().isBefore(deadline)) {
             attempts.putAll(receive());
         }
@@ -197,6 +207,6 @@ final class Queues {
     }
 
     private QueueServiceBlockingStub call() {
-        return service.withDeadlineAfter(1, TimeUnit.MINUTES);
+        return service.withDeadlineAfter(Cluster.TIMEOUT.toSeconds(), TimeUnit.SECONDS);
     }
 }
