@@ -49,8 +49,9 @@ public final class FreePorts {
         for (int tries = 0; tries < 1_000; tries++) {
             try {
                 if (next % BLOCK_PORTS == 0) {
+                    // Local clusters use ports from 20,000.
                     int start =
-                            10_000 + BLOCK_PORTS * ThreadLocalRandom.current().nextInt(100);
+                            10_000 + BLOCK_PORTS * ThreadLocalRandom.current().nextInt(50);
                     CLAIMS.add(new DatagramSocket(start, InetAddress.getLoopbackAddress()));
                     next = start;
                 }

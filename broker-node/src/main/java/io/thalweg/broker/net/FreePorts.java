@@ -13,6 +13,11 @@ public final class FreePorts {
 
     private FreePorts() {}
 
+    /** Whether {@code thalweg local up --base-port 0} may use this port, which {@link #find} therefore skips. */
+    public static boolean isForLocalClusters(int port) {
+        return port >= 20_000 && (port % 100 <= 2 || port % 100 >= 80);
+    }
+
     /** Binds the port and gives it back at once; port 0 always works. */
     public static void requireFree(HostPort bind) throws IOException {
         try (ServerSocket socket = new ServerSocket()) {

@@ -37,6 +37,9 @@ final class PortBlocks {
                     claim(first + BLOCK_PORTS * ThreadLocalRandom.current().nextInt(blocks));
                 }
                 int port = next++;
+                if (FreePorts.isForLocalClusters(port)) {
+                    continue;
+                }
                 new ServerSocket(port, 1, InetAddress.getLoopbackAddress()).close();
                 return port;
             } catch (BindException taken) {

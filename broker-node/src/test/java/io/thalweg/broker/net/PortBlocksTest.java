@@ -19,6 +19,6 @@ final class PortBlocksTest {
             ports.add(other.take());
         }
 
-        assertThat(ports).doesNotHaveDuplicates();
+        assertThat(ports).doesNotHaveDuplicates().noneMatch(FreePorts::isForLocalClusters);
     }
 }

@@ -30,6 +30,7 @@ public final class LocalCluster {
 
     private final LocalLayout layout;
     private final BrokerLauncher launcher;
+    private final PortReservations reservations = PortReservations.ofMachine();
 
     /**
      * @param directory where the cluster is, or will be
@@ -112,6 +113,7 @@ public final class LocalCluster {
         String elsewhere = layout.exists() ? ELSEWHERE : "choose another --base-port; 0 finds a free one";
         stopped.forEach(broker -> PortCheck.requireFree(topology, broker, elsewhere));
         layout.write(topology);
+        reservations.add(layout, topology);
         if (topology.secure()) {
             new LocalSecurity(layout).prepare(bootstrap());
         }
@@ -142,7 +144,8 @@ public final class LocalCluster {
         int count = brokers == null ? DEFAULT_BROKERS : brokers;
         int base = basePort == null ? DEFAULT_BASE_PORT : basePort;
         if (base == 0) {
-            return LocalTopology.of(UUID.randomUUID(), count, PortCheck.freeBasePort(layout, count, claims));
+            return LocalTopology.of(
+                    UUID.randomUUID(), count, PortCheck.freeBasePort(layout, count, claims, reservations));
         }
         LocalTopology topology = LocalTopology.of(UUID.randomUUID(), count, base);
         // For others that look for free ports; who names some gets them, claimed or not.
@@ -267,7 +270,9 @@ public final class LocalCluster {
      */
     public void delete() {
         if (layout.exists()) {
+            LocalTopology topology = layout.read();
             new LocalDeletion(layout).delete(status());
+            reservations.remove(topology);
         }
     }
 

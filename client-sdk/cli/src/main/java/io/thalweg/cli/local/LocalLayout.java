@@ -28,6 +28,10 @@ final class LocalLayout {
         return root;
     }
 
+    Path clusterFile() {
+        return root.resolve(FILE);
+    }
+
     Path folder(int id) {
         return root.resolve("broker-" + id);
     }

@@ -15,16 +15,24 @@ final class PortCheck {
     private static final int STEP = 1_000;
     private static final int ATTEMPTS = 12;
 
-    /** A base port, claimed, from which that many brokers find all their ports free: 7400 if it is one. */
-    static int freeBasePort(LocalLayout layout, int brokers, PortClaims claims) {
-        for (int i = 0; i < ATTEMPTS; i++) {
-            int base = i == 0 ? PREFERRED : FIRST + (i - 1) * STEP;
-            // A smaller cluster must not take the ports of a usual one whose first broker is down.
-            var topology = LocalTopology.of(new UUID(0, 0), Math.max(brokers, LocalCluster.DEFAULT_BROKERS), base)
-                    .withKafka(true)
-                    .withRegistry(true);
-            if (claims.take(base) && topology.brokers(layout).stream().allMatch(broker -> areFree(topology, broker))) {
-                return base;
+    /**
+     * Claims and returns a base port at which that many brokers find all their ports free, preferably 7400. The ports
+     * of a stopped cluster are the last resort.
+     */
+    static int freeBasePort(LocalLayout layout, int brokers, PortClaims claims, PortReservations reservations) {
+        for (boolean reserved : new boolean[] {false, true}) {
+            for (int i = 0; i < ATTEMPTS; i++) {
+                int base = i == 0 ? PREFERRED : FIRST + (i - 1) * STEP;
+                // A smaller cluster must not take the ports of a usual one whose first broker is down.
+                var topology = LocalTopology.of(new UUID(0, 0), Math.max(brokers, LocalCluster.DEFAULT_BROKERS), base)
+                        .withKafka(true)
+                        .withRegistry(true);
+                // Probing binds each port for a moment, which could fail a restarting broker, so it comes last.
+                if (reservations.contains(base) == reserved
+                        && claims.take(base)
+                        && topology.brokers(layout).stream().allMatch(broker -> areFree(topology, broker))) {
+                    return base;
+                }
             }
         }
         throw LocalFailure.refused("PORT_IN_USE", "no free port range found", "choose a --base-port");
