@@ -30,7 +30,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * One channel per broker, on event loops of their own: one for every four processors, at least one. Calls run their
+ * One channel per broker, on event loops of their own: one for every four CPUs, from one to four. Calls run their
  * callbacks on these threads, so they must return at once.
  */
 final class Channels {
@@ -43,7 +43,6 @@ final class Channels {
     /** The address of a host that is gone may not even refuse; then its name is looked up again. */
     private static final int CONNECT_MILLIS = 2_000;
 
-    private static final int PROCESSORS_PER_LOOP = 4;
     private static final long CLOSE_SECONDS = 2;
     private static final long CLOSE_CHECK_MILLIS = 10;
     private static final Metadata.Key<String> CLIENT_ID =
@@ -68,7 +67,7 @@ final class Channels {
 
     Channels(String clientId, ChannelSecurity security) {
         this.security = security;
-        int threads = Math.max(1, Runtime.getRuntime().availableProcessors() / PROCESSORS_PER_LOOP);
+        int threads = NetworkPools.loops(Runtime.getRuntime().availableProcessors());
         this.loops = new MultiThreadIoEventLoopGroup(
                 threads, new DefaultThreadFactory("thalweg-net", true), NioIoHandler.newFactory());
         this.dialler = new Dialler(loops, ByteBufAllocator.DEFAULT, CONNECT_MILLIS, Channels::lookUp);
@@ -136,7 +135,7 @@ final class Channels {
     }
 
     private ManagedChannel open(BrokerAddress broker) {
-        return security.secure(NettyChannelBuilder.forTarget(NameLookups.target(broker)))
+        return security.secure(NetworkPools.limitArenas(NettyChannelBuilder.forTarget(NameLookups.target(broker))))
                 .eventLoopGroup(loops)
                 .channelFactory(() -> newSocket(broker), InetSocketAddress.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
