@@ -90,16 +90,16 @@ final class Listeners {
         this.metrics = metrics;
         this.mostConnections = OpenFiles.ofProcess().bound(this.settings.mostConnections(), LOG::warn);
         String owner = "b" + settings.node().broker().value() + "-";
-        this.clients = serving(owner, "", threads, onFatal);
-        this.peers = serving(owner, "peer-", threads, onFatal);
+        this.clients = serving(owner, "", settings.node().cpus(), threads, onFatal);
+        this.peers = serving(owner, "peer-", settings.node().cpus(), threads, onFatal);
         this.threads = threads;
         this.tls = tls;
         this.dialler = new PeerDialler(peers.loops(), tls.dialling());
     }
 
     /** @param kind a prefix for the names of its threads */
-    private Serving serving(String owner, String kind, NodeThreads threads, Consumer<Throwable> onFatal) {
-        int processors = Runtime.getRuntime().availableProcessors();
+    private Serving serving(
+            String owner, String kind, int processors, NodeThreads threads, Consumer<Throwable> onFatal) {
         EventLoops loops = new EventLoops(owner + kind + "net", EventLoops.forProcessors(processors), onFatal);
         assembly.add(kind + "event loops", loops, loops::close);
         return new Serving(loops, threads.pool(kind + "rpc", Math.max(FEWEST_HANDLER_THREADS, processors)));

@@ -324,8 +324,8 @@ final class NodeBuilder {
         return budget;
     }
 
-    private static int processors() {
-        return Runtime.getRuntime().availableProcessors();
+    private int processors() {
+        return settings.node().cpus();
     }
 
     private static long heapBytes() {
@@ -357,8 +357,7 @@ final class NodeBuilder {
                 view,
                 runtime.access(),
                 appends,
-                new RewriteQueues(
-                        threads.pool("rewrite", Math.max(1, Runtime.getRuntime().availableProcessors() / 2))),
+                new RewriteQueues(threads.pool("rewrite", RewriteQueues.workerCount(processors(), heapBytes()))),
                 membership,
                 producerIds,
                 groups,

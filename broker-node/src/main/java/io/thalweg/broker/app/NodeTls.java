@@ -31,25 +31,30 @@ final class NodeTls {
     private static final long POLL_MILLIS = 500;
 
     private final @Nullable BrokerTls tls;
+    private final int cpus;
     private @Nullable Executor clientHandshakes;
 
-    private NodeTls(@Nullable BrokerTls tls) {
+    private NodeTls(int cpus, @Nullable BrokerTls tls) {
+        this.cpus = cpus;
         this.tls = tls;
     }
 
     /** Reads and checks the certificates; opens nothing. */
     static NodeTls read(ServerSettings settings) throws StartRefusal {
+        int cpus = settings.node().cpus();
         TlsSettings tls = settings.security().tls();
         if (tls == null) {
-            return new NodeTls(null);
+            return new NodeTls(cpus, null);
         }
         try {
-            return new NodeTls(new BrokerTls(
-                    tls,
-                    settings.clientHosts(),
-                    settings.peerHosts(),
-                    settings.listeners().forKafkaClients(),
-                    Instant.now()));
+            return new NodeTls(
+                    cpus,
+                    new BrokerTls(
+                            tls,
+                            settings.clientHosts(),
+                            settings.peerHosts(),
+                            settings.listeners().forKafkaClients(),
+                            Instant.now()));
         } catch (TlsFileException e) {
             throw new StartRefusal("Cannot use the TLS files of this broker", e.why(), e.remedy());
         }
@@ -104,8 +109,8 @@ final class NodeTls {
     }
 
     /** Not the threads of calls, and only half of the processors: anybody can ask for a handshake. */
-    private static Executor handshakes(String name, NodeThreads threads) {
-        return threads.pool(name, Math.max(1, Runtime.getRuntime().availableProcessors() / 2));
+    private Executor handshakes(String name, NodeThreads threads) {
+        return threads.pool(name, Math.max(1, cpus / 2));
     }
 
     @Nullable

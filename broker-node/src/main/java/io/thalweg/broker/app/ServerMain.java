@@ -37,6 +37,9 @@ public final class ServerMain {
     private static final int SHARED_SINCE = 25;
     private static final int LEAST_POOL_THREADS = 4;
 
+    /** The prefixes of the system properties of Netty, and of the copy that Ratis shades. */
+    private static final List<String> NETTY_PREFIXES = List.of("io.netty.", "org.apache.ratis.thirdparty.io.netty.");
+
     private static final String LOGGING_PROPERTY = "logback.configurationFile";
     private static final String LOGGING_RESOURCE = "io/thalweg/broker/app/logback.xml";
 
@@ -77,6 +80,10 @@ public final class ServerMain {
             say(e.getMessage(), e.why(), e.remedy());
             return USAGE;
         }
+        limitLibraryPools(
+                System.getProperties(),
+                settings.node().cpus(),
+                Runtime.getRuntime().availableProcessors());
         try {
             if (line.dev()) {
                 DevMode.claim(settings.node().dataDirectory(), settings.node().clusterId());
@@ -99,6 +106,23 @@ public final class ServerMain {
     static void widenCommonPool(Properties properties, int javaFeature, int processors) {
         if (javaFeature >= SHARED_SINCE && processors <= LEAST_POOL_THREADS) {
             properties.putIfAbsent(POOL_PROPERTY, Integer.toString(LEAST_POOL_THREADS));
+        }
+    }
+
+    /**
+     * Sizes the pools that libraries would derive from the available CPUs, unless the operator has sized them. Must be
+     * called before those libraries are used.
+     */
+    static void limitLibraryPools(Properties properties, int cpus, int availableCpus) {
+        // Netty creates up to two arenas and default event loops per CPU. One arena for each event loop of a port
+        // is enough, and the default loops carry only Raft, sessions and single calls.
+        int nettyCpus = Math.min(cpus, Math.max(2, cpus / 4));
+        for (String prefix : NETTY_PREFIXES) {
+            properties.putIfAbsent(prefix + "availableProcessors", Integer.toString(nettyCpus));
+        }
+        int poolThreads = Math.max(LEAST_POOL_THREADS, cpus - 1);
+        if (poolThreads < availableCpus - 1) {
+            properties.putIfAbsent(POOL_PROPERTY, Integer.toString(poolThreads));
         }
     }
 

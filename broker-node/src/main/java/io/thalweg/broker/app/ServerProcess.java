@@ -40,6 +40,10 @@ final class ServerProcess {
     private void serve() throws StartRefusal, InterruptedException {
         Thread.setDefaultUncaughtExceptionHandler(this::onThreadEnded);
         InstalledJars.retain();
+        LOG.info(
+                "Sizing thread pools for {} CPUs (broker.cpus); the JVM reports {}",
+                settings.node().cpus(),
+                Runtime.getRuntime().availableProcessors());
         BrokerNode node = BrokerNode.start(settings, this::halt);
         Thread onSignal = new Thread(() -> stop(node), "thalweg-stop");
         Runtime.getRuntime().addShutdownHook(onSignal);

@@ -42,6 +42,7 @@ final class ForeignSettings {
             entry(
                     "group\\.consumer\\.session\\.timeout\\.ms",
                     "Set kafka.consumer.session.timeout, for example to 45s."),
+            entry("num\\.((network|io)\\.threads|replica\\.fetchers)|background\\.threads", "Set broker.cpus."),
             entry("max\\.connections.*", "Set listener.client.connections."),
             entry("(leader|follower)\\.replication\\.throttled\\..*", "Set replication.bulk.bytes.per.second."),
             entry("log\\.cleaner\\.io\\.max\\.bytes\\.per\\.second", "Set compaction.bytes.per.second."),

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param clusterId identity of the cluster
  * @param broker identity of the broker
  * @param rack where it stands; empty when not said
+ * @param cpus the number of CPUs for which its thread pools are sized
  * @param dataDirectory its only folder
  * @param eraseAfter how long deleted records may stay in that folder; null for no limit
  * @param directWrites whether the journal may bypass the page cache
@@ -21,6 +22,7 @@ public record NodeSettings(
         UUID clusterId,
         BrokerId broker,
         String rack,
+        int cpus,
         Path dataDirectory,
         @Nullable Duration eraseAfter,
         boolean directWrites,

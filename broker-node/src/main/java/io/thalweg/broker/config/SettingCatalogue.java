@@ -62,6 +62,7 @@ public final class SettingCatalogue {
                     "the path of a file",
                     "The file that contains the rack, as an alternative to broker.rack; the broker does not start while"
                             + " the file is empty."),
+            CpuSetting.CPUS,
             new Setting(
                     DATA_DIR, null, "a path", "The directory for records and metadata; created if it does not exist."),
             new Setting(

@@ -34,6 +34,7 @@ final class SettingsReader {
                 clusterId(),
                 brokerId(),
                 RackSetting.read(values),
+                CpuSetting.read(values),
                 folder(SettingCatalogue.DATA_DIR),
                 eraseAfter(),
                 values.choice(SettingCatalogue.DIRECT_WRITES, new Boolean[] {true, false}),

@@ -11,6 +11,19 @@ final class ServerMainTest {
     private final Properties properties = new Properties();
 
     @Test
+    void shouldLimitOnlyTheLibraryPoolsThatTheOperatorHasNotSized() {
+        properties.setProperty(POOL_PROPERTY, "40");
+        properties.setProperty("io.netty.availableProcessors", "30");
+
+        ServerMain.limitLibraryPools(properties, 16, 64);
+
+        assertThat(properties)
+                .containsEntry(POOL_PROPERTY, "40")
+                .containsEntry("io.netty.availableProcessors", "30")
+                .containsEntry("org.apache.ratis.thirdparty.io.netty.availableProcessors", "4");
+    }
+
+    @Test
     void shouldWidenASmallCommonPoolWhereItIsShared() {
         ServerMain.widenCommonPool(properties, 25, 2);
 

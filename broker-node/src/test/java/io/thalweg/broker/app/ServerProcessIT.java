@@ -52,6 +52,10 @@ class ServerProcessIT {
         assertThat(Files.readString(log))
                 .contains("\"message\":\"stopped: broker 1\"}")
                 .doesNotContain(" INFO ");
+        assertThat(Files.readAllLines(classes).stream()
+                        .takeWhile(line -> !line.startsWith(ServerProcess.class.getName())))
+                .as("no library sizes its pools before broker.cpus is read")
+                .noneMatch(line -> line.contains(".NettyRuntime") || line.contains(".ForkJoinPool$Default"));
         assertThat(Files.readAllLines(classes))
                 .as("an unused schema registry loads none of its libraries")
                 .anyMatch(line -> line.startsWith("org.rocksdb."))

@@ -17,6 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 class ServerSettingsTest {
 
@@ -26,6 +27,19 @@ class ServerSettingsTest {
             "data.dir", "data",
             "metadata.voters", "1@localhost:7401:7402",
             "listener.client.advertised", "localhost:7400");
+
+    @Test
+    void shouldAcceptMoreCpusThanAutoSelects() throws SettingsException {
+        assertThat(ServerSettings.of(with("broker.cpus", "64")).node().cpus()).isEqualTo(64);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"0", "-1", "1025", "1.5", "500m", ""})
+    void shouldRejectAnInvalidNumberOfCpus(String cpus) {
+        assertThat(catchThrowableOfType(SettingsException.class, () -> ServerSettings.of(with("broker.cpus", cpus)))
+                        .why())
+                .contains("1 to 1024, or auto");
+    }
 
     @Test
     void shouldNeedFiveKeysAndDefaultTheRest() throws SettingsException {

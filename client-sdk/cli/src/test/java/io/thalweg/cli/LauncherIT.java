@@ -11,6 +11,7 @@ import java.nio.file.Path;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
@@ -26,6 +27,38 @@ final class LauncherIT {
 
     @TempDir
     private Path folder;
+
+    @Test
+    void shouldLimitTheThreadsOfTheJvmToTheCpusOfTheBroker() throws Exception {
+        String options = "-XX:ActiveProcessorCount=64 " + ONLY_FLAGS;
+        Path config = Files.writeString(folder.resolve("config"), "broker.cpus = 6\r\n# broker.cpus = 7\r\n");
+        ProcessBuilder withVariable = launcher("server", "--config=" + config);
+        withVariable.environment().putAll(Map.of("THALWEG_JAVA_OPTS", options, "THALWEG_BROKER_CPUS", "5"));
+
+        assertThat(run(options, "server"))
+                .containsPattern("ParallelGCThreads += 13 ")
+                .containsPattern("CICompilerCount += 6 ");
+        assertThat(run(options, "server", "--config", config.toString())).containsPattern("ParallelGCThreads += 6 ");
+        assertThat(withVariable.start().getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .containsPattern("ParallelGCThreads += 5 ");
+        assertThat(run(options, "server", "--set", "broker.cpus=1", "--config=" + config))
+                .containsPattern("ParallelGCThreads += 1 ");
+        assertThat(run(options, "server", "--set=broker.cpus=64")).containsPattern("ParallelGCThreads += 43 ");
+        assertThat(run(ONLY_FLAGS, "server", "--set=broker.cpus=1")).containsPattern("ParallelGCThreads += 1 ");
+    }
+
+    @Test
+    void shouldKeepTheThreadCountsThatTheUserGivesTheJvm() throws Exception {
+        ProcessBuilder builder = launcher("server");
+        builder.environment().put("THALWEG_JAVA_OPTS", "-XX:ActiveProcessorCount=64 " + ONLY_FLAGS);
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:ConcGCThreads=20 -XX:CICompilerCount=9");
+
+        assertThat(builder.start().getInputStream())
+                .asString(StandardCharsets.UTF_8)
+                .containsPattern(" ConcGCThreads += 20 ")
+                .containsPattern("CICompilerCount += 9 ");
+    }
 
     @Test
     void shouldTakeTheClassesOfBrokersAndCommandsFromTheArchive() throws Exception {

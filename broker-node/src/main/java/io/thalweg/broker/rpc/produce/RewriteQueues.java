@@ -28,6 +28,9 @@ public final class RewriteQueues {
     /** A quarter of what a leader accepts. */
     static final long MAX_GROWTH_BYTES = 4 << 20;
 
+    /** A worker may hold a decompressed record of 16 MiB, its new encoding, and the result. */
+    private static final long WORKER_BYTES = 48 << 20;
+
     private static final class Waiting {
         private final Deque<Runnable> tasks = new ArrayDeque<>();
         private boolean running;
@@ -43,6 +46,11 @@ public final class RewriteQueues {
 
     public RewriteQueues(Executor workers) {
         this.workers = workers;
+    }
+
+    /** Returns one worker for every two CPUs, but no more than fit into a quarter of the heap, and at least one. */
+    public static int workerCount(int cpus, long heapBytes) {
+        return (int) Math.max(1, Math.min(cpus / 2, heapBytes / 4 / WORKER_BYTES));
     }
 
     /** Runs the task on this thread, unless it is slow or the partition has a queue. */

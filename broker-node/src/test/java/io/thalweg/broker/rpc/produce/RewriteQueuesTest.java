@@ -21,6 +21,13 @@ final class RewriteQueuesTest {
     private final List<String> ran = new ArrayList<>();
 
     @Test
+    void shouldHaveNoMoreWorkersThanTheHeapCanHold() {
+        assertThat(RewriteQueues.workerCount(64, 512L << 20)).isEqualTo(2);
+        assertThat(RewriteQueues.workerCount(16, 2L << 30)).isEqualTo(8);
+        assertThat(RewriteQueues.workerCount(1, 64L << 20)).isOne();
+    }
+
+    @Test
     void shouldLetNoBatchOvertakeAnotherOfItsPartition() {
         run(FIRST, true, "slow");
         run(FIRST, false, "behind");
