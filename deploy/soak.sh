@@ -1,7 +1,8 @@
 #!/usr/bin/env bash
-# Checks that brokers stay within their memory limits. Starts three brokers with the default heap of 512 MB, 1,000 producers
-# and 1,000 slow consumers. Prints the brokers' memory usage every five seconds, and fails if it keeps growing.
-#   soak.sh [--seconds 600] [--producers 1000] [--consumers 1000] [--clients 50] [--rate 500]
+# Checks that brokers stay within their memory limits. Starts three brokers as on 64 CPUs with the Helm chart's JVM options,
+# 1,000 producers and 1,000 slow consumers. Prints the brokers' memory usage every five seconds, and fails if it keeps growing
+# or ever exceeds the chart's memory limit. Needs Linux.
+#   soak.sh [--seconds 600] [--producers 1000] [--consumers 1000] [--clients 50] [--rate 500] [--cpus 64]
 #   soak.sh --producers 100 --consumers 100 --rate 0 --stall 8    no rate limit, while one broker is suspended
 # Builds first. --help lists the options.
 set -euo pipefail

@@ -14,13 +14,14 @@ import java.time.Duration;
 import java.time.LocalTime;
 import java.time.ZoneOffset;
 import java.time.temporal.ChronoUnit;
+import java.util.Properties;
 import java.util.concurrent.Callable;
 import java.util.concurrent.TimeUnit;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Option;
 
-/** Three brokers with the launcher's heap, and very many clients; says whether their memory grows. */
+/** Three brokers with the chart's JVM options, and very many clients; checks the growth and peak of their memory. */
 @Command(
         name = "soak",
         mixinStandardHelpOptions = true,
@@ -68,6 +69,12 @@ final class SoakCommand implements Callable<Integer> {
             description = "stop the clock of one broker for N seconds, once in each quarter (default: never)")
     private int stallSeconds;
 
+    @Option(
+            names = "--cpus",
+            paramLabel = "N",
+            description = "CPUs that each broker's JVM reports (default: ${DEFAULT-VALUE})")
+    private int cpus = 64;
+
     @Option(names = "--keep", description = "leave the folders of the brokers, with their logs")
     private boolean keep;
 
@@ -85,17 +92,40 @@ final class SoakCommand implements Callable<Integer> {
     public Integer call() throws IOException, InterruptedException {
         Path folder = Files.createTempDirectory("thalweg-soak-");
         System.out.println("brokers in " + folder);
+        ChartDefaults chart = ChartDefaults.read(home);
         boolean sound;
         try (BrokerSet brokers = BrokerSet.of(home, folder, "6s")) {
+            for (BrokerProcess broker : brokers.all()) {
+                broker.setVariable("THALWEG_JAVA_OPTS", chart.javaOptions() + " -XX:ActiveProcessorCount=" + cpus);
+                // As in a pod. The optimizing compiler needs memory too.
+                broker.setVariable("THALWEG_COMPILER", "full");
+            }
             brokers.heal();
             Patience.await("ready brokers", PATIENCE, brokers::areReady);
             createTopic(brokers);
             sound = watch(brokers);
+            for (BrokerProcess broker : brokers.all()) {
+                sound &= broker.isRunning() && stayedWithin(chart.memoryLimitBytes(), broker);
+            }
         }
         if (sound && !keep) {
             Folders.delete(folder);
         }
         return sound ? 0 : 1;
+    }
+
+    /** Uses the kernel's high-water mark, because samples miss short peaks. */
+    private static boolean stayedWithin(long limitBytes, BrokerProcess broker) throws IOException {
+        Properties status = new Properties();
+        try (var in = Files.newInputStream(Path.of("/proc/" + broker.process().orElseThrow(), "status"))) {
+            status.load(in);
+        }
+        long peakBytes = Long.parseLong(status.getProperty("VmHWM").replace(" kB", "")) << 10;
+        boolean within = peakBytes <= limitBytes;
+        say(String.format(
+                "%s: %s threads; peak resident memory %d MiB, %s the chart's limit of %d MiB",
+                broker, status.getProperty("Threads"), peakBytes >> 20, within ? "within" : "ABOVE", limitBytes >> 20));
+        return within;
     }
 
     private static void createTopic(BrokerSet brokers) {
