@@ -843,6 +843,8 @@
             <enableAssertions>true</enableAssertions>
             <argLine>${thalweg.test.jvm} -XX:+UseParallelGC</argLine>
             <environmentVariables>
+              <!-- Brokers and clients, also in child processes, run several loops even on a machine with two CPUs. -->
+              <TEST_THALWEG_MIN_LOOPS>2</TEST_THALWEG_MIN_LOOPS>
               <!-- No test, and no process that it starts, may query the instance metadata service. -->
               <AWS_EC2_METADATA_DISABLED>true</AWS_EC2_METADATA_DISABLED>
               <!-- Some tests expect the untranslated error messages of the C library. -->

@@ -71,6 +71,12 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-failsafe-plugin</artifactId>
+        <configuration>
+          <environmentVariables>
+            <!-- For Thalweg's own build; an application does not need it. -->
+            <TEST_THALWEG_MIN_LOOPS>2</TEST_THALWEG_MIN_LOOPS>
+          </environmentVariables>
+        </configuration>
       </plugin>
     </plugins>
   </build>

@@ -27,8 +27,10 @@ import io.thalweg.proto.v1.MetadataUpdate;
 import io.thalweg.proto.v1.ProduceRequest;
 import java.io.OutputStream;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.IntStream;
 import java.util.zip.DeflaterOutputStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -69,6 +71,47 @@ class SingleBrokerIT {
     @AfterAll
     static void stop() {
         cluster.close();
+    }
+
+    @Test
+    void shouldRunSeveralLoopsInIntegrationTests() {
+        assertThat(partitionLoops())
+                .as("the build sets TEST_THALWEG_MIN_LOOPS=2")
+                .isGreaterThan(1);
+    }
+
+    @Test
+    void shouldReopenItsDirectoryWithAnotherNumberOfLoops() {
+        int partitions = 6;
+        client.createTopic(topic, partitions, 1);
+        List<String> written = new ArrayList<>();
+        try {
+            for (int loops : new int[] {3, 1}) {
+                String value = "before " + loops + " loops";
+                written.add(value);
+                IntStream.range(0, partitions).forEach(partition -> client.produce(topic, partition, value));
+
+                cluster.kill(1);
+                cluster.set(1, Map.of("broker.cpus", Integer.toString(2 * loops)));
+                cluster.startAgain(1);
+                cluster.awaitServed(topic);
+
+                assertThat(partitionLoops()).isEqualTo(loops);
+                assertThat(IntStream.range(0, partitions).mapToObj(partition -> client.values(topic, partition, 0)))
+                        .allMatch(written::equals);
+            }
+        } finally {
+            cluster.set(1, Map.of());
+            cluster.stop(1);
+        }
+    }
+
+    private static long partitionLoops() {
+        return Thread.getAllStackTraces().keySet().stream()
+                .map(Thread::getName)
+                .filter(name -> name.startsWith("thalweg-loop-"))
+                .distinct()
+                .count();
     }
 
     @Test

@@ -78,6 +78,8 @@ final class StalledConsumersIT {
                 System.getProperty("java.class.path"),
                 ServerMain.class.getName()));
         cluster.settings(1).forEach((key, value) -> command.addAll(List.of("--set", key + "=" + value)));
+        // One loop of each kind, as on a small host. Most other tests run several.
+        command.addAll(List.of("--set", "broker.cpus=2"));
         Path log = directory.resolve("log");
         broker = new ProcessBuilder(command)
                 .redirectErrorStream(true)

@@ -66,8 +66,8 @@ final class HandOverTest {
                 .map(Command.HandOff.class::cast)
                 .toList();
         assertThat(handOffs)
-                .singleElement()
-                .satisfies(command -> assertThat(command.items()).hasSize(PARTITIONS));
+                .hasSize(LocalBroker.LOOPS)
+                .allSatisfy(command -> assertThat(command.items()).hasSize(PARTITIONS / LocalBroker.LOOPS));
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.thalweg.broker.app.BrokerNode;
 import io.thalweg.broker.app.StartRefusal;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.net.FreePorts;
+import io.thalweg.client.ThalwegClient;
 import io.thalweg.harness.Smoke;
 import java.io.IOException;
 import java.net.InetAddress;
@@ -101,6 +102,26 @@ final class LocalClusterIT extends ClusterCommands {
     @Override
     String bootstrap() {
         return bootstrap;
+    }
+
+    @Test
+    @Order(1)
+    void shouldRunSeveralLoopsInTheBrokersAndClientsOfIntegrationTests() {
+        String reason = "the build sets TEST_THALWEG_MIN_LOOPS=2";
+        assertThat(cluster().resolve("broker-1/server.log"))
+                .content()
+                .as(reason)
+                .containsPattern("thread pools for ([4-9]|1\\d) CPUs");
+        create("loops");
+        try (var client = ThalwegClient.builder().bootstrap(bootstrap).connect()) {
+            // A loop starts with its first connection.
+            soon(() -> {
+                client.admin().describeTopic("loops").join();
+                assertThat(Thread.getAllStackTraces().keySet())
+                        .as(reason)
+                        .anyMatch(thread -> thread.getName().matches("thalweg-net-\\d+-2"));
+            });
+        }
     }
 
     @Test

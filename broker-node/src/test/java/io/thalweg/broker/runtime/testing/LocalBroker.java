@@ -51,6 +51,8 @@ import org.jspecify.annotations.Nullable;
 
 /** One data plane on a store, with its peer listener on loopback, connected to {@link DirectMetadata}. */
 public final class LocalBroker implements AutoCloseable {
+    public static final int LOOPS = 2;
+
     private final MetricsRegistry metrics = new MetricsRegistry();
     private final int id;
     private final DirectMetadata metadata;
@@ -196,7 +198,7 @@ public final class LocalBroker implements AutoCloseable {
     }
 
     private static RuntimeSettings settings(BrokerId self, UUID incarnation, Duration producerExpiry) {
-        RuntimeSettings usual = RuntimeSettings.usual(self, incarnation, 2, 512L << 20);
+        RuntimeSettings usual = RuntimeSettings.usual(self, incarnation, 2 * LOOPS, 512L << 20);
         return new RuntimeSettings(
                 self,
                 incarnation,
