@@ -116,6 +116,7 @@ final class NodeStorage {
             DirectWrites direct = node.directWrites()
                     ? DirectWrites.ifSupported(node.dataDirectory(), System::nanoTime)
                     : DirectWrites.disabled();
+            folder.beforeOpeningStore();
             RocksDbLogStore rocks =
                     RocksDbLogStore.open(folder.logs(), SETTINGS, collection, direct, System::nanoTime, fault -> {
                         if (!fault.isDiskFull()) {
@@ -123,6 +124,7 @@ final class NodeStorage {
                         }
                         onFatal.accept(fault);
                     });
+            rocks.beforeEachWrite(folder::beforeStoreWrite);
             rocks.journalDamage().ifPresent(what -> {
                 LOG.warn(
                         "The journal in {} is damaged: {}. The store contains the writes that precede the damage",
@@ -305,6 +307,11 @@ final class NodeStorage {
         }
     }
 
+    /** Marks the directory with the format of a finalized level. Writes to the disk only if the format changes. */
+    void beforeUsingLevel(int featureLevel) {
+        folder.beforeUsingLevel(featureLevel);
+    }
+
     /** Syncs, closes the store and marks an orderly stop. */
     void closeCleanly() {
         stopBackground();
@@ -315,7 +322,10 @@ final class NodeStorage {
     /** Closes the store without marking an orderly stop, as a crash would have left it. */
     void abandon() {
         stopBackground();
-        store.close();
-        folder.close();
+        try {
+            store.close();
+        } finally {
+            folder.close();
+        }
     }
 }

@@ -72,6 +72,8 @@ final class SessionEvents implements MembershipListener {
 
     @Override
     public void onImage(ClusterImage image, ImageChanges changes) {
+        // No component may see a level, and write its data, before the directory has its format.
+        storage.beforeUsingLevel(image.counters().featureLevel());
         BrokerRuntime hosting = runtime;
         if (hosting != null) {
             hosting.onImage(image, changes);
