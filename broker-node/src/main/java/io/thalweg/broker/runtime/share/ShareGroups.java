@@ -53,7 +53,7 @@ public interface ShareGroups {
         return reset(group, offsets, Map.of());
     }
 
-    /** A reset after which the group also skips the records that the filters match. Release 0.3.0 lacks filters. */
+    /** A reset after which the group also skips the records that the filters match. Filters need feature level 4. */
     CompletableFuture<Void> reset(GroupId group, Map<PartitionId, Long> offsets, Map<PartitionId, ResetFilter> filters);
 
     /** Removes the state of a group without members in these topics. */

@@ -96,8 +96,8 @@ final class QueueReset implements Callable<Integer> {
             if (ThalwegException.from(problem).reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
                 return CompletableFuture.failedFuture(problem);
             }
-            String warning = "the queue was reset by offset and may repeat older jobs, because a broker runs an older"
-                    + " release; to skip these jobs, upgrade all brokers and repeat the reset";
+            String warning = "the queue was reset by offset and may repeat older jobs; to skip these jobs,"
+                    + " finalize feature level 4 and repeat the reset";
             return queues.applyReset(plan, force).thenRun(() -> terminal.note(warning));
         });
     }

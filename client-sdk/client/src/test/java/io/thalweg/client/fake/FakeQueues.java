@@ -54,19 +54,19 @@ public final class FakeQueues {
     private int acknowledgeCalls;
     private int refusedAcks;
     private final List<ResetQueueRequest> resets = new CopyOnWriteArrayList<>();
-    private int supportedLevel = 4;
+    private int featureLevel = 4;
 
     public List<ResetQueueRequest> resets() {
         return List.copyOf(resets);
     }
 
-    /** The highest feature level of the brokers. The cluster stays at level 3. */
-    public synchronized void supportedLevel(int level) {
-        supportedLevel = level;
+    /** The finalized feature level. The brokers support level 4. */
+    public synchronized void featureLevel(int level) {
+        featureLevel = level;
     }
 
-    synchronized int supportedLevel() {
-        return supportedLevel;
+    synchronized int featureLevel() {
+        return featureLevel;
     }
 
     public synchronized void offer(String... values) {

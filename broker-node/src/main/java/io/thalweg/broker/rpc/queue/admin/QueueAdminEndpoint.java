@@ -230,7 +230,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             for (String topic : topics) {
                 caller.require(Right.topic(Operation.READ, topic));
             }
-            if (request.hasDueSinceMillis() && !allBrokersApplyFilters(view.image())) {
+            if (request.hasDueSinceMillis()) {
                 requireControlLevel("A reset of a scheduled queue to a time needs");
             }
             CompletableFuture<Void> reset = resolve(view.image(), request)
@@ -243,12 +243,6 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             return log.tell(reset, done -> "Queue " + group + ": offsets of " + topics + " reset")
                     .thenApply(done -> ResetQueueResponse.getDefaultInstance());
         });
-    }
-
-    /** Coordinators and leaders that support the level apply a {@link ResetFilter} before it is finalized too. */
-    static boolean allBrokersApplyFilters(ClusterImage image) {
-        return image.brokers().stream()
-                .allMatch(broker -> broker.registration().featureLevel() >= FeatureLevel.QUEUE_CONTROL);
     }
 
     /** @param partitions in the order of the request */

@@ -151,14 +151,6 @@ final class QueueConditionsTest {
         assertThat(result("retention.ms", "1s")).isEqualTo(Result.REJECTED);
     }
 
-    @Test
-    void shouldResetToATimeOnlyIfAllBrokersSupportIt() {
-        assertThat(QueueAdminEndpoint.allBrokersApplyFilters(new LaggingMetadata(2, 3).image()))
-                .isFalse();
-        assertThat(QueueAdminEndpoint.allBrokersApplyFilters(new LaggingMetadata(2, 4).image()))
-                .isTrue();
-    }
-
     private static <T> CompletableFuture<T> unavailable() {
         return CompletableFuture.failedFuture(new ShareException(ShareError.NOT_COORDINATOR, "full"));
     }

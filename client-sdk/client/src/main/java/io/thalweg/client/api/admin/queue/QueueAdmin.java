@@ -64,7 +64,7 @@ public interface QueueAdmin {
      * finished, and earlier ones are never delivered. Fails with {@code GROUP_NOT_EMPTY} while the queue has members.
      *
      * <p>If the plan is for a time, a queue with {@code schedule=timestamp} also skips the records that were due before
-     * it. If older brokers cannot do that, the call applies the offsets alone, and logs a warning.
+     * it. Below feature level 4, the call applies the offsets alone, and logs a warning.
      *
      * @param force if false, the call also fails while workers hold records of these partitions
      */
@@ -116,7 +116,7 @@ public interface QueueAdmin {
 
     /**
      * Like {@link #applyReset}. A queue with {@code schedule=timestamp} also skips the existing records that were due
-     * before the time. Fails with {@code FEATURE_LEVEL_UNSUPPORTED} if older brokers cannot do that.
+     * before the time. Fails with {@code FEATURE_LEVEL_UNSUPPORTED} below feature level 4.
      */
     default CompletableFuture<Void> applyResetToTime(OffsetPlan plan, Instant time, boolean force) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("applyResetToTime"));

@@ -168,20 +168,20 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
             var part = new OffsetPlan(plan.group(), plan.from(), offsets);
             offsets.clear();
             done = done.thenCompose(previous -> resetScheduled(part, timed.getKey(), timed.getValue(), force)
-                    .exceptionallyCompose(problem -> resetOnOlderBrokers(part, force, problem)));
+                    .exceptionallyCompose(problem -> resetAtLowerLevel(part, force, problem)));
         }
         return done;
     }
 
-    /** Programs of 0.3.0 must keep working with brokers that can store only an offset. */
-    private CompletableFuture<Void> resetOnOlderBrokers(OffsetPlan plan, boolean force, Throwable problem) {
+    /** Programs of 0.3.0 must keep working at feature level 3, which can store only an offset. */
+    private CompletableFuture<Void> resetAtLowerLevel(OffsetPlan plan, boolean force, Throwable problem) {
         if (ThalwegException.from(problem).reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
             return CompletableFuture.failedFuture(problem);
         }
         return resetOffsets(plan, force)
                 .thenRun(() -> LOG.warn(
-                        "Scheduled queue {} was reset by offset and may repeat older jobs, because a broker runs an"
-                                + " older release. To skip these jobs, upgrade all brokers and repeat the reset.",
+                        "Scheduled queue {} was reset by offset and may repeat older jobs. To skip these jobs,"
+                                + " finalize feature level 4 and repeat the reset.",
                         plan.group()));
     }
 
@@ -199,7 +199,7 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
             OffsetPlan plan, Instant time, Map<TopicPartition, Long> ends, boolean force) {
         return core.onAny(core.network().admin()::describeFeatures).thenCompose(levels -> {
             // An older broker would ignore the time.
-            if (levels.highest() < RESET_TO_TIME_LEVEL) {
+            if (levels.finalised() < RESET_TO_TIME_LEVEL) {
                 throw ThalwegException.of(
                         ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
                         "a reset of a scheduled queue to a time needs feature level " + RESET_TO_TIME_LEVEL

@@ -68,17 +68,17 @@ final class PlanOriginsTest {
 
     @ParameterizedTest
     @CsvSource({"timestamp, 4, true", "timestamp, 3, false", "none, 4, false"})
-    void shouldSendTheTimeAtLevel3WhereBrokersApplyIt(String schedule, int supported, boolean sent) throws Exception {
-        assertThat(apply(schedule, supported))
+    void shouldSendTheTimeOnlyFromLevel4(String schedule, int level, boolean sent) throws Exception {
+        assertThat(apply(schedule, level))
                 .extracting(ResetQueueRequest::hasDueSinceMillis)
                 .containsExactly(sent);
     }
 
-    private List<ResetQueueRequest> apply(String schedule, int supportedLevel) throws Exception {
+    private List<ResetQueueRequest> apply(String schedule, int featureLevel) throws Exception {
         try (FakeCluster cluster = FakeCluster.start(1);
                 ThalwegClient client = cluster.client().connect()) {
             cluster.queues().settings(Map.of("schedule", schedule));
-            cluster.queues().supportedLevel(supportedLevel);
+            cluster.queues().featureLevel(featureLevel);
             client.admin()
                     .queues()
                     .applyReset(new OffsetPlan("mail", Map.of(), copy), false)
