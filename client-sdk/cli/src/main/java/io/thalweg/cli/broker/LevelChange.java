@@ -71,6 +71,11 @@ record LevelChange(String name, String before, String after, String note) {
                                     "half",
                                     "A connection from another address replaces the newest one above that share."),
                             new LevelChange(
+                                    "rate of anonymous clients without users or ACLs",
+                                    "unlimited",
+                                    "the default quota",
+                                    "Only if a default quota is set. A quota for ANONYMOUS replaces it."),
+                            new LevelChange(
                                     "replicated queue locks",
                                     "ordered records",
                                     "all records of native workers",
