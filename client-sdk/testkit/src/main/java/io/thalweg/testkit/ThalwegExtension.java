@@ -104,9 +104,8 @@ public final class ThalwegExtension
         Admin admin = testClient().admin();
         boolean receivesDeadLetters = false;
         try {
-            // Only the deletion of a queue's dead-letter topic causes a warning.
-            receivesDeadLetters =
-                    !admin.deleteTopicWithWarnings(topic.name(), true).join().isEmpty();
+            receivesDeadLetters = admin.deleteTopicWithWarnings(topic.name(), true).join().stream()
+                    .anyMatch(warning -> warning.contains("writes its dead letters"));
         } catch (CompletionException e) {
             if (ThalwegException.from(e).reason() != ErrorReason.TOPIC_NOT_FOUND) {
                 throw e;

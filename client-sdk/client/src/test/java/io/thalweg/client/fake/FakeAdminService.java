@@ -77,7 +77,8 @@ final class FakeAdminService extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void describeFeatures(DescribeFeaturesRequest request, StreamObserver<DescribeFeaturesResponse> out) {
-        var levels = DescribeFeaturesResponse.newBuilder().setFinalised(cluster.queues().featureLevel());
+        var levels = DescribeFeaturesResponse.newBuilder()
+                .setFinalised(cluster.queues().featureLevel());
         levels.addBrokersBuilder().setBrokerId(1).setLevel(4);
         out.onNext(levels.build());
         out.onCompleted();

@@ -52,7 +52,7 @@ public final class QueueConditions {
                 || (after != null && (endsSchedules(before, after) || removesMore(before, after)));
     }
 
-    private static boolean removesMore(Topic before, Topic after) {
+    static boolean removesMore(Topic before, Topic after) {
         return startsCompaction(before, after)
                 || lowersSize(before, after)
                 || maxAgeMillis(after) < maxAgeMillis(before);
@@ -239,7 +239,7 @@ public final class QueueConditions {
         return topic.config().timestampType() == TimestampType.LOG_APPEND_TIME;
     }
 
-    private static boolean startsCompaction(Topic before, Topic after) {
+    static boolean startsCompaction(Topic before, Topic after) {
         return !before.config().cleanupPolicy().compacts()
                 && after.config().cleanupPolicy().compacts();
     }

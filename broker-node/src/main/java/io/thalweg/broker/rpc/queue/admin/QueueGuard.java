@@ -30,7 +30,7 @@ public final class QueueGuard {
     /** Gives the brokers with a waiting worker time to watch their partitions again. */
     private static final Executor AFTER_REWATCH = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
-    /** A change that cannot be checked passes, so the check waits for an ordinary failover. */
+    /** A change that cannot be checked may pass, so the check waits for an ordinary failover. */
     private static final Executor AFTER_FAILOVER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
 
     private final Supplier<ClusterImage> image;
@@ -46,7 +46,8 @@ public final class QueueGuard {
     }
 
     public TopicRules.Guard forCaller(Supplier<CompletableFuture<Boolean>> anyDiskFull) {
-        return new TopicGuard(census.retrying(AFTER_FAILOVER), Caller.current().visible(ResourceType.GROUP));
+        return new TopicGuard(
+                census.retrying(AFTER_FAILOVER), Caller.current().visible(ResourceType.GROUP), anyDiskFull);
     }
 
     CompletableFuture<Void> checkChange(GroupId group, Map<String, String> set, Set<String> unset) {

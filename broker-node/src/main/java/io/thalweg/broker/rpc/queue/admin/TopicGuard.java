@@ -23,10 +23,11 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Checks a change of a topic against all queues. It rejects the change only on evidence that jobs would be lost or
- * blocked. A queue that cannot be checked causes a warning, because a full disk can make coordinators unavailable, and
- * a lower retention is the remedy.
+ * blocked. Without a response from a coordinator or a leader, a change that removes records must be retried, with two
+ * exceptions for a lower retention: no queue is known to read the topic, or a disk is full.
  */
-record TopicGuard(QueueCensus census, Predicate<String> visibleGroup) implements TopicRules.Guard {
+record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<CompletableFuture<Boolean>> anyDiskFull)
+        implements TopicRules.Guard {
     private static final int MAX_WARNINGS = 20;
 
     @Override
@@ -38,14 +39,39 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup) implements
         if (!QueueConditions.concernsQueues(before, after)) {
             return CompletableFuture.completedFuture(List.of());
         }
-        var incomplete = new AtomicBoolean();
-        Runnable unreachable = () -> incomplete.set(true);
-        return census.reachableGroups(unreachable)
+        var noCoordinator = new AtomicBoolean();
+        var noLeader = new AtomicBoolean();
+        return census.reachableGroups(() -> noCoordinator.set(true))
                 .thenCompose(all -> writerRisks(all, before, after)
-                        .thenCombine(readerRisks(all, before, after, sizes, unreachable), Stream::concat))
-                .thenApply(risks -> decide(before.name(), after == null, force, risks, incomplete.get()))
+                        .thenCombine(readerRisks(all, before, after, sizes, () -> noLeader.set(true)), Stream::concat))
+                .thenCompose(risks -> {
+                    boolean incomplete = noCoordinator.get() || noLeader.get();
+                    List<String> warnings = decide(before.name(), after == null, force, risks, incomplete);
+                    return incomplete && !force && after != null
+                            ? admitUnchecked(before, after, noLeader.get()).thenApply(admitted -> warnings)
+                            : CompletableFuture.completedFuture(warnings);
+                })
                 .exceptionallyCompose(
                         problem -> CompletableFuture.failedFuture(new RejectedException(QueueFailures.of(problem))));
+    }
+
+    private CompletableFuture<Void> admitUnchecked(Topic before, Topic after, boolean hasQueue) {
+        boolean compacts = QueueConditions.startsCompaction(before, after);
+        if (!compacts && !(hasQueue && QueueConditions.removesMore(before, after))) {
+            return CompletableFuture.allOf();
+        }
+        return anyDiskFull.get().thenAccept(full -> {
+            if (compacts || !full) {
+                throw new ShareException(
+                        ShareError.COORDINATOR_UNAVAILABLE,
+                        unchecked(before.name()) + " Retry the request, or use `thalweg topic alter --force`.");
+            }
+        });
+    }
+
+    private static String unchecked(String topic) {
+        return "The queues of topic " + topic + " cannot be checked, because a coordinator or a leader does not"
+                + " respond. If a queue uses the topic, the change may remove or block unfinished jobs.";
     }
 
     /** The risks for the queues that write dead letters to the topic. */
@@ -127,8 +153,7 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup) implements
                     "Topic " + topic + (risk.rejects() ? " is changed by force, although " : ": ") + risk.text() + ".");
         }
         if (incomplete) {
-            warnings.add("The queues of topic " + topic + " cannot be checked, because a coordinator or a leader does"
-                    + " not respond. If a queue uses the topic, the change may remove or block unfinished jobs.");
+            warnings.add(unchecked(topic));
         }
         return warnings;
     }

@@ -42,6 +42,7 @@ final class QueueConditionsTest {
     private Supplier<CompletableFuture<List<ShareGroupDescription>>> coordinator = serving(Map.of());
     private CompletableFuture<ShareFigures> leader =
             CompletableFuture.completedFuture(new ShareFigures(90, 10, 0, 0, 0, 0, 0, 0, false));
+    private boolean diskFull;
     private Topic before = topic(Map.of());
 
     enum Result {
@@ -127,19 +128,31 @@ final class QueueConditionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"retention.ms, 1s", "retention.bytes, 1", "cleanup.policy, compact"})
-    void shouldWarnWhileALeaderOrACoordinatorIsUnavailable(String setting, String value) {
-        leader = unavailable();
-        assertThat(check(setting, value, false).join())
-                .singleElement()
-                .asString()
-                .contains("cannot be checked");
+    @CsvSource({
+        "retention.ms, 1s, coordinator, false, true",
+        "retention.bytes, 1, coordinator, false, true",
+        "cleanup.policy, compact, coordinator, true, false",
+        "retention.ms, 1s, leader, false, false",
+        "retention.bytes, 1, leader, false, false",
+        "retention.ms, 1s, leader, true, true",
+        "cleanup.policy, compact, leader, true, false"
+    })
+    void shouldLowerARetentionUncheckedOnlyWithoutAKnownQueueOrOnAFullDisk(
+            String setting, String value, String missing, boolean full, boolean accepted) {
+        diskFull = full;
+        if (missing.equals("leader")) {
+            leader = unavailable();
+        } else {
+            coordinator = QueueConditionsTest::unavailable;
+        }
 
-        coordinator = QueueConditionsTest::unavailable;
-        assertThat(check(setting, value, false).join())
+        if (!accepted) {
+            assertThatThrownBy(check(setting, value, false)::join).hasMessageContainingAll("Retry", "--force");
+        }
+        assertThat(check(setting, value, !accepted).join())
                 .singleElement()
                 .asString()
-                .contains("may remove");
+                .contains("cannot be checked", "may remove");
     }
 
     @Test
@@ -190,7 +203,8 @@ final class QueueConditionsTest {
                                         key -> leader,
                                         Duration.ofMinutes(5))
                                 .retrying(Runnable::run),
-                        group -> false)
+                        group -> false,
+                        () -> CompletableFuture.completedFuture(diskFull))
                 .check(
                         before,
                         topic(Map.of(setting, value)),
