@@ -4,6 +4,7 @@
 # are then compared with the produced ones, first in the same process and then in another. Exits with 0 only if they match.
 #   quickstart.sh          uses a temporary directory; stops the brokers and deletes their data at the end
 #   quickstart.sh --keep   uses .thalweg/local, and leaves the brokers running
+# With SKIP_BUILD=1, it uses the previous build.
 set -euo pipefail
 
 home=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -26,7 +27,7 @@ build_if_needed() {
   jar=$(find "$lib" -name 'thalweg-cli-*.jar' 2>/dev/null | head -n 1 || true)
   if [ -n "$jar" ]; then
     newer=$(find "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node}/src/main \
-      "$home"/client-sdk/{client,cli}/src/main "$home/client-sdk/cli/console/src" "$home/pom.xml" -newer "$jar" -type f -print -quit)
+      "$home"/client-sdk/{client,cli}/src/main "$home/client-sdk/cli/console/src" "$home/pom.xml" -newer "$jar" -type f ! -name protos.d.ts -print -quit)
     [ -n "$newer" ] || return 0
   fi
   say "building"
@@ -59,7 +60,7 @@ trap cleanup EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
-build_if_needed
+[ -n "${SKIP_BUILD:-}" ] || build_if_needed
 
 work=$(mktemp -d)
 if [ -n "$keep" ]; then

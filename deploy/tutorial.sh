@@ -3,6 +3,7 @@
 # The program's output goes to stdout, and everything else to stderr.
 #   tutorial.sh          in a temporary directory; stops the brokers and deletes their data at the end
 #   tutorial.sh --keep   leaves the brokers running
+# With SKIP_BUILD=1, it uses the previous build.
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -19,6 +20,7 @@ say() { printf '%s\n' "$@" >&2; }
 
 is_current() { # JAR_PATTERN SOURCE...
   local jar
+  [ -z "${SKIP_BUILD:-}" ] || return 0
   jar=$(compgen -G "$1" | head -n 1) && [ -z "$(find "${@:2}" "$home/pom.xml" -newer "$jar" -type f -print -quit)" ]
 }
 

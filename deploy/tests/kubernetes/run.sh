@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests the manifests and the chart under load on a real Kubernetes node. See docs/operations/kubernetes.md#what-is-tested.
-#   run.sh [--image FILE] [--all | VARIANT:SCENARIO,...]...
-# Variants: kustomize-plain, kustomize-tls, helm-plain, helm-tls.
+#   run.sh [--image FILE] [--all | VARIANT | VARIANT:SCENARIO,...]...
+# Variants: kustomize-plain, kustomize-tls, helm-plain, helm-tls. A variant alone runs its default scenarios.
 # The first scenario creates the cluster: install or upgrade-VERSION (0.1.0: kustomize-plain only). Any of these may follow:
 # restart, eviction, lost-volume, scale, external (TLS only), chart (Helm only), second-cluster (kustomize-plain only).
 # By default, the scenarios are distributed over the variants. --all runs each scenario with every variant that supports it.
@@ -48,7 +48,7 @@ usage() {
 }
 
 is_valid() { # VARIANT:SCENARIO,...
-  local first='install|upgrade-0\.[23]\.0' further=${common//,/|}
+  local first='install|upgrade-0\.[234]\.0' further=${common//,/|}
   [[ $1 != kustomize-plain:* ]] || first+='|upgrade-0\.1\.0'
   [[ $1 != *-tls:* ]] || further+='|external'
   [[ $1 != helm-* ]] || further+='|chart'
@@ -90,6 +90,8 @@ while [ $# -gt 0 ]; do
   case $1 in
     --image) archive=${2:?--image needs a file} && shift ;;
     --all) plan+=("${full_plan[@]}") ;;
+    kustomize-plain | kustomize-tls | helm-plain | helm-tls)
+      for run in "${default_plan[@]}"; do [[ $run != "$1":* ]] || plan+=("$run"); done ;;
     *) is_valid "$1" || usage; plan+=("$1") ;;
   esac
   shift
