@@ -46,7 +46,8 @@ final class DirectoryUpgradeIT {
         assertThat(directory.format()).isEqualTo(4);
 
         Files.delete(damaged);
-        cluster.startOrClose();
+        cluster.begin(1);
+        cluster.awaitReady(1);
 
         assertThat(directory.format()).isEqualTo(5);
     }

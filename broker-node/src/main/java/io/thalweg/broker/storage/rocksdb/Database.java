@@ -147,12 +147,17 @@ final class Database implements AutoCloseable {
     }
 
     void write(Rows rows) {
-        failIfFaulty();
         try {
             beforeWrite.run();
         } catch (StorageFault e) {
             throw fail("write failed", e);
         }
+        writeKeepingFormat(rows);
+    }
+
+    /** Skips the action of {@link #beforeEachWrite}. Only for rows that data directory format 4 has. */
+    void writeKeepingFormat(Rows rows) {
+        failIfFaulty();
         try {
             pending.add(rows, journal.append(rows.frame()));
         } catch (IOException | RocksDBException e) {

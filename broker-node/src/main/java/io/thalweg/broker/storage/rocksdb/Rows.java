@@ -33,6 +33,12 @@ final class Rows implements AutoCloseable {
         changes.add(new RowChange(RowChange.Kind.PUT, family, key, value));
     }
 
+    /** Sets a row in the journal encoding of data directory format 4. */
+    void putUnpacked(Family family, byte[] key, byte[] value) {
+        frame.put(family.code(), key, value);
+        changes.add(new RowChange(RowChange.Kind.PUT, family, key, value));
+    }
+
     /** Sets the batch at a position. It goes into the journal alone, which becomes a table of RocksDB's. */
     void putBatch(long position, RecordBatch stored, boolean cached) {
         frame.putBatch(Family.DATA.code(), position, stored.bytes(), stored.summedEnd());

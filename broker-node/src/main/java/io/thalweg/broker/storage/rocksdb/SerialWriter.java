@@ -150,12 +150,21 @@ final class SerialWriter implements AutoCloseable {
 
     /** Remembers a time that has passed. */
     void noteTime(long millis) {
-        note(StateRows.timeKey(), StateRows.number(millis));
+        noteClock(StateRows.timeKey(), StateRows.number(millis));
     }
 
     /** Remembers a clock that is in doubt. */
     void noteDoubt(DoubtedClock clock) {
-        note(StateRows.doubtKey(), StateRows.doubtValue(clock));
+        noteClock(StateRows.doubtKey(), StateRows.doubtValue(clock));
+    }
+
+    /** Every start writes these rows, even one that then fails, so they must not raise the directory's format. */
+    private void noteClock(byte[] key, byte[] value) {
+        synchronized (lock) {
+            Rows rows = writer.emptyRows();
+            rows.putUnpacked(Family.STATE, key, value);
+            database.writeKeepingFormat(rows);
+        }
     }
 
     /** Stores a row of the state family that belongs to no log. */
