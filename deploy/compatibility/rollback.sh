@@ -6,8 +6,12 @@ can_roll_back() { since 0.4.0; }
 # An earlier release cannot read what this build has written, and must say so.
 check_directory_is_marked() {
   quietly new local kill 1
-  ! old local start 1 >"$tmp/out" 2>&1 || fail "the release opened a directory that it cannot read"
-  grep -q NEWER_FORMAT "$cluster/broker-1/server.log" || fail "the release names no cause:" "$(cat "$tmp/out")"
+  # 0.1.0 starts nothing while it takes the killed process for a running broker.
+  await "the release rejects the directory" release_rejects_directory
+}
+
+release_rejects_directory() {
+  ! old local start 1 >"$tmp/out" 2>&1 && grep -q NEWER_FORMAT "$cluster/broker-1/server.log"
 }
 
 # The start fails after the store is recovered. It uses a copy, so the upgrade still finds what the killed broker left.
