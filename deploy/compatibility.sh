@@ -16,6 +16,7 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/deploy/compatibility/cache.sh"
 . "$home/deploy/compatibility/releases.sh"
 . "$home/deploy/compatibility/builds.sh"
+. "$home/deploy/compatibility/commands.sh"
 . "$home/deploy/compatibility/clusters.sh"
 . "$home/deploy/compatibility/kcat.sh"
 . "$home/deploy/compatibility/applications.sh"
@@ -34,8 +35,11 @@ check_release() {
   local started=$SECONDS
   check_artifacts
   if since 0.3.0; then compile_applications; fi
+  start_command_server old "$released"
+  start_command_server new "$home"
   check_stored_data
   check_rolling_upgrade
+  stop_command_servers
   say "compatible with $release, checked in $((SECONDS - started)) s"
 }
 
@@ -57,6 +61,7 @@ scratch=$(mktemp -d)
 cleanup() {
   local status=$?
   trap - EXIT INT TERM
+  stop_command_servers
   stop_everything "$status"
   rm -rf "$scratch"
   exit "$status"

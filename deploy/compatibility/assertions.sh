@@ -25,7 +25,7 @@ equal() { # WHAT EXPECTED ACTUAL
   [ "$2" = "$3" ] || fail "unexpected $1: expected '$2', but got '$3'"
 }
 
-# Repeats a command until it succeeds. Most commands start a JVM, so a shorter pause would slow down what they wait for.
+# Repeats a command until it succeeds.
 await() { # WHAT COMMAND...
   local deadline=$((SECONDS + timeout_seconds))
   until "${@:2}"; do
@@ -43,7 +43,7 @@ await_output() { # WHAT EXPECTED COMMAND...
   done
 }
 
-# Runs independent steps at the same time, each with its own $tmp. Most of a step is the start of JVMs, one at a time.
+# Runs independent steps at the same time, each with its own $tmp.
 together() { # FUNCTION...
   local step pid pids=() status=0 others=${#background[@]}
   for step in "$@"; do

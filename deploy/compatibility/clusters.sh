@@ -1,5 +1,5 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
-# Runs the commands of both builds, and starts and stops local clusters.
+# Starts and stops local clusters.
 
 # The directory of the running cluster, and the processes that run in the background.
 cluster=
@@ -8,30 +8,6 @@ background=()
 # The build that checks queues and transactions, and the suffix of their names. A rollback sets both for a second round.
 checker=new
 round=
-
-launch() { # LAUNCHER COMMAND...
-  case "$2 ${3:-}" in
-    # These brokers do not run long enough to benefit from the optimizing compiler.
-    local\ *) THALWEG_JAVA_OPTS="-XX:TieredStopAtLevel=1 $quick_tiering ${THALWEG_JAVA_OPTS:-}" "$@" --dir "$cluster" ;;
-    'backup verify') "$@" ;;
-    *) "$@" --timeout "${timeout_seconds}s" ;;
-  esac
-}
-
-# The command line of the release, and that of this build. The user's own profile must not apply to either.
-old() {
-  if since 0.2.0; then local -x THALWEG_PROFILE=${profile:-none}; fi
-  launch "$released/deploy/bin/thalweg" "$@"
-}
-new() { THALWEG_PROFILE=${profile:-none} launch "$home/deploy/bin/thalweg" "$@"; }
-
-# Runs a command and archives the classes that it loads, which halves the start time of later commands.
-archiving() { # FILE COMMAND...
-  [ ! -f "$1" ] || { "${@:2}"; return; }
-  THALWEG_JAVA_OPTS="-XX:ArchiveClassesAtExit=$1.$$ -Xlog:disable" "${@:2}" || return
-  # Another run must never see half an archive.
-  [ ! -f "$1.$$" ] || mv -f "$1.$$" "$1"
-}
 
 # With --base-port 0, another cluster could take the ports of a broker while it is being upgraded. These ranges are above
 # those of the other tests and Linux's ephemeral ports, and descriptor 8 holds a lock on one until the cluster is down.

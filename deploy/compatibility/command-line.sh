@@ -57,6 +57,7 @@ check_on_new_client() {
 }
 
 check_command_line() {
+  local own_process=yes
   together check_on_released_client check_on_new_client
   passed "the released command line works with this build's brokers, and on this build's client library"
 }

@@ -9,7 +9,7 @@ check_transactions_are_refused() {
 
 # Before 0.3.0, --until-end waits for open transactions.
 read_through_abort() {
-  old consume ledger --until-end >"$work/ledger" 2>"$work/ledger.err" &
+  own_process=yes old consume ledger --until-end >"$work/ledger" 2>"$work/ledger.err" &
   background=($!)
   await "the released client has read up to the open transaction" grep -q second "$work/ledger"
   quietly new transaction abort ledger

@@ -1,0 +1,72 @@
+# shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
+# Runs the command line of the release (old), and that of this build (new).
+# A check needs hundreds of commands, and each start of a JVM costs 1.5 s of CPU time. Commands that only write or read
+# sample data therefore share one JVM per build. Brokers, the load and the commands of command-line.sh are processes.
+
+# If set, the release's commands run as processes, through its launcher.
+own_process=
+
+start_command_server() { # BUILD HOME
+  mkfifo "$work/$1.calls"
+  "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable -Dfile.encoding=UTF-8 \
+    -XX:SharedArchiveFile="$2/$lib/../classes.jsa" -cp "$2/$lib/*" "$home/deploy/compatibility/CommandServer.java" \
+    <>"$work/$1.calls" >"$work/$1.log" 2>&1 &
+  say $! >"$scratch/$1.server"
+}
+
+stop_command_servers() {
+  local file
+  for file in "$scratch"/*.server; do
+    [ -f "$file" ] || continue
+    kill "$(<"$file")" 2>/dev/null || true
+    rm "$file"
+  done
+}
+
+# Prints the output when the command has ended.
+call_server() { # BUILD COMMAND...
+  local call status
+  call=$(mktemp -d "$work/call.XXXXXX")
+  printf '%s\0' "$THALWEG_BOOTSTRAP" "${profile:-none}" "${@:2}" >"$call/words"
+  case "$2 ${3:-}" in produce\ * | 'schema register') cat ;; esac >"$call/in"
+  # Brokers receive a change of the metadata one after another, and the checks assume the pace of a shell script.
+  [[ $THALWEG_BOOTSTRAP != *,* ]] || sleep 0.5
+  mkfifo "$call/status"
+  {
+    say "$call" 1<>"$work/$1.calls"
+    until read -r -t 30 status; do
+      kill -0 "$(<"$scratch/$1.server")" 2>/dev/null || fail "the command line of the $1 build has crashed:" "$(cat "$work/$1.log")"
+    done
+  } <>"$call/status"
+  cat "$call/out"
+  cat "$call/err" >&2
+  rm -r "$call"
+  return "$status"
+}
+
+launch() { # BUILD HOME COMMAND...
+  local launcher=$2/deploy/bin/thalweg runner=(call_server "$1")
+  [ "$1" = new ] || [ -z "$own_process" ] || runner=("$launcher")
+  case "$3 ${4:-}" in
+    # These brokers do not run long enough to benefit from the optimizing compiler.
+    local\ *) THALWEG_JAVA_OPTS="-XX:TieredStopAtLevel=1 $quick_tiering ${THALWEG_JAVA_OPTS:-}" "$launcher" "${@:3}" --dir "$cluster" ;;
+    'backup verify') "${runner[@]}" "${@:3}" ;;
+    *) "${runner[@]}" "${@:3}" --timeout "${timeout_seconds}s" ;;
+  esac
+}
+
+# The user's own profile must not apply to either build.
+old() {
+  if since 0.2.0; then local -x THALWEG_PROFILE=${profile:-none}; fi
+  launch old "$released" "$@"
+}
+new() { THALWEG_PROFILE=${profile:-none} launch new "$home" "$@"; }
+
+# Runs a command and archives the classes that it loads, which halves the start time of later commands.
+archiving() { # FILE COMMAND...
+  local own_process=yes
+  [ ! -f "$1" ] || { "${@:2}"; return; }
+  THALWEG_JAVA_OPTS="-XX:ArchiveClassesAtExit=$1.$$ -Xlog:disable" "${@:2}" || return
+  # Another run must never see half an archive.
+  [ ! -f "$1.$$" ] || mv -f "$1.$$" "$1"
+}
