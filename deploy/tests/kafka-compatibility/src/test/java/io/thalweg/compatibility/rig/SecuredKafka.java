@@ -37,6 +37,8 @@ public final class SecuredKafka implements AutoCloseable {
             log.cleaner.backoff.ms=100
             log.cleaner.dedupe.buffer.size=4000000
             log.initial.task.delay.ms=0
+            # After a SIGKILL, Kafka has forgotten each DeleteRecords since this checkpoint.
+            log.flush.start.offset.checkpoint.interval.ms=500
             broker.heartbeat.interval.ms=500
             broker.session.timeout.ms=4000
             offsets.topic.replication.factor=1
