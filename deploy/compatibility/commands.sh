@@ -57,7 +57,12 @@ launch() { # BUILD HOME COMMAND...
 
 # The user's own profile must not apply to either build.
 old() {
-  if since 0.2.0; then local -x THALWEG_PROFILE=${profile:-none}; fi
+  if since 0.2.0; then
+    local -x THALWEG_PROFILE=${profile:-none}
+  elif [ "$1" != local ] && [ -z "$own_process" ]; then
+    # 0.1.0 reads THALWEG_BOOTSTRAP from its process, which is the shared JVM.
+    set -- "$@" --bootstrap "$THALWEG_BOOTSTRAP"
+  fi
   launch old "$released" "$@"
 }
 new() { THALWEG_PROFILE=${profile:-none} launch new "$home" "$@"; }
