@@ -144,7 +144,9 @@ final class Queues {
     private void checkRestoredProgress() {
         checkRestored();
         Cluster.expect(
-                "jobs of " + queue, List.of("behind-locked", "locked", "retried", "soon"), List.copyOf(received.keySet()));
+                "jobs of " + queue,
+                List.of("behind-locked", "locked", "retried", "soon"),
+                List.copyOf(received.keySet()));
         Cluster.expect("attempt of the retried job of " + queue, 3, received.get("retried").getAttempt());
     }
 
