@@ -32,7 +32,6 @@ public final class QueueConditions {
 
     private static final int REPORTED_ATTEMPTS = 3;
 
-    private static final Risk LOSS = new Risk(true, "has unfinished records in it, which the change would remove");
     private static final Risk POSSIBLE_LOSS = new Risk(
             false, "has unfinished records in it, which the new retention may remove before they are finished");
 
@@ -93,9 +92,10 @@ public final class QueueConditions {
             risks.add(new Risk(false, "has schedule=timestamp, and LogAppendTime makes every new record due at once"));
         }
         if (figures.backlog() > 0 && startsCompaction(before, after)) {
-            risks.add(LOSS);
+            risks.add(loss("compaction (cleanup.policy)"));
         } else if (figures.backlog() > 0 && maxAgeMillis(after) < maxAgeMillis(before)) {
-            risks.addAll(limitRisks(maxAgeMillis(after), neededMillis(before, figures), safeMillis(settings, figures)));
+            risks.addAll(limitRisks(
+                    "retention.ms", maxAgeMillis(after), neededMillis(before, figures), safeMillis(settings, figures)));
         }
         return risks;
     }
@@ -104,12 +104,17 @@ public final class QueueConditions {
     static List<Risk> sizeRisks(Topic after, OptionalLong backlogBytes) {
         return backlogBytes.isEmpty()
                 ? List.of(POSSIBLE_LOSS)
-                : limitRisks(maxBytes(after), backlogBytes.getAsLong(), 2 * backlogBytes.getAsLong());
+                : limitRisks(
+                        "retention.bytes", maxBytes(after), backlogBytes.getAsLong(), 2 * backlogBytes.getAsLong());
     }
 
-    private static List<Risk> limitRisks(long limit, long needed, long safe) {
+    private static Risk loss(String cause) {
+        return new Risk(true, "has unfinished records in it, which " + cause + " would remove");
+    }
+
+    private static List<Risk> limitRisks(String setting, long limit, long needed, long safe) {
         if (limit < needed) {
-            return List.of(LOSS);
+            return List.of(loss(setting + " below " + needed));
         }
         return limit < safe ? List.of(POSSIBLE_LOSS) : List.of();
     }

@@ -150,7 +150,7 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<C
                 throw rejection(topic, deletes, risk);
             }
             warnings.add(
-                    "Topic " + topic + (risk.rejects() ? " is changed by force, although " : ": ") + risk.text() + ".");
+                    "Topic " + topic + (risk.rejects() ? ": allowed by force, although " : ": ") + risk.text() + ".");
         }
         if (incomplete) {
             warnings.add(unchecked(topic));

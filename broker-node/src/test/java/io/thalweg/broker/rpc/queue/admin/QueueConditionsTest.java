@@ -100,6 +100,7 @@ final class QueueConditionsTest {
 
         assertThat(result("retention.ms", "90m")).isEqualTo(Result.WARNED);
         assertThat(result("retention.ms", "1h")).isEqualTo(Result.REJECTED);
+        assertThatThrownBy(check("retention.ms", "1h", false)::join).hasMessageContaining("retention.ms below 3660000");
     }
 
     @Test
