@@ -3,8 +3,11 @@
 
 image_name() { tar -xOf "$1" manifest.json | sed -n 's/.*"RepoTags": *\[ *"\([^"]*\)".*/\1/p'; }
 
+# node.sh changes HOME, so the run on the node inherits the user's cache directory.
+export USER_CACHE_HOME=${USER_CACHE_HOME:-${XDG_CACHE_HOME:-$HOME/.cache}}
+
 # Prints the directory in which deploy/compatibility.sh builds a release.
-released() { "$home/deploy/compatibility.sh" --directory "$1"; } # VERSION
+released() { XDG_CACHE_HOME=$USER_CACHE_HOME "$home/deploy/compatibility.sh" --directory "$1"; } # VERSION
 
 build_kcat_image() { # FILE
   local root=$1.root programs library
