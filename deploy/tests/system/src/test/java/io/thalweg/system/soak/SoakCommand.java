@@ -111,6 +111,7 @@ final class SoakCommand implements Callable<Integer> {
         if (sound && !keep) {
             Folders.delete(folder);
         }
+        say(sound ? "passed" : "FAILED; the brokers' logs are in " + folder);
         return sound ? 0 : 1;
     }
 
