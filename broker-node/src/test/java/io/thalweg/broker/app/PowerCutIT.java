@@ -65,7 +65,7 @@ class PowerCutIT {
     }
 
     private static List<String> produce(TestCluster cluster, String topic, int count) {
-        cluster.awaitServed(topic);
+        cluster.awaitPreferredLeaders(topic);
         List<String> values = new ArrayList<>();
         for (int i = 0; i < count; i++) {
             String value = topic + "-" + i;

@@ -198,6 +198,17 @@ public final class TestCluster implements AutoCloseable {
         });
     }
 
+    /**
+     * Like {@link #awaitServed}, while all brokers run. A restarted broker gets its partitions back after some seconds,
+     * which would fail a request that does not follow the leader.
+     */
+    public void awaitPreferredLeaders(String topic) {
+        soon(() -> running.forEach(id -> assertThat(
+                        new RawClient(channel(id)).metadata(topic).getTopics(0).getPartitionsList())
+                .allMatch(partition -> partition.getLeader() == partition.getReplicas(0))));
+        awaitServed(topic);
+    }
+
     /** Returns as soon as the check throws nothing. */
     public static void soon(ThrowingRunnable check) {
         await().pollDelay(Duration.ZERO)

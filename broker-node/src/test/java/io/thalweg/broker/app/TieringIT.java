@@ -79,6 +79,7 @@ final class TieringIT {
 
     @Test
     void shouldMoveEarlierRecordsAndServeThemAfterAFailoverAndARestart() throws IOException {
+        cluster.awaitPreferredLeaders("earlier");
         awaitOnlyInBucket("earlier", 40);
         assertValues("earlier", 0, 40);
 
@@ -94,7 +95,7 @@ final class TieringIT {
 
         IntStream.rangeClosed(1, 3).filter(id -> id != killed).forEach(cluster::kill);
         cluster.startAllAgain();
-        cluster.awaitServed("earlier");
+        cluster.awaitPreferredLeaders("earlier");
 
         assertThat(logStart("earlier")).isZero();
         assertValues("earlier", 0, 120);
@@ -234,7 +235,7 @@ final class TieringIT {
 
     private void create(String topic) {
         client().createTopic(topic, 1, 3, Map.of("local.retention.ms", "0"));
-        cluster.awaitServed(topic);
+        cluster.awaitPreferredLeaders(topic);
     }
 
     private void alter(String topic, String setting, long value) {

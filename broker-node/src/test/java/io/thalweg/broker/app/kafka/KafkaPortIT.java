@@ -112,6 +112,7 @@ final class KafkaPortIT {
             assertThat(poll(consumer, 1)).containsExactly("2:c");
             assertThat(consumer.endOffsets(all)).containsEntry(partition, consumer.position(partition));
 
+            cluster.brokers().awaitPreferredLeaders("ends");
             assertThat(endOfEpoch("ends", firstEpoch)).isEqualTo(2);
 
             consumer.seek(partition, 1_000);
