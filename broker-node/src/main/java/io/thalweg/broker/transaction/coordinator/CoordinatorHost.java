@@ -17,7 +17,7 @@ public interface CoordinatorHost {
     /** Milliseconds of a monotonic clock, for timeouts. */
     long steadyMillis();
 
-    /** Milliseconds since the epoch, for start times and for the expiry of idle ids. */
+    /** Milliseconds since the epoch, for start times, the age of restored transactions, and the expiry of idle ids. */
     long wallMillis();
 
     /**

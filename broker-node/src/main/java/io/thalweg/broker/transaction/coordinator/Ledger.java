@@ -42,17 +42,36 @@ final class Ledger {
         this.markers = new MarkerDelivery(host, rules, this::onMarkerStored);
     }
 
-    /** Starts the timeouts and sends the markers of the restored transactions. */
+    /** Resumes the timeouts and sends the markers of the restored transactions. */
     void start() {
         ids.start();
+        var draft = new DecisionDraft();
         for (Transaction transaction : List.copyOf(transactions.all())) {
             if (transaction.state == TransactionState.OPEN) {
-                transaction.deadlineMillis = host.steadyMillis() + transaction.owner.timeoutMillis;
+                resumeTimeout(transaction, draft);
             } else {
                 transaction.unmarked.addAll(transaction.participants);
                 sendMarkers(transaction);
             }
         }
+        if (draft.hasRows()) {
+            submit(draft);
+        }
+    }
+
+    /**
+     * Converts the stored start time to a deadline of this broker's steady clock. A start time in the future is
+     * replaced in the row too, or every later coordinator would grant the full timeout again.
+     */
+    private void resumeTimeout(Transaction transaction, DecisionDraft draft) {
+        long wallMillis = host.wallMillis();
+        if (transaction.startTimeMillis > wallMillis) {
+            transaction.startTimeMillis = wallMillis;
+            draft.row(TransactionRows.of(transaction));
+            draft.useReserve();
+        }
+        long elapsedMillis = wallMillis - transaction.startTimeMillis;
+        transaction.deadlineMillis = host.steadyMillis() + transaction.owner.timeoutMillis - elapsedMillis;
     }
 
     void onTick() {

@@ -12,7 +12,6 @@ final class Transaction {
 
     final IdState owner;
     final TransactionRef ref;
-    final long startTimeMillis;
     final Set<PartitionId> participants = new LinkedHashSet<>();
     /** From the decision on, the participants that are not known to have the marker. Not stored. */
     final Set<PartitionId> unmarked = new LinkedHashSet<>();
@@ -21,7 +20,9 @@ final class Transaction {
     TransactionState state = TransactionState.OPEN;
     /** Whether the client has added partitions itself, and therefore expects to keep its epoch. */
     boolean versionOne;
-    /** By the steady clock. Not stored: a new coordinator starts the timeout again. */
+    /** By the wall clock. A new coordinator lowers a start time that is in its future. */
+    long startTimeMillis;
+    /** By the steady clock. Not stored: a new coordinator derives the deadline from the start time. */
     long deadlineMillis;
 
     Transaction(IdState owner, TransactionRef ref, long startTimeMillis) {

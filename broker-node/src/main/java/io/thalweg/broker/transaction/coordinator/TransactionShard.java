@@ -60,8 +60,8 @@ public final class TransactionShard {
     }
 
     /**
-     * Begins the term: sends the markers that may be missing, and starts the timeouts again, because an early abort
-     * would lose the data of a producer that waits for a checkpoint.
+     * Begins the term: sends the markers that may be missing, and resumes the timeouts. The first tick aborts the
+     * transactions that are overdue.
      *
      * @param recoveryEpoch as for {@link #onRecovery}
      * @param firstConnection the lowest number that a connection has if it is accepted from this moment on

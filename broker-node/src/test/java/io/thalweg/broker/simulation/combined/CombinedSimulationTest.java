@@ -37,7 +37,7 @@ final class CombinedSimulationTest {
     @ParameterizedTest
     @EnumSource(names = {"LEASE_WITHOUT_ROWS", "AWAIT_EARLIER_ROWS"})
     void shouldNeedEachRuleForResponsesWithoutRows(CoordinatorRules.Rule rule) {
-        int knownSeed = rule == CoordinatorRules.Rule.LEASE_WITHOUT_ROWS ? 456 : 1;
+        int knownSeed = rule == CoordinatorRules.Rule.LEASE_WITHOUT_ROWS ? 1302 : 1;
         seeds(CoordinatorRules.without(rule)).expectViolation(rule, "G2", knownSeed);
     }
 

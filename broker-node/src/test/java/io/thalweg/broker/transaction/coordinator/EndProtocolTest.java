@@ -209,21 +209,6 @@ final class EndProtocolTest {
     }
 
     @Test
-    void shouldStartTheTimeoutAgainAfterAFailoverAndIgnoreTheWallClock() {
-        coordinator.write(first, A);
-        long startTimeMillis = coordinator.describe().startTimeMillis();
-        coordinator.pass(TIMEOUT_MILLIS - 1);
-        coordinator.failOver();
-        coordinator.host.wallOffsetMillis += 2 * TransactionLimits.IDLE_MILLIS;
-
-        coordinator.pass(TIMEOUT_MILLIS - 1);
-        assertThat(coordinator.describe().startTimeMillis()).isEqualTo(startTimeMillis);
-        coordinator.pass(1);
-
-        assertThat(coordinator.describe().state()).isEqualTo(TransactionState.ABORTING);
-    }
-
-    @Test
     void shouldAbortOnlyTheTransactionThatAnOperatorNames() {
         coordinator.write(first, A);
         var other = new Response<Boolean>();
