@@ -4,6 +4,7 @@ import static io.thalweg.broker.app.RawTransactions.reason;
 import static io.thalweg.broker.app.RawTransactions.retried;
 import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import com.google.protobuf.ByteString;
 import io.thalweg.proto.v1.AbortTransactionRequest;
@@ -28,9 +29,11 @@ import java.io.InputStream;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.MethodOrderer;
 import org.junit.jupiter.api.Order;
@@ -46,6 +49,7 @@ import org.junit.jupiter.api.io.TempDir;
 @TestMethodOrder(MethodOrderer.OrderAnnotation.class)
 final class TransactionsIT {
     private static final int PARTITIONS = 3;
+    private static final Duration ABANDONED_TIMEOUT = Duration.ofSeconds(12);
 
     private final TestCluster cluster;
     private final List<Integer> running = new ArrayList<>(List.of(1, 2, 3));
@@ -206,9 +210,16 @@ final class TransactionsIT {
         int victim = before.coordinator();
         assertThat(client().metadata("killed").getTopics(0).getPartitionsList())
                 .anyMatch(partition -> partition.getLeader() == victim);
+        abandonTransaction(victim, "abandoned");
 
+        long killedNanos = System.nanoTime();
         cluster.kill(victim);
         running.remove(Integer.valueOf(victim));
+
+        soon(() -> assertThat(values("abandoned", 0)).containsExactly("plain"));
+        assertThat(Duration.ofNanos(System.nanoTime() - killedNanos))
+                .as("the new coordinator does not restart the timeout")
+                .isLessThan(ABANDONED_TIMEOUT);
 
         RawTransactions after = producer("killed");
         for (int partition = 0; partition < PARTITIONS; partition++) {
@@ -217,6 +228,22 @@ final class TransactionsIT {
         after.end(kept, true);
         producer("killed-too").end(dropped, false);
         awaitInAll("killed", "kept", "after");
+    }
+
+    /** Leaves a transaction open in front of a plain record, and returns after half of its timeout. */
+    private void abandonTransaction(int coordinator, String topic) {
+        client().createTopic(topic, 1, 3);
+        cluster.awaitServed(topic);
+        RawTransactions producer = IntStream.range(0, 200)
+                .mapToObj(index -> producer(topic + "-" + index))
+                .filter(candidate -> candidate.coordinator() == coordinator)
+                .findFirst()
+                .orElseThrow();
+        producer.send(producer.init((int) ABANDONED_TIMEOUT.toMillis()), topic, 0, 0, "abandoned");
+        long halfwayNanos = System.nanoTime() + ABANDONED_TIMEOUT.toNanos() / 2;
+        leader(topic, 0).produce(topic, 0, "plain");
+        assertThat(values(topic, 0)).isEmpty();
+        await().atMost(Duration.ofMinutes(1)).until(() -> System.nanoTime() - halfwayNanos >= 0);
     }
 
     private RawClient client() {

@@ -110,7 +110,7 @@ public final class CoordinatorLog {
         return former;
     }
 
-    void failOver() {
+    public void failOver() {
         CoordinatorProcess former = leader();
         if (!former.isLeased()) {
             return;

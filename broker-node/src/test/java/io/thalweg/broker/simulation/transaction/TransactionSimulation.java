@@ -45,7 +45,7 @@ public final class TransactionSimulation implements Workload {
     private TransactionSimulation(SimCluster cluster, Set<ParticipantRule> brokenRules, Set<Assumption> dropped) {
         this.cluster = cluster;
         world = new World(cluster, brokenRules, dropped);
-        cluster.transactionPorts = world.ports();
+        cluster.transactionPorts = world.ports(cluster::wallMillis);
         cluster.topics.apply(SimTopics.creation(World.INPUT.topic(), World.INPUT_NAME, 1, Map.of()));
     }
 

@@ -7,7 +7,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
-/** Transactions keep T1 to T7, L4 and L6. {@link Seeds} describes the options. */
+/** Transactions keep T1 to T7, L4, L6 and L9. {@link Seeds} describes the options. */
 @Tag("simulator")
 final class TransactionSimulationTest {
     private final Seeds seeds = TransactionSimulation.seeds(CoordinatorRules.ALL, Set.of(), Set.of());
@@ -15,6 +15,11 @@ final class TransactionSimulationTest {
     @Test
     void shouldKeepEveryInvariantUnderFaults() {
         seeds.explore(250, Situation.values(), CoordinatorSituation.values());
+    }
+
+    @Test
+    void shouldAbortAnAbandonedTransactionOnTimeWhileCoordinatorsChange() {
+        AbandonedTransaction.seeds().explore(25);
     }
 
     @Test

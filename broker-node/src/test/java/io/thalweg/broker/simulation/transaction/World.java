@@ -24,6 +24,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /** What all parts of one run share: time, the network, the servers, and the rules in force. */
 final class World {
@@ -84,8 +85,8 @@ final class World {
         return ++lastId;
     }
 
-    TransactionPorts ports() {
-        return new TransactionPorts(this::writeMarker, this::enlist, this::producerId, cluster::wallMillis, limits);
+    TransactionPorts ports(LongSupplier wallMillis) {
+        return new TransactionPorts(this::writeMarker, this::enlist, this::producerId, wallMillis, limits);
     }
 
     private CompletableFuture<Long> producerId() {
