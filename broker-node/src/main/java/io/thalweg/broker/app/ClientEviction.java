@@ -4,9 +4,11 @@ import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Partition;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -27,15 +29,18 @@ final class ClientEviction {
     private final BrokerId self;
     private final ImageView view;
     private final LongSupplier appliedIndex;
+    private final BooleanSupplier starved;
     private final Runnable disconnectAll;
     private ClusterImage previous;
     /** The index that the loops must have applied at the next check, or 0. */
     private long dueIndex;
 
-    ClientEviction(BrokerId self, ImageView view, LongSupplier appliedIndex, Runnable disconnectAll) {
+    ClientEviction(
+            BrokerId self, ImageView view, LongSupplier appliedIndex, BooleanSupplier starved, Runnable disconnectAll) {
         this.self = self;
         this.view = view;
         this.appliedIndex = appliedIndex;
+        this.starved = starved;
         this.disconnectAll = disconnectAll;
         this.previous = view.image();
     }
@@ -47,6 +52,10 @@ final class ClientEviction {
     void check() {
         ClusterImage image = view.image();
         if (appliedIndex.getAsLong() < dueIndex) {
+            if (starved.getAsBoolean() && !hasStalledDisk(image)) {
+                // The loops are only late, and reconnecting clients would delay them further.
+                return;
+            }
             dueIndex = 0;
             disconnectAll.run();
             LOG.warn("Closed all client connections, so that clients move to the new leaders: this broker is degraded,"
@@ -63,6 +72,11 @@ final class ClientEviction {
     private boolean isDegraded(ClusterImage image) {
         Broker broker = image.broker(self);
         return broker != null && broker.degraded();
+    }
+
+    private boolean hasStalledDisk(ClusterImage image) {
+        Broker broker = image.broker(self);
+        return broker != null && broker.degradation().cause() == Degradation.Cause.STALLED_DISK;
     }
 
     private boolean lostLeadership(ClusterImage image) {

@@ -241,7 +241,10 @@ final class ClientServices {
                 new TopicRules(planning(), this::topicGuard),
                 new AdminEndpoint.PeerWork(sources.membership().channels(), sources.tierEnabler()),
                 new LocalSignals(
-                        sources.membership()::diskDelayMillis, authorization.activity(), statistics.tier()::warnings),
+                        sources.membership()::diskDelayMillis,
+                        sources.membership().cpu()::isLasting,
+                        authorization.activity(),
+                        statistics.tier()::warnings),
                 sources.metadataLeader(),
                 new AdminEndpoint.Settings(listenerName, sources.consumerSessionMillis()));
     }

@@ -146,6 +146,10 @@ final class Listeners {
         return dialler;
     }
 
+    EventLoops peerLoops() {
+        return peers.loops();
+    }
+
     /** How the voter reaches the others. */
     VoterNetwork voterNetwork() {
         return new VoterNetwork(peer -> dialler.builder(peer).build(), tls.raft());

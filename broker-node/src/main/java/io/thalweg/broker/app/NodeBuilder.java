@@ -11,6 +11,7 @@ import io.thalweg.broker.credential.CredentialFiles;
 import io.thalweg.broker.membership.MetadataSession;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.membership.Watchdog;
+import io.thalweg.broker.metrics.CpuWait;
 import io.thalweg.broker.metrics.DirectMemory;
 import io.thalweg.broker.metrics.ImageMeters;
 import io.thalweg.broker.metrics.LaneMeters;
@@ -165,10 +166,13 @@ final class NodeBuilder {
         NodePorts bound = boundPorts(clientPort, peerPort, httpPort);
 
         // The session starts last, because it tells the cluster where this broker listens.
-        MetadataSession session = createSession(membership, runtime, events, registration(listeners, bound, voter));
+        Watchdog watchdog = startWatchdog(membership, listeners, voter);
+        MetadataSession session =
+                createSession(membership, runtime, events, watchdog, registration(listeners, bound, voter));
         events.connect(session, producerIds);
         admitClientsWhenServing(clientPort);
-        new ClientEviction(self, view, events::appliedIndex, clientPort::disconnectAll).start(timer);
+        new ClientEviction(self, view, events::appliedIndex, membership.cpu()::isStarved, clientPort::disconnectAll)
+                .start(timer);
         membership.startUpkeep(state, view, events, voter);
         NodeRereplication.start(settings.repair(), sources, statistics, state, threads, clock);
         startSession(session, voter);
@@ -434,22 +438,36 @@ final class NodeBuilder {
     }
 
     private MetadataSession createSession(
-            NodeMembership membership, BrokerRuntime runtime, SessionEvents events, BrokerRegistration registration) {
+            NodeMembership membership,
+            BrokerRuntime runtime,
+            SessionEvents events,
+            Watchdog watchdog,
+            BrokerRegistration registration) {
         ImageMeters.register(
                 metrics, () -> view.image().index(), events::appliedIndex, events.offline(), events.underReplicated());
-        NodeHeartbeat heartbeat = new NodeHeartbeat(events, storage, view, self, startWatchdog(membership));
+        NodeHeartbeat heartbeat = new NodeHeartbeat(events, storage, view, self, watchdog);
         MetadataSession session = membership.session(registration, events, heartbeat, runtime.access()::replica);
         return assembly.add("session", session, session::close);
     }
 
-    private Watchdog startWatchdog(NodeMembership membership) {
+    private Watchdog startWatchdog(NodeMembership membership, Listeners listeners, MetadataNode voter) {
         DiskProbe file = new DiskProbe(settings.node().dataDirectory());
         assembly.add("disk probe", file, file::close);
-        var probes = new NodeProbes(file, threads.pool("disk-probe", 1), storage.store(), membership.channels());
+        var probes = new NodeProbes(
+                file, threads.pool("disk-probe", 1), storage.store(), membership.channels(), listeners.peerLoops());
         var watchdog = new Watchdog(
-                self, probes, () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong()));
-        ScheduledExecutorService timer = threads.timer("watchdog");
-        timer.scheduleWithFixedDelay(() -> watchdog.tick(view.image()), 0, Watchdog.TICK_MILLIS, TimeUnit.MILLISECONDS);
+                self,
+                probes,
+                membership.cpu(),
+                () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong()));
+        Runnable tick = () -> {
+            watchdog.tick(view.image());
+            if (watchdog.vitals().starved()) {
+                voter.onStarved();
+            }
+        };
+        threads.timer("watchdog").scheduleWithFixedDelay(tick, 0, Watchdog.TICK_MILLIS, TimeUnit.MILLISECONDS);
+        CpuWait.register(metrics, membership.cpu()::isStarved);
         RoomMeters.diskDelay(metrics, () -> watchdog.vitals().diskMillis());
         return watchdog;
     }

@@ -3,6 +3,7 @@ package io.thalweg.broker.app;
 import io.thalweg.broker.config.QuorumSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.VoterSettings;
+import io.thalweg.broker.membership.CpuShortage;
 import io.thalweg.broker.membership.EvidenceSource;
 import io.thalweg.broker.membership.HeartbeatSource;
 import io.thalweg.broker.membership.MembershipListener;
@@ -46,6 +47,7 @@ final class NodeMembership {
     private final VoterCalls voterCalls;
     private final SplittableRandom random;
     private final List<Endpoint> known;
+    private final CpuShortage cpu = new CpuShortage();
     private volatile Supplier<Vitals> vitals = () -> Vitals.NONE;
 
     /**
@@ -98,6 +100,10 @@ final class NodeMembership {
     /** The disk delay that the heartbeats report. */
     long diskDelayMillis() {
         return vitals.get().diskMillis();
+    }
+
+    CpuShortage cpu() {
+        return cpu;
     }
 
     VoterAccess voters() {

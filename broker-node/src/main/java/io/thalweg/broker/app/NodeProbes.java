@@ -1,6 +1,8 @@
 package io.thalweg.broker.app;
 
 import io.thalweg.broker.membership.Watchdog;
+import io.thalweg.broker.metrics.CpuWait;
+import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.VoterChannels;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.storage.folder.DiskProbe;
@@ -12,8 +14,9 @@ import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 
-/** Connects the {@link Watchdog} to this broker's disk and peers. */
-record NodeProbes(DiskProbe file, Executor diskThread, SyncObservingStore store, VoterChannels channels)
+/** Connects the {@link Watchdog} to this broker's disk, CPU and peers. */
+record NodeProbes(
+        DiskProbe file, Executor diskThread, SyncObservingStore store, VoterChannels channels, EventLoops peerLoops)
         implements Watchdog.Probes {
 
     private static final long PING_TIMEOUT_MILLIS = 5_000;
@@ -39,7 +42,17 @@ record NodeProbes(DiskProbe file, Executor diskThread, SyncObservingStore store,
     }
 
     @Override
+    public CompletableFuture<?> networkThreads() {
+        return peerLoops.drained();
+    }
+
+    @Override
     public long storeOperation() {
         return store.oldestOperation();
+    }
+
+    @Override
+    public long cpuWaitMillis() {
+        return CpuWait.millis();
     }
 }

@@ -97,6 +97,11 @@ final class SessionEvents implements MembershipListener {
     }
 
     @Override
+    public void onLeaderStarved() {
+        voter.onStarved();
+    }
+
+    @Override
     public void onRefused(VoterRefusal cause) {
         StartRefusal refusal = new StartRefusal(
                 "The cluster rejected this broker (" + cause.reason().name().replace("ERROR_REASON_", "") + ")",

@@ -2,6 +2,7 @@ package io.thalweg.broker.membership;
 
 import io.thalweg.metadata.model.Endpoint;
 import java.util.List;
+import java.util.Set;
 import java.util.random.RandomGenerator;
 import org.jspecify.annotations.Nullable;
 
@@ -15,15 +16,12 @@ final class LeaderSearch {
     private static final long SHORTEST_PAUSE_MILLIS = 20;
     private static final long LONGEST_PAUSE_MILLIS = 400;
 
-    private static final int ATTEMPTS_WITHOUT_SILENT_VOTER = 8;
-
     private List<Endpoint> voters;
     private final RandomGenerator random;
     private int position;
     private int failures;
     private int hints;
     private @Nullable Endpoint hint;
-    private @Nullable Endpoint silent;
 
     /** Starts the search at a random voter, so that brokers do not all ask the same one. */
     LeaderSearch(List<Endpoint> voters, RandomGenerator random) {
@@ -36,6 +34,16 @@ final class LeaderSearch {
     Endpoint next() {
         Endpoint hinted = hint;
         return hinted != null ? hinted : voters.get(position);
+    }
+
+    /** Returns the next voter that is not among the given ones, or null if there is none. */
+    @Nullable
+    Endpoint nextExcept(Set<Endpoint> asked) {
+        for (int skipped = 0; skipped < voters.size() && asked.contains(next()); skipped++) {
+            hint = null;
+            position = (position + 1) % voters.size();
+        }
+        return asked.contains(next()) ? null : next();
     }
 
     /** Others vote now. Whoever is asked at the moment is asked again before them. */
@@ -51,20 +59,9 @@ final class LeaderSearch {
         hint = leader;
     }
 
-    /**
-     * Skips a leader that has fallen silent in the next few attempts. The other voters name it until they elect a new
-     * one, and an attempt there would wait for its whole timeout.
-     */
-    void avoid(Endpoint leader) {
-        silent = voters.size() > 2 ? leader : null;
-    }
-
     /** The voter that was asked is not the leader, or does not answer; {@code leader} is its hint, if it had one. */
     void failed(@Nullable Endpoint leader) {
-        if (failures >= ATTEMPTS_WITHOUT_SILENT_VOTER) {
-            silent = null;
-        }
-        if (leader != null && !leader.equals(silent) && !leader.equals(next()) && hints < MOST_HINTS_IN_A_ROW) {
+        if (leader != null && !leader.equals(next()) && hints < MOST_HINTS_IN_A_ROW) {
             hints++;
             hint = leader;
             return;
@@ -73,9 +70,6 @@ final class LeaderSearch {
         hints = 0;
         failures++;
         position = (position + 1) % voters.size();
-        if (voters.get(position).equals(silent)) {
-            position = (position + 1) % voters.size();
-        }
     }
 
     /** The failures so far say nothing about the next attempts. */
@@ -85,7 +79,6 @@ final class LeaderSearch {
 
     /** The voter that was asked is the leader: ask it first from now on. */
     void succeeded() {
-        silent = null;
         Endpoint leader = next();
         hint = voters.contains(leader) ? null : leader;
         position = Math.max(0, voters.indexOf(leader));

@@ -18,6 +18,10 @@ public interface MembershipListener {
      * A session ended, or an attempt at one failed: the metadata leader may be dead. Called again until there is one.
      */
     void onNoSession();
+
+    /** The metadata leader is short of CPU time. Called for each heartbeat while that lasts. */
+    void onLeaderStarved();
+
     /**
      * The voters that the metadata log names now; called when a session begins and when they change. May write to the
      * disk.

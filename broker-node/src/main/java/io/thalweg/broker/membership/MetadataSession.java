@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.Starvation;
 import io.thalweg.metadata.model.Vitals;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.proto.v1.Beat;
@@ -36,7 +37,8 @@ import org.slf4j.LoggerFactory;
 /**
  * Keeps one session with the metadata leader for the life of the process: finds the leader, registers, follows the
  * feed, sends heartbeats at the interval and at once when the applied image index grows, and starts over when the
- * stream ends. All state belongs to the session's one-threaded executor; {@link #leased}, {@link #image} and
+ * stream ends. A silent session stays open until another one replaces it, because its leader may only have paused.
+ * All state belongs to the session's one-threaded executor; {@link #leased}, {@link #image} and
  * {@link #metadataLeader} may be read from any thread.
  */
 public final class MetadataSession implements AutoCloseable {
@@ -44,9 +46,6 @@ public final class MetadataSession implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(MetadataSession.class);
 
     private static final int MAX_HEARTBEATS_REMEMBERED = 64;
-    // A frozen voter never answers, a busy leader late: patience grows from attempt to attempt.
-    private static final long SHORTEST_OPENING_MILLIS = 1_500;
-    private static final long LONGEST_OPENING_MILLIS = 5_000;
     private static final int LOG_EVERY_FAILURES = 20;
 
     private final MembershipSettings settings;
@@ -58,7 +57,7 @@ public final class MetadataSession implements AutoCloseable {
     private final SecurityReport security;
     private final ScheduledExecutorService executor;
     private final ProcessClock clock;
-    private final LeaderSearch search;
+    private final SessionSearch search;
     private final ImageFeedReader feedReader;
 
     private volatile Lease lease = Lease.NONE;
@@ -68,12 +67,11 @@ public final class MetadataSession implements AutoCloseable {
 
     // Of the executor:
     private @Nullable Attempt current;
-    private @Nullable ScheduledFuture<?> pause;
     private BrokerEpoch registered = BrokerEpoch.NONE;
     private long firstIdInUseNanos;
     private boolean idWasInUse;
     private int failures;
-    private int unopened;
+    private long leaderSlackMillis;
     private boolean closed;
 
     /**
@@ -106,22 +104,29 @@ public final class MetadataSession implements AutoCloseable {
         this.security = new SecurityReport(settings.registration(), proposer);
         this.executor = executor;
         this.clock = clock;
-        this.search = new LeaderSearch(settings.voters(), random);
+        this.search = new SessionSearch(
+                new LeaderSearch(settings.voters(), random),
+                executor,
+                voter -> new Attempt(voter).open(),
+                this::slackMillis);
         this.image = ClusterImage.empty(settings.clusterId());
         this.feedReader = new ImageFeedReader(image);
     }
 
     /** Begins to look for the metadata leader. */
     public void start() {
-        executor.execute(this::connect);
+        executor.execute(() -> {
+            if (!closed) {
+                search.askNow();
+            }
+        });
     }
 
     /** A metadata leader is about to exist: the pauses of a search that has been in vain so far begin anew. */
     public void searchNow() {
         executor.execute(() -> {
-            search.shortenPauses();
-            if (pause != null && pause.cancel(false)) {
-                connect();
+            if (search.isRunning()) {
+                search.askNow();
             }
         });
     }
@@ -160,9 +165,8 @@ public final class MetadataSession implements AutoCloseable {
     public CompletableFuture<Void> leave() {
         executor.execute(() -> {
             Attempt attempt = current;
-            boolean open = attempt != null && attempt.epoch != 0 && !closed;
-            closed = true;
-            lease = Lease.NONE;
+            boolean open = attempt != null && !attempt.silent && !closed;
+            stop();
             if (attempt != null && open) {
                 attempt.channel.leave();
             } else {
@@ -176,8 +180,7 @@ public final class MetadataSession implements AutoCloseable {
     @Override
     public void close() {
         executor.execute(() -> {
-            closed = true;
-            lease = Lease.NONE;
+            stop();
             Attempt attempt = current;
             if (attempt != null) {
                 attempt.channel.cancel();
@@ -185,22 +188,17 @@ public final class MetadataSession implements AutoCloseable {
         });
     }
 
-    private void connect() {
-        if (closed) {
-            return;
-        }
-        Endpoint voter = search.next();
-        feedReader.onStream();
-        Attempt attempt = new Attempt(voter);
-        current = attempt;
-        attempt.open();
+    private void stop() {
+        closed = true;
+        lease = Lease.NONE;
+        search.stop();
+    }
+
+    private long slackMillis() {
+        return Math.max(leaderSlackMillis, heartbeats.vitals().starved() ? Starvation.SLACK_MILLIS : 0);
     }
 
     private void retry(VoterRefusal cause) {
-        current = null;
-        // The lease stays valid: this metadata leader and the next one both wait for it to expire.
-        metadataLeader = 0;
-        proposer.onLeader(null);
         if (closed) {
             left.complete(null);
             return;
@@ -213,13 +211,14 @@ public final class MetadataSession implements AutoCloseable {
         if (++failures % LOG_EVERY_FAILURES == 0) {
             LOG.info("no session yet: {}", cause.getMessage());
         }
-        search.failed(cause.leaderHint());
-        pause = executor.schedule(this::connect, search.pauseMillis(), TimeUnit.MILLISECONDS);
+        search.askNext(cause.leaderHint());
     }
 
     private void giveUp(VoterRefusal cause) {
-        closed = true;
-        lease = Lease.NONE;
+        stop();
+        if (current != null) {
+            current.channel.cancel();
+        }
         listener.onRefused(cause);
     }
 
@@ -257,13 +256,11 @@ public final class MetadataSession implements AutoCloseable {
             image = feedReader.image();
             listener.onImage(image, changes);
             security.onImage(image);
-            Attempt attempt = current;
-            if (!closed && attempt != null && isRemoved()) {
+            if (!closed && isRemoved()) {
                 BrokerId self = settings.registration().id();
                 String message = "broker " + self + " was removed from the cluster";
                 giveUp(new VoterRefusal(
                         ErrorReason.ERROR_REASON_BROKER_REMOVED, message, Map.of("broker", self.toString())));
-                attempt.channel.cancel();
             }
         }
     }
@@ -280,7 +277,7 @@ public final class MetadataSession implements AutoCloseable {
                         settings.voters().stream())
                 .distinct()
                 .toList();
-        search.voters(where);
+        search.onVoters(where);
         proposer.onVoters(where);
         listener.onVoters(voters);
     }
@@ -289,7 +286,8 @@ public final class MetadataSession implements AutoCloseable {
     private final class Attempt implements MetadataTransport.Handler {
 
         private final Endpoint voter;
-        private MetadataTransport.Channel channel = NoChannel.INSTANCE;
+        private final MetadataTransport.Channel channel;
+        private boolean silent;
         private long epoch;
         private long revocation;
         private long sessionTimeoutMillis;
@@ -300,12 +298,10 @@ public final class MetadataSession implements AutoCloseable {
 
         Attempt(Endpoint voter) {
             this.voter = voter;
+            this.channel = transport.openSession(voter, this);
         }
 
-        void open() {
-            channel = transport.openSession(voter, this);
-            long patience = Math.min(LONGEST_OPENING_MILLIS, SHORTEST_OPENING_MILLIS * (1 + unopened));
-            executor.schedule(this::giveUpUnlessOpened, patience, TimeUnit.MILLISECONDS);
+        MetadataTransport.Channel open() {
             // After the first registration, send the previous broker epoch: if the cluster no longer knows this
             // broker, it was removed, and must not be registered as a new one.
             BrokerRegistration life = registered.value() == 0
@@ -319,14 +315,20 @@ public final class MetadataSession implements AutoCloseable {
                             .setImageIndex(feedReader.image().index())
                             .setRegistration(registration))
                     .build());
+            return channel;
         }
 
         @Override
         public void onEvent(SessionEvent event) {
-            if (current != this) {
+            if (current != this && !(event.hasOpened() && search.onOpened(voter, channel))) {
                 return;
             }
             lastHeardNanos = clock.nanos().getAsLong();
+            if (silent) {
+                silent = false;
+                search.suspend();
+                heartbeat();
+            }
             switch (event.getEventCase()) {
                 case OPENED -> onOpened(event.getOpened());
                 case IMAGE -> publish(feedReader.onChunk(event.getImage()));
@@ -339,9 +341,15 @@ public final class MetadataSession implements AutoCloseable {
 
         private void onOpened(SessionOpened opened) {
             LOG.info("session with the metadata leader at {}, broker epoch {}", voter, opened.getBrokerEpoch());
-            search.succeeded();
+            Attempt replaced = current;
+            current = this;
+            if (replaced != null && replaced.silent) {
+                replaced.channel.cancel();
+            } else if (replaced != null) {
+                replaced.channel.withdraw();
+            }
+            feedReader.onStream();
             failures = 0;
-            unopened = 0;
             proposer.onLeader(voter);
             idWasInUse = false;
             epoch = opened.getBrokerEpoch();
@@ -360,6 +368,10 @@ public final class MetadataSession implements AutoCloseable {
 
         private void onHeartbeatAnswer(BeatAnswer answer) {
             metadataLeader = answer.getMetadataLeader();
+            leaderSlackMillis = answer.getStarved() ? Starvation.SLACK_MILLIS : 0;
+            if (answer.getStarved()) {
+                listener.onLeaderStarved();
+            }
             if (answer.hasVoters()) {
                 onVoters(VoterCodec.ofProto(answer.getVoters()));
             }
@@ -385,13 +397,6 @@ public final class MetadataSession implements AutoCloseable {
             }
         }
 
-        private void giveUpUnlessOpened() {
-            if (epoch == 0 && current == this) {
-                unopened++;
-                channel.cancel();
-            }
-        }
-
         /** After half a session timeout of silence, another voter is tried. */
         private boolean isSilent() {
             long now = clock.nanos().getAsLong();
@@ -401,7 +406,7 @@ public final class MetadataSession implements AutoCloseable {
                 lastHeardNanos = now;
             }
             lastCheckNanos = now;
-            return now - lastHeardNanos > timeout / 2;
+            return !sent.isEmpty() && now - lastHeardNanos > timeout / 2;
         }
 
         /**
@@ -417,12 +422,14 @@ public final class MetadataSession implements AutoCloseable {
         }
 
         void heartbeat() {
-            if (epoch == 0 || current != this || closed) {
+            if (silent || current != this || closed) {
                 return;
             }
             if (isSilent()) {
-                search.avoid(voter);
-                channel.cancel();
+                // Without heartbeats, a broker that can send but not receive is fenced.
+                silent = true;
+                metadataLeader = 0;
+                search.askNext(null);
                 return;
             }
             SentHeartbeat heartbeat = new SentHeartbeat(
@@ -441,6 +448,7 @@ public final class MetadataSession implements AutoCloseable {
                             .setSentNanos(heartbeat.nanos())
                             .setDiskDelayMillis(vitals.diskMillis())
                             .putAllLinkDelayMillis(vitals.linkMillis())
+                            .setStarved(vitals.starved())
                             .setRevocation(revocation)
                             .setLeaders(heartbeats.leaders()))
                     .build());
@@ -453,9 +461,16 @@ public final class MetadataSession implements AutoCloseable {
                 running.cancel(false);
             }
             if (current != this) {
+                if (search.onEnded(voter, channel) && search.isRunning()) {
+                    retry(cause);
+                }
                 return;
             }
-            if (epoch != 0 && cause.reason() != ErrorReason.ERROR_REASON_NOT_METADATA_LEADER) {
+            // The lease stays valid: this metadata leader and the next one both wait for it to expire.
+            current = null;
+            metadataLeader = 0;
+            proposer.onLeader(null);
+            if (cause.reason() != ErrorReason.ERROR_REASON_NOT_METADATA_LEADER) {
                 LOG.info("session with {} ended: {}", voter, cause.getMessage());
             }
             retry(cause);
@@ -464,23 +479,4 @@ public final class MetadataSession implements AutoCloseable {
 
     /** When a heartbeat was sent, on both clocks. */
     private record SentHeartbeat(long nanos, long wallMillis) {}
-
-    private enum NoChannel implements MetadataTransport.Channel {
-        INSTANCE;
-
-        @Override
-        public void send(SessionRequest request) {
-            throw new IllegalStateException("the stream is not open yet");
-        }
-
-        @Override
-        public void cancel() {
-            // Nothing is open.
-        }
-
-        @Override
-        public void leave() {
-            // Nothing is open.
-        }
-    }
 }

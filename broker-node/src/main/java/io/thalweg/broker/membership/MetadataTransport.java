@@ -27,8 +27,11 @@ public interface MetadataTransport {
         /** Says farewell: nothing more is sent, and the voter ends the stream once nobody misses this broker. */
         void leave();
 
-        /** Ends the stream; the handler hears {@code onEnd}. */
+        /** Ends the stream of a silent voter, and all calls to it; the handler hears {@code onEnd}. */
         void cancel();
+
+        /** Ends only this stream, which is no longer needed. */
+        void withdraw();
     }
 
     /** The receiving half of a session stream. */

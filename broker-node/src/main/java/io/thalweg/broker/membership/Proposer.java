@@ -99,7 +99,7 @@ public final class Proposer implements MetadataLink {
         private final CompletableFuture<Proposed> outcome = new CompletableFuture<>();
         private final Set<Endpoint> silent = new HashSet<>();
         private int round;
-        private boolean askedSessionLeader;
+        private @Nullable Endpoint askedSessionLeader;
         private boolean maybeDone;
 
         Attempts(ProposeRequest request, long deadlineNanos) {
@@ -118,8 +118,8 @@ public final class Proposer implements MetadataLink {
                 return;
             }
             Endpoint known = leader;
-            if (!askedSessionLeader && known != null) {
-                askedSessionLeader = true;
+            if (known != null && !known.equals(askedSessionLeader)) {
+                askedSessionLeader = known;
                 search.prefer(known);
             }
             int now = ++round;

@@ -16,7 +16,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Measures this broker's disk and its links to the other brokers, for the heartbeats. It starts probes and reads their
+ * Measures this broker's disk, CPU and links to the other brokers, for the heartbeats. It starts probes and reads their
  * age, but does no I/O itself, so it also reports a probe that never completes. All brokers run the same small probes
  * whatever their load, which makes their delays comparable. Confined to one thread, except for {@link #vitals}.
  */
@@ -35,8 +35,10 @@ public final class Watchdog {
 
     private final BrokerId self;
     private final Probes probes;
+    private final CpuShortage cpu;
     private final LongSupplier nowMillis;
     private final Measurement disk = new Measurement();
+    private final Measurement backlog = new Measurement();
     private Map<BrokerIdentity, Measurement> links = Map.of();
     private long tickedMillis;
     private long storeOperation;
@@ -52,14 +54,21 @@ public final class Watchdog {
         /** Makes one round trip to the peer port of a broker. */
         CompletableFuture<?> ping(Broker peer);
 
+        /** Runs an empty task on each network thread of the peer port. */
+        CompletableFuture<?> networkThreads();
+
         /** Returns a number that identifies the oldest running write or sync of the store, or 0 if none is running. */
         long storeOperation();
+
+        /** Returns the total time that the calling thread has waited for a CPU, or 0 if unknown. */
+        long cpuWaitMillis();
     }
 
     /** @param nowMillis a monotonic clock, which any thread may read */
-    public Watchdog(BrokerId self, Probes probes, LongSupplier nowMillis) {
+    public Watchdog(BrokerId self, Probes probes, CpuShortage cpu, LongSupplier nowMillis) {
         this.self = self;
         this.probes = probes;
+        this.cpu = cpu;
         this.nowMillis = nowMillis;
         this.tickedMillis = nowMillis.getAsLong();
     }
@@ -72,13 +81,18 @@ public final class Watchdog {
     /** Reads the running probes, and starts those that are due. */
     public void tick(ClusterImage image) {
         long now = nowMillis.getAsLong();
-        long pause = now - tickedMillis > MAX_TICK_GAP_MILLIS ? now - tickedMillis : 0;
+        long elapsed = now - tickedMillis;
+        long pause = elapsed > MAX_TICK_GAP_MILLIS ? elapsed : 0;
         tickedMillis = now;
         long diskMillis = Math.max(disk.read(pause), storeStallMillis(pause));
         disk.startAfter(DISK_PAUSE_MILLIS, probes::disk);
+        // A network thread that writes to the log may be waiting for the disk.
+        cpu.sample(probes.cpuWaitMillis(), backlog.read(pause) - diskMillis, elapsed);
+        backlog.startAfter(TICK_MILLIS, probes::networkThreads);
         vitals = new Vitals(
                 diskMillis,
-                image.counters().featureLevel() < FeatureLevel.DEMOTION ? Map.of() : probeLinks(image, pause));
+                image.counters().featureLevel() < FeatureLevel.DEMOTION ? Map.of() : probeLinks(image, pause),
+                cpu.isStarved());
     }
 
     private long storeStallMillis(long pauseMillis) {

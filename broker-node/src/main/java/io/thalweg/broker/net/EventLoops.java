@@ -11,6 +11,9 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.thalweg.broker.net.tls.TlsAcceptor;
 import io.thalweg.stream.Payload;
 import io.thalweg.stream.StreamPort;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -55,6 +58,13 @@ public final class EventLoops implements AutoCloseable {
     /** Runs a task, which must not block, on one of the loops until they are closed. */
     public void every(long millis, Runnable task) {
         group.scheduleWithFixedDelay(task, millis, millis, TimeUnit.MILLISECONDS);
+    }
+
+    /** Completes when every loop has run the tasks that are queued now. */
+    public CompletableFuture<Void> drained() {
+        List<CompletableFuture<Void>> loops = new ArrayList<>();
+        group.forEach(loop -> loops.add(CompletableFuture.runAsync(() -> {}, loop)));
+        return CompletableFuture.allOf(loops.toArray(CompletableFuture<?>[]::new));
     }
 
     /** Where connections get their buffers from. */

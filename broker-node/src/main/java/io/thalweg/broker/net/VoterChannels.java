@@ -321,6 +321,11 @@ public final class VoterChannels
             call.cancel("the session was abandoned", null);
             givenUp.run();
         }
+
+        @Override
+        public void withdraw() {
+            call.cancel("the stream is no longer needed", null);
+        }
     }
 
     private record UnaryAnswer<T>(CompletableFuture<T> answer, Runnable unanswered) implements StreamObserver<T> {

@@ -58,8 +58,9 @@ final class HungDiskTest {
     private final List<LocalBroker> brokers = new ArrayList<>();
     private final Semaphore disk = new Semaphore(1);
     private final AtomicInteger disconnects = new AtomicInteger();
+    private boolean starved;
     private final ClientEviction eviction =
-            new ClientEviction(SICK, view, () -> sick().appliedImage(), disconnects::incrementAndGet);
+            new ClientEviction(SICK, view, () -> sick().appliedImage(), () -> starved, disconnects::incrementAndGet);
 
     @BeforeEach
     void start() {
@@ -112,6 +113,20 @@ final class HungDiskTest {
         assertThat(disconnectsAfterChecks()).isEqualTo(1);
         moveLeaders();
         assertThat(disconnectsAfterChecks()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldDisconnectTheClientsOfAStarvedBrokerOnlyForAStalledDisk() {
+        starved = true;
+        assertThat(hang()).isNotDone();
+
+        metadata.apply(new Command.DegradeBroker(
+                SICK, Degradation.Cause.UNRESPONSIVE, "", metadata.image().index()));
+        moveLeaders();
+        assertThat(disconnectsAfterChecks()).isZero();
+
+        degrade();
+        assertThat(disconnectsAfterChecks()).isEqualTo(1);
     }
 
     @Test

@@ -35,6 +35,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -68,12 +70,15 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
 
     private final List<Stream> streams = new CopyOnWriteArrayList<>();
     private final List<VoterRefusal> refusals = new CopyOnWriteArrayList<>();
-    private final MetadataSession session = session();
+    private final AtomicLong nanos = new AtomicLong();
+    private MetadataSession session = session(1);
 
-    private MetadataSession session() {
-        MembershipSettings settings =
-                new MembershipSettings(new UUID(1, 1), List.of(new Endpoint("voter", 7401)), REGISTRATION, 1_000);
-        ProcessClock clock = new ProcessClock(() -> 0, () -> 0);
+    private MetadataSession session(int voters) {
+        List<Endpoint> endpoints = IntStream.range(0, voters)
+                .mapToObj(id -> new Endpoint("voter-" + id, 7401))
+                .toList();
+        MembershipSettings settings = new MembershipSettings(new UUID(1, 1), endpoints, REGISTRATION, 1_000);
+        ProcessClock clock = new ProcessClock(nanos::get, () -> 0);
         Proposer proposer = new Proposer(this, settings.voters(), executor, clock.nanos(), () -> new Random(1));
         return new MetadataSession(
                 settings, this, this, this, partition -> null, proposer, executor, clock, new Random(1));
@@ -90,6 +95,8 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
 
         private final Handler handler;
         private final List<SessionRequest> received = new CopyOnWriteArrayList<>();
+
+        private volatile boolean ended;
 
         Stream(Handler handler) {
             this.handler = handler;
@@ -110,7 +117,17 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
             end(new VoterRefusal(ErrorReason.ERROR_REASON_UNSPECIFIED, "cancelled", Map.of()));
         }
 
+        @Override
+        public void withdraw() {
+            cancel();
+        }
+
+        long heartbeats() {
+            return received.stream().filter(SessionRequest::hasBeat).count();
+        }
+
         void end(VoterRefusal cause) {
+            ended = true;
             executor.execute(() -> handler.onEnd(cause));
         }
 
@@ -168,6 +185,44 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
         first.end(new VoterRefusal(ErrorReason.ERROR_REASON_UNSPECIFIED, "broken", Map.of()));
 
         assertThat(stream(1).previousEpoch()).isEqualTo(7);
+    }
+
+    /** The leader pauses, and neither of the other two voters responds. */
+    private Stream silentAmongHungVoters() {
+        session = session(3);
+        Stream paused = registered();
+        session.heartbeatNow();
+        await().until(() -> paused.heartbeats() > 1);
+        nanos.set(TimeUnit.SECONDS.toNanos(6));
+        session.heartbeatNow();
+        await().until(() -> openStreams().size() == 4);
+        return paused;
+    }
+
+    private List<Stream> openStreams() {
+        return streams.stream().filter(stream -> !stream.ended).toList();
+    }
+
+    @Test
+    void shouldResumeItsSessionAfterAPauseOfTheLeader() {
+        Stream paused = silentAmongHungVoters();
+        long heartbeats = paused.heartbeats();
+
+        paused.respond(BeatAnswer.newBuilder().setMetadataLeader(1));
+
+        await().until(() -> paused.heartbeats() > heartbeats && session.metadataLeader() == 1);
+        assertThat(paused.ended).isFalse();
+    }
+
+    @Test
+    void shouldFindANewLeaderWithoutWaitingForAHungVoter() {
+        silentAmongHungVoters();
+        Stream elected = openStreams().get(2);
+
+        elected.open(7);
+
+        await().until(() -> elected.heartbeats() > 0);
+        assertThat(openStreams()).containsExactly(elected);
     }
 
     @Test
@@ -236,6 +291,9 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
 
     @Override
     public void onNoSession() {}
+
+    @Override
+    public void onLeaderStarved() {}
 
     @Override
     public void onVoters(VoterSet voters) {}

@@ -19,6 +19,8 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class WatchdogTest implements Watchdog.Probes {
     private final List<CompletableFuture<Boolean>> writes = new ArrayList<>();
@@ -27,11 +29,16 @@ final class WatchdogTest implements Watchdog.Probes {
     private long now;
     private long storeOperation;
     private boolean diskHangs;
-    private final Watchdog watchdog = new Watchdog(new BrokerId(1), this, () -> now);
+    private boolean networkIsBusy;
+    private long cpuWaitPerTick;
+    private long cpuWaitMillis;
+    private final CpuShortage cpu = new CpuShortage();
+    private final Watchdog watchdog = new Watchdog(new BrokerId(1), this, cpu, () -> now);
 
     private void pass(long millis) {
         for (long end = now + millis; now < end; ) {
             now += Watchdog.TICK_MILLIS;
+            cpuWaitMillis += cpuWaitPerTick;
             watchdog.tick(image);
         }
     }
@@ -127,6 +134,55 @@ final class WatchdogTest implements Watchdog.Probes {
 
         pass(1_400);
         assertThat(pings).hasSize(30);
+    }
+
+    @Test
+    void shouldReportStarvationAtOnceButWarnOnlyIfItLasts() {
+        cpuWaitPerTick = 25;
+        pass(1_000);
+        assertThat(watchdog.vitals().starved()).isTrue();
+        assertThat(cpu.isLasting()).isFalse();
+
+        pass(30_000);
+        cpuWaitPerTick = 0;
+        pass(9_000);
+        assertThat(cpu.isLasting()).isTrue();
+
+        pass(5_000);
+        assertThat(watchdog.vitals().starved()).isFalse();
+        assertThat(cpu.isLasting()).isFalse();
+    }
+
+    @Test
+    void shouldTakeNeitherShortWaitsNorAPauseForStarvation() {
+        cpuWaitPerTick = 3;
+        pass(60_000);
+
+        now += 10_000;
+        pass(100);
+
+        assertThat(watchdog.vitals().starved()).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldTakeABusyNetworkThreadForStarvationUnlessTheDiskHangs(boolean hung) {
+        networkIsBusy = true;
+        diskHangs = hung;
+
+        pass(700);
+
+        assertThat(watchdog.vitals().starved()).isEqualTo(!hung);
+    }
+
+    @Override
+    public CompletableFuture<?> networkThreads() {
+        return networkIsBusy ? new CompletableFuture<>() : CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public long cpuWaitMillis() {
+        return cpuWaitMillis;
     }
 
     @Override

@@ -121,7 +121,7 @@ final class SickBrokerSimulationTest {
             pass(simulation, 4_000);
 
             requireProgress(simulation, MIN_BATCHES);
-            assertThat(degraded(simulation)).hasSize(2);
+            assertThat(degraded(simulation)).containsOnlyKeys(second.id());
         });
     }
 
@@ -136,6 +136,61 @@ final class SickBrokerSimulationTest {
                     .extracting(Broker::degradation)
                     .containsOnly(Degradation.NEVER);
         });
+    }
+
+    @Test
+    void shouldNeitherFenceNorDemoteIfAllBrokersAreStarved() {
+        scripted(simulation -> {
+            SimBroker busiest = simulation.randomBroker();
+            for (SimBroker broker : simulation.brokers()) {
+                broker.session().hardware().starve(70_000, broker.equals(busiest) ? 3_000 : 150);
+            }
+
+            passWithoutSanctions(simulation, 75_000);
+
+            requireProgress(simulation, MIN_BATCHES);
+        });
+    }
+
+    @Test
+    void shouldDemoteOneStarvedBrokerOnlyIfTheShortageLasts() {
+        scripted(simulation -> {
+            SimBroker starved = simulation.randomBroker();
+            starved.session().hardware().starve(80_000, 3_000);
+            passWithoutSanctions(simulation, 55_000);
+
+            pass(simulation, 20_000);
+
+            requireProgress(simulation, MIN_BATCHES);
+            assertThat(degraded(simulation)).containsOnlyKeys(starved.id());
+            assertThat(simulation.metadata().image().brokers())
+                    .anyMatch(broker -> broker.degradation().detail().contains("short of CPU time"));
+            pass(simulation, PROBATION_MILLIS + 7_000);
+            assertThat(degraded(simulation)).isEmpty();
+        });
+    }
+
+    @Test
+    void shouldFindAHungDiskAmongStarvedBrokers() {
+        scripted(simulation -> {
+            simulation.brokers().forEach(broker -> broker.session().hardware().starve(15_000, 100));
+            passWithoutSanctions(simulation, 5_000);
+            SimBroker sick = simulation.randomBroker();
+
+            Sickness.HUNG_SYNCS.inflict(simulation, sick, 10_000);
+            pass(simulation, 8_000);
+
+            assertThat(degraded(simulation)).isEqualTo(Map.of(sick.id(), Cause.STALLED_DISK));
+            pass(simulation, 3_000);
+        });
+    }
+
+    private static void passWithoutSanctions(Simulation simulation, long millis) {
+        for (long passed = 0; passed < millis; passed += 10) {
+            pass(simulation, 10);
+            assertThat(simulation.metadata().image().brokers())
+                    .allMatch(broker -> broker.active() && !broker.degraded());
+        }
     }
 
     @Test

@@ -1,11 +1,12 @@
 package io.thalweg.broker.simulation;
 
+import io.thalweg.broker.membership.CpuShortage;
 import io.thalweg.broker.membership.Watchdog;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.Vitals;
 import java.util.concurrent.CompletableFuture;
 
-/** The delays of one broker's disk, and the production {@link Watchdog} that measures them and its links. */
+/** The delays of one broker's disk and CPU, and the production {@link Watchdog} that measures them and its links. */
 final class SimHardware implements Watchdog.Probes {
     static final long PING_TIMEOUT_MILLIS = 5_000;
 
@@ -14,6 +15,7 @@ final class SimHardware implements Watchdog.Probes {
     private final SimClock clock;
     private Vitals vitals = Vitals.NONE;
     private long extraMillis;
+    private long cpuWaitMillis;
     private long hungUntil;
     private long writesHungUntil;
 
@@ -25,7 +27,7 @@ final class SimHardware implements Watchdog.Probes {
 
     /** Starts the watchdog of a new process. */
     void watch() {
-        tick(new Watchdog(broker.id(), this, clock::now), broker.life());
+        tick(new Watchdog(broker.id(), this, new CpuShortage(), clock::now), broker.life());
     }
 
     private void tick(Watchdog watchdog, long life) {
@@ -54,6 +56,30 @@ final class SimHardware implements Watchdog.Probes {
             writesHungUntil = hungUntil;
             broker.pause(millis);
         }
+    }
+
+    /**
+     * The process runs only in short slices for this time. It waits longer as its backlog grows, up to the given
+     * maximum, and the kernel reports each wait when it is over.
+     */
+    void starve(long millis, long maxWaitMillis) {
+        long at = 0;
+        while (at < millis) {
+            long wait = clock.between(50, Math.min(maxWaitMillis, 100 + at / 2));
+            clock.in(at, () -> broker.pause(wait));
+            clock.in(at + wait, () -> cpuWaitMillis += wait);
+            at += wait + clock.between(250, 400);
+        }
+    }
+
+    @Override
+    public CompletableFuture<?> networkThreads() {
+        return CompletableFuture.completedFuture(true);
+    }
+
+    @Override
+    public long cpuWaitMillis() {
+        return cpuWaitMillis;
     }
 
     /** Returns how much longer than usual a sync takes that starts now. */

@@ -42,6 +42,7 @@ public final class MetadataNode implements AutoCloseable {
     private final LeaderLoop loop;
     private final MetadataService service;
     private final MetadataMeters meters;
+    private final boolean fixedTimeouts;
     private final CompletableFuture<Void> running = new CompletableFuture<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
@@ -53,6 +54,7 @@ public final class MetadataNode implements AutoCloseable {
                 fatal,
                 new RaftVoter.Outlook(probe, client::isAt),
                 System::nanoTime);
+        this.fixedTimeouts = settings.timing().fixedSession();
         this.meters = new MetadataMeters(voter, voter);
         LeaderSettings leader = new LeaderSettings(
                 settings.clusterId(),
@@ -60,6 +62,7 @@ public final class MetadataNode implements AutoCloseable {
                 settings.timing().supervision(),
                 settings.timing().electionMin(),
                 SERVED_TIMEOUT,
+                voter::isStarved,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 System::currentTimeMillis);
         this.lifecycle = new VoterLifecycle(settings, voter, client, running);
@@ -137,6 +140,13 @@ public final class MetadataNode implements AutoCloseable {
      */
     public void suspectLeader() {
         voter.suspectLeader(probe);
+    }
+
+    /** This broker or the metadata leader is short of CPU time. An explicit session timeout is not extended. */
+    public void onStarved() {
+        if (!fixedTimeouts) {
+            voter.onStarved();
+        }
     }
 
     /** Raft term of this voter. */

@@ -54,6 +54,7 @@ final class Elections implements AutoCloseable {
 
     private final VoteCopy votes;
     private final long timeoutMillis;
+    private final ElectionSlack slack;
     private final LongSupplier nanoTime;
     private final AtomicInteger syncing = new AtomicInteger();
     private final AtomicLong busyUntilMillis = new AtomicLong(Long.MIN_VALUE);
@@ -75,7 +76,8 @@ final class Elections implements AutoCloseable {
     /** This voter's election in one term. {@code ownVote} completes with the milliseconds that its sync took. */
     private record Candidacy(long term, long startMillis, CompletableFuture<Long> ownVote) {}
 
-    Elections(VoteCopy votes, ConsensusSettings.Timing timing, LongSupplier nanoTime) {
+    Elections(VoteCopy votes, ConsensusSettings.Timing timing, ElectionSlack slack, LongSupplier nanoTime) {
+        this.slack = slack;
         this.votes = votes;
         this.timeoutMillis = timing.electionMax().toMillis();
         this.nanoTime = nanoTime;
@@ -84,7 +86,11 @@ final class Elections implements AutoCloseable {
     /** Must be called before the server starts. */
     void attach(RaftServer.Division server) {
         division = server;
-        candidateTimeout = CandidateTimeout.install(server);
+        candidateTimeout = CandidateTimeout.install(server, slack);
+    }
+
+    ElectionSlack slack() {
+        return slack;
     }
 
     /** Keeps this voter from starting the next election. */
@@ -200,7 +206,8 @@ final class Elections implements AutoCloseable {
         if (isBusy() || start < abstainUntilMillis) {
             throw new IOException("this voter has just voted or resigned");
         }
-        RequestVoteReplyProto reply = attempt(call, () -> isCandidateIn(term) && nowMillis() - start < timeoutMillis);
+        RequestVoteReplyProto reply =
+                attempt(call, () -> isCandidateIn(term) && nowMillis() - start < timeoutMillis + slack.millis());
         if (reply.getServerReply().getSuccess()) {
             candidacyEndMillis = nowMillis() + CandidateTimeout.EXTENSION_MILLIS;
             Objects.requireNonNull(candidateTimeout).endStartup();

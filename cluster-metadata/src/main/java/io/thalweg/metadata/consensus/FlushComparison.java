@@ -27,6 +27,7 @@ final class FlushComparison {
     }
 
     private final long sickMillis;
+    private long slackMillis;
     private long observedMillis;
     private long observedIndex = Long.MAX_VALUE;
     private long timedIndex = NONE;
@@ -38,6 +39,11 @@ final class FlushComparison {
     /** A slow leader is tolerated at least as long as a silent one. */
     FlushComparison(long electionTimeoutMillis) {
         this.sickMillis = Math.max(MIN_SICK_MILLIS, electionTimeoutMillis);
+    }
+
+    /** Tolerates a slow leader for longer, because a starved one flushes late on a healthy disk. */
+    void allowFor(long millis) {
+        slackMillis = millis;
     }
 
     /**
@@ -75,6 +81,8 @@ final class FlushComparison {
         timedIndex = NONE;
         slowEntries++;
         slowMillis += ownMillis;
-        return slowEntries >= MIN_SLOW_ENTRIES && slowMillis >= sickMillis ? Verdict.RESIGN : Verdict.PROBE;
+        return slowEntries >= MIN_SLOW_ENTRIES && slowMillis >= sickMillis + slackMillis
+                ? Verdict.RESIGN
+                : Verdict.PROBE;
     }
 }

@@ -2,6 +2,7 @@ package io.thalweg.metadata.consensus;
 
 import io.thalweg.metadata.quorum.VoterPosition;
 import java.util.List;
+import java.util.function.LongSupplier;
 
 /**
  * Notices a leader that no longer hears a majority of its group. If what it sends still arrives, its followers are
@@ -10,13 +11,13 @@ import java.util.List;
  * down. Pure; used by one thread.
  */
 final class QuorumCheck {
-    private final long limitMillis;
+    private final LongSupplier limit;
     private long term = -1;
     private long sinceMillis;
 
-    /** @param limitMillis how long a voter may be silent, and how long a new leader has to be heard */
-    QuorumCheck(long limitMillis) {
-        this.limitMillis = limitMillis;
+    /** @param limit for how many milliseconds a voter may be silent, and how long a new leader has to be heard */
+    QuorumCheck(LongSupplier limit) {
+        this.limit = limit;
     }
 
     /**
@@ -33,6 +34,7 @@ final class QuorumCheck {
             term = currentTerm;
             sinceMillis = nowMillis;
         }
+        long limitMillis = limit.getAsLong();
         long heard = voters.stream()
                 .filter(voter -> voter.silentMillis() <= limitMillis)
                 .count();

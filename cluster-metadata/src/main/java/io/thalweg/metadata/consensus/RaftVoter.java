@@ -51,6 +51,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
     private final FatalListener fatal;
     private final Outlook outlook;
     private final LongSupplier nanoTime;
+    private final ElectionSlack slack;
     private final VoterPlaces places;
     private final VoterFile voterFile;
     private final SegmentNames.Forcing forcing;
@@ -95,9 +96,20 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         this.fatal = fatal;
         this.outlook = outlook;
         this.nanoTime = nanoTime;
+        this.slack = new ElectionSlack(nanoTime);
         this.places = new VoterPlaces(applied::image, settings.voters());
         this.voterFile = new VoterFile(settings.directory());
         this.forcing = forcing;
+    }
+
+    /** Extends the election timeouts for a while, because this voter or its leader is short of CPU time. */
+    public void onStarved() {
+        slack.onStarved();
+    }
+
+    /** Whether {@link #onStarved} is in effect. */
+    public boolean isStarved() {
+        return slack.millis() > 0;
     }
 
     /** What the data folder says of this broker's vote. A running voter does not access the disk for this. */
@@ -159,7 +171,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         RaftFolderCheck.requireIntact(
                 settings.groupDirectory().resolve("current"),
                 settings.groupDirectory().resolve("sm"));
-        Elections elections = new Elections(votes, settings.timing(), nanoTime);
+        Elections elections = new Elections(votes, settings.timing(), slack, nanoTime);
         RaftServer server = build(content, elections);
         try {
             elections.attach(server.getDivision(group));

@@ -35,6 +35,7 @@ final class Resignation implements AutoCloseable {
     private final Membership membership;
     private final Proposals proposals;
     private final ConsensusSettings settings;
+    private final ElectionSlack slack;
     private final Supplier<ClusterImage> image;
     private final Runnable onResigned;
     private final LongSupplier nowMillis;
@@ -56,6 +57,7 @@ final class Resignation implements AutoCloseable {
             Membership membership,
             Proposals proposals,
             ConsensusSettings settings,
+            ElectionSlack slack,
             Supplier<ClusterImage> image,
             Runnable onResigned,
             LongSupplier nowMillis) {
@@ -63,6 +65,7 @@ final class Resignation implements AutoCloseable {
         this.membership = membership;
         this.proposals = proposals;
         this.settings = settings;
+        this.slack = slack;
         this.image = image;
         this.onResigned = onResigned;
         this.nowMillis = nowMillis;
@@ -107,6 +110,7 @@ final class Resignation implements AutoCloseable {
         long committed = log.getLastCommittedIndex();
         Successors successors =
                 membership.successors(settings.timing().electionMax().toMillis());
+        flushes.allowFor(slack.millis());
         switch (flushes.observe(log.getNextIndex() - 1, log.getFlushIndex(), successors.majorityIndex(), now)) {
             case PROBE -> proposals.submit(new Command.Barrier());
             case RESIGN -> resign(successors.ofSlowLeader(image.get()).orElseThrow(), now);

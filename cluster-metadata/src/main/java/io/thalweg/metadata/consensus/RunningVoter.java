@@ -74,15 +74,16 @@ final class RunningVoter implements VoterState {
             elections.abstain();
             listener.onNotLeading();
         };
-        this.resignation =
-                new Resignation(division, membership, proposals, settings, image, onResigned, this::nowMillis);
+        this.resignation = new Resignation(
+                division, membership, proposals, settings, elections.slack(), image, onResigned, this::nowMillis);
         this.links = new VoterLinks(
                 new ElectionRehearsal(server, division, places, ports),
                 new SilentVoters(settings.timing().electionMax().toMillis()),
                 nowMillis());
         this.unready = new UnreadyLeader(
                 READY_ELECTIONS * settings.timing().electionMax().toNanos());
-        this.quorum = new QuorumCheck(settings.timing().electionMax().toMillis());
+        this.quorum = new QuorumCheck(() ->
+                settings.timing().electionMax().toMillis() + elections.slack().millis());
         this.watch = new LifeCycleWatch(
                 this::fatalState,
                 this::checkLeadership,
@@ -179,14 +180,15 @@ final class RunningVoter implements VoterState {
     private void checkLeadership() {
         try {
             DivisionInfo info = division.getInfo();
-            unready.allowFor(TimeUnit.MILLISECONDS.toNanos(elections.slowestVoteMillis()));
+            unready.allowFor(TimeUnit.MILLISECONDS.toNanos(
+                    elections.slowestVoteMillis() + elections.slack().millis()));
             if (unready.mustStepDown(
                     info.isLeader(), info.isLeaderReady(), info.getCurrentTerm(), nanoTime.getAsLong())) {
                 LOG.warn("Stepping down: the metadata leader of term {} did not become ready", info.getCurrentTerm());
                 proposals.stepDown(ServerEnd.TRANSFER_TIMEOUT_MILLIS);
             }
             observeQuorum(info.getCurrentTerm());
-            links.look(membership, info, nowMillis());
+            links.look(membership, info, elections.slack().millis(), nowMillis());
         } catch (IOException e) {
             LOG.warn("Could not check the metadata leadership", e);
         }

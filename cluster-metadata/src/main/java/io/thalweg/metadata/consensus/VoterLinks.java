@@ -4,6 +4,7 @@ import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.quorum.PortProbe;
 import java.io.IOException;
+import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
@@ -63,12 +64,14 @@ final class VoterLinks implements AutoCloseable {
     }
 
     /** To be called several times a second, by one thread. Does not wait. */
-    void look(Membership membership, DivisionInfo info, long nowMillis) {
+    void look(Membership membership, DivisionInfo info, long slackMillis, long nowMillis) {
         if (!rehearsed && info.getLeaderId() != null) {
             rehearsed = true;
             onCloser(() -> rehearsal.run(membership.others()));
         }
-        Map<String, Long> unheard = silence(membership, info, nowMillis);
+        Map<String, Long> unheard = new HashMap<>(silence(membership, info, nowMillis));
+        // The slack also lengthens the silence with which Ratis begins a term.
+        unheard.replaceAll((name, millis) -> millis - 2 * slackMillis);
         onThread(() ->
                 silent.due(unheard, nowMillis).stream().filter(probing::add).forEach(name -> ask(name, nowMillis)));
     }

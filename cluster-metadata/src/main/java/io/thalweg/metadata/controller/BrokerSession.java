@@ -38,6 +38,11 @@ public record BrokerSession(
         return new BrokerSession(broker, connected, heardMillis, imageIndex, neededIndex, storage, next);
     }
 
+    /** Whether the broker was short of CPU time at its last heartbeat. */
+    public boolean starved() {
+        return vitals != null && vitals.starved();
+    }
+
     BrokerSession broken() {
         return new BrokerSession(broker, false, heardMillis, imageIndex, neededIndex, storage, vitals);
     }

@@ -10,12 +10,12 @@ import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Degradation.Cause;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Vitals;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -25,8 +25,6 @@ import org.jspecify.annotations.Nullable;
  * restarts the probations. Pure; confined to one thread.
  */
 final class DemotionDuty {
-
-    static final long MAX_PROBATION_MILLIS = 30 * 60_000;
 
     private static final long SAMPLE_MILLIS = 100;
     private static final long REPEAT_MILLIS = 1_000;
@@ -41,9 +39,13 @@ final class DemotionDuty {
     private final SessionTable sessions;
     private final Leases leases;
     private final Outliers outliers;
+    private final DemotionLimit limit;
     private final Map<BrokerId, History> histories = new HashMap<>();
     /** Fenced for silence, and not yet known to be a minority. */
     private final Set<BrokerIdentity> silent = new HashSet<>();
+
+    /** The findings of the brokers for which another one is being restored. */
+    private final Map<BrokerIdentity, Outliers.Finding> waiting = new HashMap<>();
 
     private long nextSampleMillis = Long.MIN_VALUE;
     /** Brokers that reconnect together arrive in any order, so the silent ones have this long after a majority. */
@@ -65,27 +67,66 @@ final class DemotionDuty {
         this.sessions = sessions;
         this.leases = leases;
         this.outliers = new Outliers(settings, start);
+        this.limit = new DemotionLimit(settings);
     }
 
-    /** @param timedOut the brokers that are being fenced for silence */
-    void due(ClusterImage image, List<Broker> timedOut, long nowMillis, List<Command> due) {
+    /**
+     * @param timedOut the brokers that are being fenced for silence
+     * @param starved whether this leader is starved
+     */
+    void due(ClusterImage image, List<Broker> timedOut, boolean starved, long nowMillis, List<Command> due) {
         if (image.counters().featureLevel() < FeatureLevel.DEMOTION) {
             return;
         }
+        outliers.setStarved(starved);
         histories.keySet().removeIf(id -> image.broker(id) == null);
         Map<BrokerId, Outliers.Finding> findings =
                 settings.probationMillis() > 0 ? findings(image, timedOut, nowMillis) : Map.of();
         image.brokers().forEach(broker -> track(broker, findings.containsKey(broker.id()), nowMillis));
+        waiting.keySet().removeIf(identity -> {
+            Broker broker = image.broker(identity.id());
+            return broker == null || broker.degraded() || !isSick(broker, nowMillis);
+        });
         for (Broker broker : image.brokers()) {
-            History history = history(broker);
-            Outliers.Finding change = change(image, broker, findings.get(broker.id()), nowMillis);
-            if (change != null && nowMillis >= history.nextProposalMillis) {
-                history.nextProposalMillis = nowMillis + REPEAT_MILLIS;
-                due.add(new Command.DegradeBroker(broker.id(), change.cause(), change.detail(), image.index()));
+            Outliers.Finding finding = findings.getOrDefault(broker.id(), waiting.get(broker.identity()));
+            if (broker.degraded()) {
+                propose(image, broker, change(image, broker, finding, nowMillis), nowMillis, due);
+            } else if (finding != null) {
+                demote(image, broker, finding, nowMillis, due);
             }
             if (mustMoveLeaders(image, broker, nowMillis) && leases.revoke(broker.id(), nowMillis)) {
                 due.add(new Command.MoveLeaders(broker.identity()));
             }
+        }
+    }
+
+    private void demote(ClusterImage image, Broker sick, Outliers.Finding finding, long nowMillis, List<Command> due) {
+        if (!waiting.containsKey(sick.identity()) && limit.isSuspended(image, sick, finding.cause())) {
+            return;
+        }
+        if (limit.hasRoomFor(image, sick, nowMillis)) {
+            propose(image, sick, finding, nowMillis, due);
+            return;
+        }
+        image.brokers().stream()
+                .filter(other -> other.degradation().cause().automatic() && isFitter(other, finding, nowMillis))
+                .min(Comparator.comparing((Broker other) -> isSick(other, nowMillis))
+                        .thenComparing(other -> other.degradation().rank()))
+                .ifPresent(other -> {
+                    waiting.put(sick.identity(), finding);
+                    var restore = DemotionLimit.replacement(image, other.degradation(), finding.cause());
+                    propose(image, other, restore, nowMillis, due);
+                });
+    }
+
+    private void propose(
+            ClusterImage image, Broker broker, Outliers.@Nullable Finding change, long nowMillis, List<Command> due) {
+        History history = history(broker);
+        if (change != null && nowMillis >= history.nextProposalMillis) {
+            history.nextProposalMillis = nowMillis + REPEAT_MILLIS;
+            var command = new Command.DegradeBroker(broker.id(), change.cause(), change.detail(), image.index());
+            limit.onProposed(command, nowMillis);
+            due.add(command);
         }
     }
 
@@ -160,7 +201,7 @@ final class DemotionDuty {
         history.healthySinceMillis = onProbation ? Math.min(history.healthySinceMillis, nowMillis) : nowMillis;
     }
 
-    /** Returns the mark that the broker should get, or null to leave it. */
+    /** Returns the mark that a degraded broker should get, or null to leave it. */
     private Outliers.@Nullable Finding change(
             ClusterImage image, Broker broker, Outliers.@Nullable Finding finding, long nowMillis) {
         Degradation mark = broker.degradation();
@@ -177,14 +218,19 @@ final class DemotionDuty {
             // Re-replication takes a lasting stall for a lost disk, so a long probation must not look like one.
             return new Outliers.Finding(Cause.SLOW_DISK, "its disk stalled earlier");
         }
-        Predicate<Broker> sick = other -> nowMillis < history(other).sickUntilMillis;
-        if (finding == null || !broker.degraded()) {
-            return lessFit.filter(sick).count() < Math.max(1, (image.brokers().size() - 1) / 2) ? finding : null;
-        }
-        // A new mark ranks this broker behind one that has recovered, or that is merely slow while this one is stalled.
-        Predicate<Broker> milder =
-                other -> cause == Cause.STALLED_DISK && nowMillis - history(other).stalledMillis > SAMPLE_MILLIS;
-        return lessFit.anyMatch(sick.negate().or(milder)) ? finding : null;
+        // A new mark ranks this broker last.
+        return finding != null && lessFit.anyMatch(other -> isFitter(other, finding, nowMillis)) ? finding : null;
+    }
+
+    /** Whether a degraded broker has recovered, or if the finding is a stall, whether it is merely slow or fenced. */
+    private boolean isFitter(Broker degraded, Outliers.Finding finding, long nowMillis) {
+        boolean stalled = degraded.active() && nowMillis - history(degraded).stalledMillis <= SAMPLE_MILLIS;
+        boolean recovered = degraded.active() && !isSick(degraded, nowMillis);
+        return !stalled && (recovered || finding.cause() == Cause.STALLED_DISK);
+    }
+
+    private boolean isSick(Broker broker, long nowMillis) {
+        return nowMillis < history(broker).sickUntilMillis;
     }
 
     /** Counts up to the last heartbeat, so that a probation does not end during a pause. */
@@ -193,12 +239,7 @@ final class DemotionDuty {
         Degradation mark = broker.degradation();
         return mark.cause().automatic()
                 && session != null
-                && session.heardMillis() - history(broker).healthySinceMillis >= probationMillis(mark);
-    }
-
-    private long probationMillis(Degradation mark) {
-        int doublings = Math.min(Math.max(0, mark.count() - 1), 20);
-        return Math.min(MAX_PROBATION_MILLIS, settings.probationMillis() << doublings);
+                && session.heardMillis() - history(broker).healthySinceMillis >= settings.probationMillis(mark);
     }
 
     private boolean mustMoveLeaders(ClusterImage image, Broker broker, long nowMillis) {

@@ -29,11 +29,13 @@ public final class LeaderDuties {
     private final long sessionMillis;
     private final long searchMillis;
     private final long tickMillis;
+    private final long starvedMillis;
     private final int predecessor;
     private final Leases leases;
     private final DemotionDuty demotions;
     private final SessionTable sessions = new SessionTable();
     private final Set<BrokerIdentity> dead = new HashSet<>();
+    private boolean starved;
     private long listeningSinceMillis;
     private long lastRunMillis;
     private long nextTickMillis;
@@ -43,6 +45,7 @@ public final class LeaderDuties {
         this.sessionMillis = settings.sessionMillis();
         this.searchMillis = settings.searchMillis();
         this.tickMillis = settings.tickMillis();
+        this.starvedMillis = settings.starvedMillis();
         this.predecessor = start.predecessor();
         this.leases = new Leases(sessionMillis);
         this.demotions = new DemotionDuty(settings, start, sessions, leases);
@@ -73,6 +76,11 @@ public final class LeaderDuties {
         dead.add(broker);
     }
 
+    /** Sets whether this leader is starved, or its predecessor recently was. Any heartbeat can then be late. */
+    public void setStarved(boolean now) {
+        starved = now;
+    }
+
     /**
      * Commands that are due now; to be called many times per second.
      *
@@ -83,7 +91,7 @@ public final class LeaderDuties {
         List<Command> due = new ArrayList<>();
         noticeOwnPause(nowMillis);
         List<Broker> timedOut = fence(image, nowMillis, due);
-        demotions.due(image, timedOut, nowMillis, due);
+        demotions.due(image, timedOut, starved, nowMillis, due);
         activate(image, nowMillis, due);
         forget(image, due);
         if (image.index() - lastDigestIndex >= DIGEST_GAP) {
@@ -146,13 +154,20 @@ public final class LeaderDuties {
         return over.stream().filter(broker -> !dead.contains(broker.identity())).toList();
     }
 
-    /** A broker without a session may be healthy, and still waiting for the previous leader to respond. */
+    /**
+     * A broker without a session may be healthy, and still waiting for the previous leader to respond. A broker
+     * that responds to Raft gets as much time.
+     */
     private long deadlineMillis(BrokerIdentity broker) {
         BrokerSession session = sessions.session(broker);
-        if (session == null) {
-            return listeningSinceMillis + (broker.id().value() == predecessor ? sessionMillis : searchMillis);
+        long heardMillis = Math.max(listeningSinceMillis, session == null ? Long.MIN_VALUE : session.heardMillis());
+        if (starved || (session != null && session.starved())) {
+            return heardMillis + starvedMillis;
         }
-        return Math.max(listeningSinceMillis, session.heardMillis()) + sessionMillis;
+        if (session == null && broker.id().value() != predecessor) {
+            return heardMillis + searchMillis;
+        }
+        return Math.min(heardMillis + searchMillis, sessions.runningMillis(broker.id(), heardMillis) + sessionMillis);
     }
 
     private void activate(ClusterImage image, long nowMillis, List<Command> due) {

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the brokers whose disk, heartbeats or network links are much slower than those of their peers. A delay that
- * most brokers share is no finding, because a demotion would not help. Pure; confined to one thread.
+ * most brokers share is no finding, because a demotion would not help. Neither is a delay that a shortage of CPU time
+ * explains, unless the peers have CPU time to spare. Pure; confined to one thread.
  */
 final class Outliers {
 
@@ -38,10 +39,14 @@ final class Outliers {
     /** Pauses of different brokers within this time are taken to have a common cause, such as overload. */
     private static final long SHARED_PAUSE_MILLIS = 15_000;
 
+    /** A broker that alone is starved for this long is neither warming up nor handling a burst. */
+    private static final long STARVED_ALONE_MILLIS = 60_000;
+
     private final Supervision settings;
     private final TermStart start;
     private Map<BrokerIdentity, Subject> subjects = Map.of();
     private Map<Link, Symptom> links = Map.of();
+    private boolean starved;
     private long sampledMillis;
     private long listeningSinceMillis;
 
@@ -62,10 +67,23 @@ final class Outliers {
         private boolean reporting;
         private long lateAtMillis = Long.MIN_VALUE;
         private boolean paused;
+        private boolean onlyRaftResponds;
+        private boolean starved;
+        private long starvedAloneMillis;
 
         Subject(Broker broker, long warmMillis) {
             this.broker = broker;
             this.warmMillis = warmMillis;
+        }
+
+        /** Whether this broker is starved, and a demotion might only pass its work on. */
+        boolean isExcused() {
+            return starved && starvedAloneMillis <= (broker.degraded() ? 0 : STARVED_ALONE_MILLIS);
+        }
+
+        /** Names a shortage of CPU time rather than its symptom. */
+        Finding lateness(Cause cause, String detail) {
+            return starved ? new Finding(Cause.UNRESPONSIVE, "it is short of CPU time") : new Finding(cause, detail);
         }
 
         /** A peer that pauses responds late over a good link too. */
@@ -81,6 +99,11 @@ final class Outliers {
         this.start = start;
         this.sampledMillis = start.nowMillis();
         this.listeningSinceMillis = start.nowMillis();
+    }
+
+    /** Sets whether this leader is starved, which can keep it from hearing that in its own heartbeats. */
+    void setStarved(boolean now) {
+        starved = now;
     }
 
     /** Takes a sample of all active brokers, and returns the most serious finding for each sick one. */
@@ -115,6 +138,10 @@ final class Outliers {
             Subject subject = subjectOf(broker);
             subject.reporting = sampledMillis - session.heardMillis() < MAX_REPORT_AGE_MILLIS;
             subject.vitals = subject.reporting ? vitals : Vitals.NONE;
+            subject.starved = vitals.starved()
+                    || (starved && !subject.reporting && broker.id().value() == start.self());
+            subject.onlyRaftResponds =
+                    sessions.runningMillis(broker.id(), session.heardMillis()) > session.heardMillis();
             subject.disk.sample(subject.vitals.diskMillis(), elapsed);
             long silent = sampledMillis - Math.max(session.heardMillis(), listeningSinceMillis);
             subject.silence.sample(Math.max(0, silent - settings.heartbeatMillis()), elapsed);
@@ -124,7 +151,11 @@ final class Outliers {
             next.put(broker.identity(), subject);
         }
         subjects = next;
-        subjects.values().forEach(subject -> subject.paused = hasPaused(subject));
+        for (Subject subject : subjects.values()) {
+            subject.paused = hasPaused(subject);
+            boolean alone = subject.starved && ofPeers(subject, peer -> peer.starved ? 1 : 0) == 0;
+            subject.starvedAloneMillis = alone ? subject.starvedAloneMillis + elapsed : 0;
+        }
     }
 
     /**
@@ -173,20 +204,32 @@ final class Outliers {
     private @Nullable Finding examineBroker(Subject subject, long elapsed) {
         Symptom disk = subject.disk;
         Symptom silence = subject.silence;
-        disk.compare(ofPeers(subject, peer -> peer.reporting ? peer.disk.peakMillis() : Double.MAX_VALUE), elapsed);
+        disk.compare(
+                ofPeers(subject, peer -> peer.reporting ? peer.disk.peakMillis() : Double.MAX_VALUE),
+                subject.starved && disk.millis() < STALL_MILLIS,
+                elapsed);
         if (!settings.fixedSession() && sampledMillis >= subject.warmMillis) {
-            silence.compare(ofPeers(subject, peer -> peer.silence.peakMillis()), elapsed);
+            silence.compare(
+                    ofPeers(subject, peer -> peer.silence.peakMillis()),
+                    subject.onlyRaftResponds || subject.isExcused() || isLeaderExcused(),
+                    elapsed);
         }
-        if (disk.outlier() && disk.millis() >= STALL_MILLIS) {
+        boolean slowDisk = isChronic(subject, each -> each.disk);
+        if (disk.millis() >= STALL_MILLIS && (subject.starved ? slowDisk : disk.outlier())) {
             return new Finding(
                     Cause.STALLED_DISK, "a write to its disk did not complete within " + disk.millis() + " ms");
         }
-        if (isChronic(subject, each -> each.disk)) {
+        if (slowDisk) {
             return new Finding(Cause.SLOW_DISK, "a write to its disk took " + disk.millis() + " ms");
         }
         return isChronic(subject, each -> each.silence)
-                ? new Finding(Cause.UNRESPONSIVE, "its heartbeats were repeatedly late")
+                ? subject.lateness(Cause.UNRESPONSIVE, "its heartbeats were repeatedly late")
                 : null;
+    }
+
+    private boolean isLeaderExcused() {
+        return subjects.values().stream()
+                .anyMatch(each -> each.broker.id().value() == start.self() && each.isExcused());
     }
 
     private boolean isChronic(Subject subject, Function<Subject, Symptom> symptom) {
@@ -210,7 +253,7 @@ final class Outliers {
         double usualMillis = ofGoodLinks(Symptom::peakMillis);
         double usualScore = ofGoodLinks(Symptom::score);
         links.forEach((link, symptom) -> {
-            symptom.compare(usualMillis, elapsed);
+            symptom.compare(usualMillis, link.low().isExcused() || link.high().isExcused(), elapsed);
             if (!symptom.outlier()) {
                 return;
             }
@@ -218,7 +261,7 @@ final class Outliers {
             if (symptom.chronic(usualScore, blamed.broker.degraded())) {
                 findings.putIfAbsent(
                         blamed.broker.id(),
-                        new Finding(
+                        blamed.lateness(
                                 Cause.SLOW_NETWORK,
                                 "a round trip to a peer took " + symptom.millis() + " ms longer than usual (link "
                                         + link.low().broker.id() + "-"
@@ -233,8 +276,11 @@ final class Outliers {
         return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 3];
     }
 
-    /** Returns the end whose other links are bad too. Otherwise either end will do, so the cheaper one. */
+    /** Returns the end that is starved, or whose other links are bad too. Otherwise it returns the cheaper end. */
     private Subject blame(Link link, Symptom symptom) {
+        if (link.low().starved != link.high().starved) {
+            return link.low().starved ? link.low() : link.high();
+        }
         double difference = totalScore(link.low()) - totalScore(link.high());
         if (Math.abs(difference) > symptom.score() / 5) {
             return difference > 0 ? link.low() : link.high();

@@ -6,6 +6,8 @@ import io.thalweg.metadata.model.StorageSequences;
 import io.thalweg.metadata.model.Vitals;
 import java.util.Collection;
 import java.util.Collections;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.UnaryOperator;
@@ -18,7 +20,11 @@ import org.jspecify.annotations.Nullable;
  */
 public final class SessionTable {
 
+    /** A process that stops can send its last Raft response a little after its last heartbeat. */
+    private static final long RAFT_MARGIN_MILLIS = 500;
+
     private final SortedMap<BrokerId, BrokerSession> sessions = new TreeMap<>();
+    private final Map<BrokerId, Long> raftResponses = new HashMap<>();
 
     /** The broker registered and has an open stream; replaces its earlier session. */
     public void opened(BrokerIdentity broker, long nowMillis) {
@@ -37,6 +43,17 @@ public final class SessionTable {
     /** Records the delays that a heartbeat reported. */
     public void measured(BrokerIdentity broker, Vitals vitals) {
         change(broker, session -> session.withVitals(vitals));
+    }
+
+    /** Records when the broker's Raft server last responded. It has its own port and threads. */
+    public void voterResponded(BrokerId broker, long atMillis) {
+        raftResponses.put(broker, atMillis);
+    }
+
+    /** Returns the time of the last heartbeat, or of a later Raft response, which shows that the broker still runs. */
+    long runningMillis(BrokerId broker, long heardMillis) {
+        long responded = raftResponses.getOrDefault(broker, heardMillis);
+        return responded - heardMillis > RAFT_MARGIN_MILLIS ? responded : heardMillis;
     }
 
     /** The stream ended; the broker may be alive. */

@@ -1,6 +1,8 @@
 package io.thalweg.metadata.controller;
 
+import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Starvation;
 
 /**
  * How a metadata leader supervises the brokers.
@@ -20,6 +22,8 @@ public record Supervision(
     /** Less than {@link LeadershipProof#VALID_MILLIS}, so that older brokers have no gaps between their leases. */
     private static final long MAX_TICK_MILLIS = 800;
 
+    private static final long MAX_PROBATION_MILLIS = 30 * 60_000;
+
     /** Returns settings with a tick interval that suits the session timeout. */
     public static Supervision of(long sessionMillis, boolean fixedSession, long heartbeatMillis, long probationMillis) {
         long tickMillis = Math.min(MAX_TICK_MILLIS, sessionMillis / 5);
@@ -32,8 +36,19 @@ public record Supervision(
         return older && !fixedSession ? of(LONG_SESSION_MILLIS, false, heartbeatMillis, probationMillis) : this;
     }
 
+    /** Returns the session timeout while the broker or the metadata leader is starved. */
+    long starvedMillis() {
+        return fixedSession ? sessionMillis : Starvation.SESSION_MILLIS;
+    }
+
+    /** Returns the probation for a mark, which doubles with each relapse. */
+    long probationMillis(Degradation mark) {
+        int doublings = Math.min(Math.max(0, mark.count() - 1), 20);
+        return Math.min(MAX_PROBATION_MILLIS, probationMillis << doublings);
+    }
+
     /** Returns how long a broker may take to find a new metadata leader. */
     long searchMillis() {
-        return fixedSession ? sessionMillis : LONG_SESSION_MILLIS;
+        return fixedSession ? sessionMillis : Math.max(sessionMillis, LONG_SESSION_MILLIS);
     }
 }

@@ -29,9 +29,9 @@ final class Symptom {
         peakMillis = Math.max((double) delayMillis, peakMillis * (1 - elapsedMillis / PEAK_DECAY_MILLIS));
     }
 
-    /** Compares the last sample with the peers' {@link #peakMillis}. */
-    void compare(double peerMillis, long elapsedMillis) {
-        outlier = millis >= minMillis && millis >= OUTLIER_RATIO * peerMillis;
+    /** Compares the last sample with the peers' {@link #peakMillis}. An excused sample is no outlier. */
+    void compare(double peerMillis, boolean excused, long elapsedMillis) {
+        outlier = !excused && millis >= minMillis && millis >= OUTLIER_RATIO * peerMillis;
         score = Math.min(
                 2 * CHRONIC_MILLIS, score * (1 - elapsedMillis / SCORE_DECAY_MILLIS) + (outlier ? elapsedMillis : 0));
     }

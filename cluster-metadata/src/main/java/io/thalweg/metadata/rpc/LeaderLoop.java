@@ -164,6 +164,7 @@ public final class LeaderLoop implements AutoCloseable {
     private void step() {
         LeaderTerm term = refreshed();
         if (term != null) {
+            term.observeVoters(group.positions());
             term.run();
             term.pump();
             transferIfCutOff(term);

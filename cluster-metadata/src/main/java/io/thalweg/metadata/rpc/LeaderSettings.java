@@ -3,6 +3,7 @@ package io.thalweg.metadata.rpc;
 import io.thalweg.metadata.controller.Supervision;
 import java.time.Duration;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -12,6 +13,7 @@ import java.util.function.LongSupplier;
  * @param supervision when brokers are fenced and demoted
  * @param electionTimeout the shortest time after which a voter replaces a leader that is silent
  * @param servedTimeout most time that a proposal waits for brokers to act on it
+ * @param starved whether this voter or its leader has recently been short of CPU time
  * @param monotonicMillis never goes back
  * @param wallMillis milliseconds since 1970
  */
@@ -21,5 +23,6 @@ public record LeaderSettings(
         Supervision supervision,
         Duration electionTimeout,
         Duration servedTimeout,
+        BooleanSupplier starved,
         LongSupplier monotonicMillis,
         LongSupplier wallMillis) {}

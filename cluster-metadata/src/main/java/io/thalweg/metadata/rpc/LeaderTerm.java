@@ -29,6 +29,7 @@ import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.metadata.quorum.MetadataQuorum;
 import io.thalweg.metadata.quorum.PortProbe;
 import io.thalweg.metadata.quorum.ProposalOutcome;
+import io.thalweg.metadata.quorum.VoterPosition;
 import io.thalweg.proto.v1.Beat;
 import io.thalweg.proto.v1.BeatAnswer;
 import io.thalweg.proto.v1.EvidenceQuestion;
@@ -112,6 +113,15 @@ final class LeaderTerm {
         return supervision.probationMillis() > 0 && duties.isCutOff(image(), voters, now());
     }
 
+    void observeVoters(List<VoterPosition> voters) {
+        for (VoterPosition voter : voters) {
+            // Ratis begins a term with a longer silence, which stands for no response.
+            if (voter.silentMillis() < settings.electionTimeout().toMillis()) {
+                duties.sessions().voterResponded(new BrokerId(voter.peer().brokerId()), now() - voter.silentMillis());
+            }
+        }
+    }
+
     Collection<BrokerSession> sessions() {
         return duties.sessions().all();
     }
@@ -186,7 +196,12 @@ final class LeaderTerm {
         StorageSequences storage = new StorageSequences(synced, Math.max(synced, heartbeat.getStorageWritten()));
         duties.sessions().heartbeat(broker, heartbeat.getImageIndex(), storage, now());
         duties.sessions()
-                .measured(broker, new Vitals(heartbeat.getDiskDelayMillis(), heartbeat.getLinkDelayMillisMap()));
+                .measured(
+                        broker,
+                        new Vitals(
+                                heartbeat.getDiskDelayMillis(),
+                                heartbeat.getLinkDelayMillisMap(),
+                                heartbeat.getStarved()));
         Leases.Grant grant =
                 duties.leases().renew(broker.id(), heartbeat.getImageIndex(), heartbeat.getRevocation(), now());
         BeatAnswer.Builder answer = BeatAnswer.newBuilder()
@@ -194,6 +209,8 @@ final class LeaderTerm {
                 .setLease(grant.fixed())
                 .setLeaseMillis(grant.millis())
                 .setRevocation(grant.revocation())
+                .setStarved(sessions().stream()
+                        .anyMatch(own -> own.broker().id().value() == settings.self() && own.starved()))
                 .setMetadataLeader(settings.self());
         VoterSet voters = quorum.voters();
         if (stream.mustTellVoters(voters.index())) {
@@ -253,6 +270,7 @@ final class LeaderTerm {
     void run() {
         ClusterImage image = image();
         long now = now();
+        duties.setStarved(settings.starved().getAsBoolean());
         duties.due(image, now, settings.wallMillis().getAsLong()).forEach(command -> propose(command, now));
         recover(image, now);
         probes.due(duties.unheard(image), now()).forEach(this::probe);
@@ -368,6 +386,9 @@ final class LeaderTerm {
             LOG.info("Broker {} is active at {}", activate.broker(), index);
         } else if (command instanceof Command.DegradeBroker mark && mark.cause().automatic()) {
             LOG.warn("Demoted broker {} at {} ({}): {}", mark.broker(), index, mark.cause(), mark.detail());
+        } else if (command instanceof Command.DegradeBroker mark
+                && !mark.detail().isEmpty()) {
+            LOG.warn("Ended the probation of broker {} at {}: {}", mark.broker(), index, mark.detail());
         } else if (command instanceof Command.DegradeBroker mark) {
             LOG.info("Broker {} has completed its probation at {}", mark.broker(), index);
         } else if (command instanceof Command.RecoverLeader recover) {

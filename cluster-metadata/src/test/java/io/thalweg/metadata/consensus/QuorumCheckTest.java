@@ -10,7 +10,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 
 class QuorumCheckTest {
-    private final QuorumCheck check = new QuorumCheck(1_000);
+    private final QuorumCheck check = new QuorumCheck(() -> 1_000);
 
     @Test
     void shouldBeLostWhenAMajorityIsSilentForLongerThanTheLimit() {

@@ -3,15 +3,19 @@ package io.thalweg.metadata.controller;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.harness.Slow;
+import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Degradation.Cause;
 import io.thalweg.metadata.model.Vitals;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.Set;
+import java.util.function.Consumer;
 import java.util.function.IntToLongFunction;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -25,6 +29,8 @@ final class SupervisionTest {
 
     private final LeaderFixture cluster = new LeaderFixture();
     private Map<Integer, Long> linkMillis = Map.of();
+    private Set<Integer> starved = Set.of();
+    private Consumer<Command> log = cluster::apply;
     private long now;
 
     private LeaderDuties lead(Supervision settings, int level, int brokers) {
@@ -41,15 +47,33 @@ final class SupervisionTest {
                 if (delay != SILENT) {
                     duties.opened(broker.identity(), now);
                     duties.sessions().heartbeat(broker.identity(), cluster.image.index(), broker.storage(), now);
-                    duties.sessions().measured(broker.identity(), new Vitals(delay, linkMillis));
+                    duties.sessions()
+                            .measured(
+                                    broker.identity(),
+                                    new Vitals(
+                                            delay,
+                                            linkMillis,
+                                            starved.contains(broker.id().value())));
                 }
             }
-            duties.due(cluster.image, now, now).forEach(cluster::apply);
+            duties.due(cluster.image, now, now).forEach(log);
+            assertThat(2 * degraded().size()).isLessThan(cluster.image.brokers().size());
         }
     }
 
     private Broker broker(int id) {
         return Objects.requireNonNull(cluster.image.broker(new BrokerId(id)));
+    }
+
+    private List<Integer> degraded() {
+        return cluster.image.brokers().stream()
+                .filter(Broker::degraded)
+                .map(broker -> broker.id().value())
+                .toList();
+    }
+
+    private LeaderDuties nextTerm(int leader) {
+        return new LeaderDuties(DEFAULTS, new TermStart(leader, 0, now, now, cluster.image.index()));
     }
 
     private void assertNeverDemoted() {
@@ -118,6 +142,86 @@ final class SupervisionTest {
         pass(duties, 600, id -> 2);
         linkMillis = Map.of();
         pass(duties, 600, id -> 2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"true, 0", "false, 2"})
+    void shouldStopDemotingIfEveryLeaderRespondsLate(boolean reportsStarvation, int demotions) {
+        starved = reportsStarvation ? Set.of(1, 2, 3) : Set.of();
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        int leader = 1;
+
+        while (now < 500_000) {
+            linkMillis = Map.of(leader, 600L);
+            pass(duties, 500, id -> 2);
+            if (broker(leader).degraded()) {
+                leader = leader % 3 + 1;
+                duties = nextTerm(leader);
+            }
+        }
+
+        assertThat(degraded()).isEmpty();
+        assertThat(cluster.image.brokers().stream()
+                        .mapToInt(broker -> broker.degradation().count())
+                        .sum())
+                .isEqualTo(demotions);
+        pass(duties, 4_000, id -> id == 1 ? 1_500 : 2);
+        assertThat(degraded()).as("a disk fault still counts").containsExactly(1);
+    }
+
+    @Test
+    void shouldCountADemotionThatIsNotYetCommitted() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        List<Command> uncommitted = new ArrayList<>();
+        log = uncommitted::add;
+
+        pass(duties, 500, id -> id == 3 ? 1_500 : 2);
+        pass(duties, 20_000, id -> id == 2 ? 1_500 : 2);
+        uncommitted.forEach(cluster::apply);
+
+        assertThat(degraded()).containsExactly(3);
+    }
+
+    @Test
+    void shouldReplaceABrokerOnProbationByOneThatFallsSilent() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        pass(duties, 500, id -> id == 3 ? 1_500 : 2);
+        pass(duties, 10_000, id -> 2);
+
+        pass(duties, 2_500, id -> id == 2 ? SILENT : 2);
+
+        assertThat(degraded()).containsExactly(2);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"false, false, 10000", "true, false, 10000", "false, true, 2000", "true, true, 2000"})
+    void shouldExtendOnlyTheDefaultTimeoutForStarvation(boolean ofLeader, boolean fixed, long timeoutMillis) {
+        LeaderDuties duties = lead(Supervision.of(2_000, fixed, 200, 30_000), 4, 3);
+        starved = Set.of(ofLeader ? 1 : 3);
+        duties.setStarved(ofLeader);
+        pass(duties, 1_000, id -> 2);
+
+        pass(duties, timeoutMillis - 200, id -> id == 3 ? SILENT : 2);
+        assertNeverDemoted();
+
+        pass(duties, 200, id -> id == 3 ? SILENT : 2);
+        assertThat(broker(3).active()).isFalse();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"2, 0", "3, 1000"})
+    void shouldWaitLongerForABrokerThatRespondsToRaft(int late, long sessionAgeMillis) {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        pass(duties, sessionAgeMillis, id -> 2);
+
+        for (int step = 0; step < 11; step++) {
+            duties.sessions().voterResponded(new BrokerId(late), now);
+            pass(duties, 500, id -> id == late ? SILENT : 2);
+        }
+        assertNeverDemoted();
+
+        pass(duties, 600, id -> id == late ? SILENT : 2);
+        assertThat(broker(late).active()).isFalse();
     }
 
     @Test

@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.Starvation;
 import io.thalweg.proto.v1.BrokerCondition;
 import io.thalweg.proto.v1.PartitionName;
 import io.thalweg.proto.v1.ReportReplicasRequest;
@@ -124,7 +125,10 @@ final class ClusterCheck {
             problems.add("broker " + id + " rejects writes: its disk has " + condition.getFreeBytes() / MIB
                     + " MiB of free space left for data.dir; free or add disk space, or shorten retention");
         }
-        if (answer.diskMillis() > 0 && !diagnosed) {
+        if (condition.getStarved()) {
+            found.warnings().add("broker " + id + " " + Starvation.WARNING);
+        }
+        if (answer.diskMillis() > (condition.getStarved() ? STALLED_DISK_MILLIS : 0) && !diagnosed) {
             (answer.diskMillis() >= STALLED_DISK_MILLIS ? problems : found.warnings())
                     .add("broker " + id + " has a slow disk: a write takes at least " + answer.diskMillis()
                             + " ms; check the load and the I/O limits of its volume, and the kernel log");

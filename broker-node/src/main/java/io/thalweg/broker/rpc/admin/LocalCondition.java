@@ -100,6 +100,7 @@ final class LocalCondition {
                 .setFreeBytes(partitions.disk().freeBytes())
                 .setDiskFull(partitions.disk().nearlyFull())
                 .setDiskDelayMillis(diskMillis)
+                .setStarved(signals.starved().getAsBoolean())
                 .addAllTierWarnings(signals.tierWarnings().get())
                 .setStalledPartitions(stalled.size());
         signals.clients().findings().forEach(finding -> condition.addClientWarnings(finding.describe()));

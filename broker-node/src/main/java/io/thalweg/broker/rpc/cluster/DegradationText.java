@@ -19,7 +19,8 @@ public final class DegradationText {
                         + " --undo`";
             case STALLED_DISK -> "stalled disk" + detail + "; check its volume and the kernel log" + returns;
             case SLOW_DISK -> "slow disk" + detail + "; check the load and the I/O limits of its volume" + returns;
-            case UNRESPONSIVE -> "unresponsive" + detail + "; check its host for pauses and network loss" + returns;
+            case UNRESPONSIVE ->
+                "unresponsive" + detail + "; check its host for CPU limits, pauses and network loss" + returns;
             case SLOW_NETWORK -> "slow network" + detail + "; check its links for packet loss" + returns;
         };
     }

@@ -33,7 +33,9 @@ final class ClusterCheckTest implements ReplicaAsker {
     private final BrokerId self = new BrokerId(1);
     private final ClientActivity clients = new ClientActivity(() -> 0);
     private LongSupplier diskMillis = () -> 0;
-    private final LocalSignals signals = new LocalSignals(() -> diskMillis.getAsLong(), clients, List::of);
+    private boolean starved;
+    private final LocalSignals signals =
+            new LocalSignals(() -> diskMillis.getAsLong(), () -> starved, clients, List::of);
     private final ClusterCheck check =
             new ClusterCheck(self, new LocalCondition(self, metadata.view, own, signals, Runnable::run), this);
 
@@ -202,6 +204,15 @@ final class ClusterCheckTest implements ReplicaAsker {
 
         diskMillis = () -> 300;
         assertThat(findings(1).warnings()).singleElement().asString().startsWith("broker 1 has a slow disk");
+        assertThat(problems()).isEmpty();
+    }
+
+    @Test
+    void shouldWarnOfAStarvedBrokerInsteadOfItsDisk() {
+        starved = true;
+        diskMillis = () -> 300;
+
+        assertThat(findings(1).warnings()).singleElement().asString().startsWith("broker 1 is short of CPU time");
         assertThat(problems()).isEmpty();
     }
 

@@ -225,7 +225,7 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
                 new TopicRules(
                         this, () -> (before, after, force, sizes) -> CompletableFuture.completedFuture(List.of())),
                 new AdminEndpoint.PeerWork((peer, request) -> new CompletableFuture<>(), TierEnablerTest.enabler()),
-                new LocalSignals(() -> 0, new ClientActivity(() -> 0), List::of),
+                new LocalSignals(() -> 0, () -> false, new ClientActivity(() -> 0), List::of),
                 () -> 2,
                 new AdminEndpoint.Settings("peer", 45_000));
     }
