@@ -18,6 +18,7 @@ import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
 import io.thalweg.system.chaos.cluster.Probation;
+import io.thalweg.system.chaos.cluster.Sanctions;
 import io.thalweg.system.chaos.liveness.Liveness;
 import io.thalweg.system.chaos.nemesis.Nemesis;
 import io.thalweg.system.chaos.nemesis.Sickness;
@@ -42,12 +43,15 @@ final class SickBrokerCases {
 
     private static final String TOPIC = "established";
     private static final int WRITES = 50;
+    private static final int STARVED_PERCENT = 25;
+    private static final Duration SHORT_PAUSE = Duration.ofMillis(1_400);
 
     private final BrokerSet brokers;
     private final ThalwegClient client;
     private final Nemesis nemesis;
     private final Applications applications;
     private final Producer<String, String> producer;
+    private Sanctions sanctions;
 
     SickBrokerCases(BrokerSet brokers, ThalwegClient client, Nemesis nemesis, Applications applications)
             throws InterruptedException {
@@ -55,6 +59,7 @@ final class SickBrokerCases {
         this.client = client;
         this.nemesis = nemesis;
         this.applications = applications;
+        this.sanctions = new Sanctions(brokers);
         this.producer = client.producer(Serdes.string(), Serdes.string()).build();
         client.admin()
                 .createTopic(NewTopic.named(TOPIC).partitions(BrokerSet.SIZE).replicas(BrokerSet.SIZE))
@@ -105,8 +110,51 @@ final class SickBrokerCases {
 
     private void inject(Sickness sickness, BrokerProcess victim) {
         await(victim + " leads a partition", () -> !Probation.end(client) && leads(victim));
+        sanctions = new Sanctions(brokers);
         report(sickness + " of " + victim + "; the metadata leader is " + metadataLeader());
         sickness.inject(brokers, victim);
+    }
+
+    /** The first case, so that the brokers are cold. */
+    void sanctionNobodyForStarvation() throws InterruptedException {
+        if (!BrokerSet.canLimitCpu()) {
+            report("starvation is omitted, because it needs control groups");
+            return;
+        }
+        report("all brokers are starved");
+        brokers.all().forEach(broker -> broker.limitCpu(STARVED_PERCENT));
+        Liveness.check(brokers, brokers.all(), LIMIT.multipliedBy(2));
+
+        BrokerProcess victim = metadataLeader();
+        report("only " + victim + " is starved");
+        brokers.heal();
+        victim.limitCpu(STARVED_PERCENT / 3);
+        Patience.until(OBSERVATION, () -> !sanctions.except(List.of()).isEmpty());
+        await(
+                "health names the starved broker",
+                () -> client.admin().checkHealth().join().warnings().stream()
+                        .anyMatch(line -> line.startsWith(victim + " is short of CPU time")));
+        awaitEstablishedClients();
+
+        assertThat(victim.said()).contains("This broker is short of CPU time");
+        assertThat(sanctions.except(List.of()))
+                .allMatch(line -> line.contains("Demoted " + victim) && line.endsWith("short of CPU time"));
+        heal();
+    }
+
+    void surviveShortPausesBesideASilentBroker() throws InterruptedException {
+        BrokerProcess silent = metadataFollower();
+        inject(Sickness.SILENCE, silent);
+        awaitDiagnosis(Sickness.SILENCE, silent);
+        for (int pause = 0; pause < 2; pause++) {
+            BrokerProcess leader = metadataLeader();
+            leader.pause();
+            Patience.until(SHORT_PAUSE, () -> false);
+            leader.resume();
+            awaitEstablishedClients();
+        }
+        awaitDiagnosis(Sickness.SILENCE, silent);
+        heal();
     }
 
     void demoteNobodyIfAllDisksAreSlow() throws InterruptedException {
@@ -185,22 +233,14 @@ final class SickBrokerCases {
 
     private void awaitDiagnosis(Sickness sickness, BrokerProcess victim) {
         await("only the sick broker is demoted, and health names it", () -> {
+            assertThat(sanctions.except(sickness.suspects(victim))).isEmpty();
             List<DegradedBroker> degraded = degraded();
             if (degraded.size() != 1 || !sickness.explains(degraded.get(0), victim)) {
-                // A busy machine can cause a demotion too. If the sickness causes a wrong one, it recurs.
-                degraded.stream()
-                        .filter(broker -> !sickness.explains(broker, victim))
-                        .forEach(this::restore);
                 return false;
             }
             int id = degraded.get(0).id();
             return partitions().noneMatch(partition -> partition.inSync().contains(id)) && healthNames(id);
         });
-    }
-
-    private void restore(DegradedBroker broker) {
-        report("unexpected: " + broker);
-        client.admin().restoreBroker(broker.id()).join();
     }
 
     private boolean healthNames(int id) {

@@ -30,11 +30,13 @@ final class SickBrokerIT {
     @Test
     void shouldServeClientsAndLoseNothingWithOneSickBroker() throws Exception {
         run(cases -> {
+            cases.sanctionNobodyForStarvation();
             cases.surviveAndReturnUnaided(Sickness.HUNG_SYNCS, cases.metadataFollower());
             cases.survive(Sickness.HUNG_DISK, cases.metadataLeader());
             cases.survive(Sickness.VERY_SLOW_SYNCS, cases.metadataLeader());
             cases.survive(Sickness.REPEATED_PAUSES, cases.metadataFollower());
             cases.survive(Sickness.LOSSY_LINK, cases.metadataFollower());
+            cases.surviveShortPausesBesideASilentBroker();
             cases.demoteNobodyIfAllDisksAreSlow();
             cases.serveThroughAllBrokers();
             cases.surviveSecondCrashAndOutage();

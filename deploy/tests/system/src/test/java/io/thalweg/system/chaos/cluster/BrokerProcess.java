@@ -21,6 +21,7 @@ import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** One broker as a process of its own. Used by one thread, but for {@link #process}. */
@@ -38,6 +39,7 @@ public final class BrokerProcess {
     private final Map<String, String> environment = new TreeMap<>();
     private @Nullable BrokerDisk disk;
     private volatile @Nullable Process process;
+    private volatile @Nullable CpuQuota quota;
     private boolean paused;
     private long logBegin;
 
@@ -133,9 +135,35 @@ public final class BrokerProcess {
                 }
             });
             process = builder.start();
+            if (quota != null) {
+                process().ifPresent(quota::add);
+            }
             paused = false;
         } catch (IOException e) {
             throw new UncheckedIOException(e);
+        }
+    }
+
+    /** Limits the broker to a percentage of one CPU, also after a restart, until {@link BrokerSet#heal}. */
+    public void limitCpu(int percent) {
+        if (quota == null) {
+            quota = new CpuQuota();
+            process().ifPresent(quota::add);
+        }
+        quota.limit(percent);
+    }
+
+    void liftCpuLimit() {
+        if (quota != null) {
+            quota.limit(0);
+        }
+    }
+
+    /** Kills the broker, and removes its control group. */
+    void close() {
+        kill();
+        if (quota != null) {
+            quota.close();
         }
     }
 
@@ -260,13 +288,15 @@ public final class BrokerProcess {
 
     /** Lines of its log that tell of a defect. */
     List<String> alarms() {
+        return logLines()
+                .filter(line -> line.contains(" ERROR ") || line.contains("Exception in thread"))
+                .map(line -> this + ": " + line)
+                .toList();
+    }
+
+    Stream<String> logLines() {
         try {
-            return Files.exists(log)
-                    ? Files.readAllLines(log).stream()
-                            .filter(line -> line.contains(" ERROR ") || line.contains("Exception in thread"))
-                            .map(line -> this + ": " + line)
-                            .toList()
-                    : List.of();
+            return Files.exists(log) ? Files.readAllLines(log).stream() : Stream.empty();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

@@ -182,6 +182,10 @@ public final class BrokerSet implements AutoCloseable {
         return brokers.get(id - 1);
     }
 
+    public static boolean canLimitCpu() {
+        return CpuQuota.isPossible();
+    }
+
     public boolean canCut() {
         return network.canCut();
     }
@@ -238,6 +242,7 @@ public final class BrokerSet implements AutoCloseable {
             cuts.mend(broker.id());
             network.lose(cuts.flows());
             broker.mendDisk();
+            broker.liftCpuLimit();
             broker.resume();
             broker.start();
         }
@@ -253,7 +258,7 @@ public final class BrokerSet implements AutoCloseable {
     }
 
     private void closeAtExit() {
-        brokers.forEach(BrokerProcess::kill);
+        brokers.forEach(BrokerProcess::close);
         network.closeAtExit();
     }
 
@@ -263,7 +268,7 @@ public final class BrokerSet implements AutoCloseable {
         try {
             endFaults();
         } finally {
-            brokers.forEach(BrokerProcess::kill);
+            brokers.forEach(BrokerProcess::close);
             network.close();
         }
     }

@@ -24,6 +24,7 @@ import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.Stream;
 
 /**
  * Checks that new clients complete all {@link Operations} on both protocols, with each healthy broker as their only
@@ -42,6 +43,20 @@ public final class Liveness {
      * @throws IllegalStateException naming each operation that has not completed within the limit
      */
     public static void check(BrokerSet brokers, List<BrokerProcess> healthy, Duration limit) {
+        run(probes(brokers, healthy), limit);
+    }
+
+    /** Runs several checks of all brokers at once: a burst of connections, topic creations and group joins. */
+    public static void burst(BrokerSet brokers, int checks, Duration limit) {
+        run(
+                Stream.generate(() -> probes(brokers, brokers.all()))
+                        .limit(checks)
+                        .flatMap(List::stream)
+                        .toList(),
+                limit);
+    }
+
+    private static List<Probe> probes(BrokerSet brokers, List<BrokerProcess> healthy) {
         int check = CHECKS.incrementAndGet();
         List<Probe> probes = new ArrayList<>();
         for (BrokerProcess broker : healthy) {
@@ -54,6 +69,10 @@ public final class Liveness {
                     broker + ", Kafka",
                     new KafkaOperations(brokers.address(id, Listener.KAFKA), topic + "-kafka", groupProtocol)));
         }
+        return probes;
+    }
+
+    private static void run(List<Probe> probes, Duration limit) {
         ExecutorService threads = Executors.newCachedThreadPool();
         try {
             probes.forEach(threads::execute);

@@ -4,6 +4,7 @@ import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import java.time.Duration;
+import java.util.List;
 import java.util.Set;
 
 /** A fault of one broker whose process keeps running. {@link BrokerSet#heal} ends it. */
@@ -52,7 +53,7 @@ public enum Sickness {
         }
     }
 
-    /** Whether a demotion names the right broker and cause. Either end of a lossy link is right. */
+    /** Whether a demotion names the right broker and cause. */
     public boolean explains(DegradedBroker degraded, BrokerProcess victim) {
         Set<String> causes = switch (this) {
             case SLOW_SYNCS, VERY_SLOW_SYNCS, SLOW_WRITES -> Set.of("slow_disk", "stalled_disk");
@@ -60,8 +61,12 @@ public enum Sickness {
             case SILENCE, REPEATED_PAUSES -> Set.of("unresponsive");
             case LOSSY_LINK -> Set.of("slow_network", "unresponsive");
         };
-        return causes.contains(degraded.cause())
-                && (degraded.id() == victim.id() || (this == LOSSY_LINK && degraded.id() == peerOf(victim)));
+        return causes.contains(degraded.cause()) && suspects(victim).contains(degraded.id());
+    }
+
+    /** Returns the brokers that may be fenced or demoted. Either end of a lossy link is right. */
+    public List<Integer> suspects(BrokerProcess victim) {
+        return this == LOSSY_LINK ? List.of(victim.id(), peerOf(victim)) : List.of(victim.id());
     }
 
     private static int peerOf(BrokerProcess victim) {
