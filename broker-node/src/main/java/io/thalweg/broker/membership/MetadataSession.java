@@ -136,6 +136,11 @@ public final class MetadataSession implements AutoCloseable {
         return lease.holds(clock.nanos().getAsLong(), clock.wallMillis().getAsLong());
     }
 
+    /** Returns the last lease, even if it has expired, or {@link Lease#NONE} if it was given up. Any thread. */
+    public Lease lease() {
+        return lease;
+    }
+
     /** Returns the newest image. */
     public ClusterImage image() {
         return image;
