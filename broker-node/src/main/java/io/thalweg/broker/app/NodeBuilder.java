@@ -91,6 +91,7 @@ final class NodeBuilder {
     private final BrokerId self;
     private final UUID incarnation = UUID.randomUUID();
     private final ProcessClock clock = new ProcessClock(System::nanoTime, System::currentTimeMillis);
+    private final LeaseGrace leaseGrace;
     private final Assembly assembly = new Assembly();
     private final NodeThreads threads;
     private final NodeState state;
@@ -105,6 +106,7 @@ final class NodeBuilder {
         this.storage = storage;
         this.onFatal = onFatal;
         this.self = settings.node().broker();
+        this.leaseGrace = new LeaseGrace(self, clock);
         this.threads = new NodeThreads(self.value(), assembly, onFatal);
         this.state = new NodeState(self, incarnation);
         this.view = new ImageView(ClusterImage.empty(settings.node().clusterId()));
@@ -140,7 +142,7 @@ final class NodeBuilder {
         NodeMembership membership = createMembership(listeners);
         PeerChannels peerChannels = createPeerChannels(listeners);
         PeerStreams peers = createPeerStreams(peerChannels);
-        SessionEvents events = new SessionEvents(view, state, storage, voter, onFatal);
+        SessionEvents events = new SessionEvents(view, state, storage, voter, leaseGrace, onFatal);
 
         // The data plane.
         NodeGroups groups = new NodeGroups(view, clock);
@@ -305,7 +307,7 @@ final class NodeBuilder {
         RuntimeSettings data = NodeStorage.paced(RuntimeSettings.usual(self, incarnation, processors(), heapBytes()))
                 .withBulkBytesPerSecond(bulkBytesPerSecond())
                 .withCleanerBytesPerSecond(cleanerBytesPerSecond());
-        var callbacks = new RuntimeCallbacks(events::onApplied, events::leased, events::metadataLeader, onFatal);
+        var callbacks = new RuntimeCallbacks(events::onApplied, events::lease, events::metadataLeader, onFatal);
         BrokerRuntime runtime = BrokerRuntime.start(data, ports, callbacks, storage.recovered());
         MemoryMeters.register(metrics, "producers", runtime::producerBytes, data.producerBytes());
         MemoryMeters.register(metrics, "tails", runtime::tailBytes, data.tailBytesTotal());
@@ -454,7 +456,7 @@ final class NodeBuilder {
         DiskProbe file = new DiskProbe(settings.node().dataDirectory());
         assembly.add("disk probe", file, file::close);
         var probes = new NodeProbes(
-                file, threads.pool("disk-probe", 1), storage.store(), membership.channels(), listeners.peerLoops());
+                file, threads.pool("disk-probe", 1), storage.store(), membership.channels(), listeners.peerLoops(), leaseGrace);
         var watchdog = new Watchdog(
                 self,
                 probes,

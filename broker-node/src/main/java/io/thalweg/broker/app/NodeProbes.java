@@ -16,7 +16,7 @@ import java.util.concurrent.Executor;
 
 /** Connects the {@link Watchdog} to this broker's disk, CPU and peers. */
 record NodeProbes(
-        DiskProbe file, Executor diskThread, SyncObservingStore store, VoterChannels channels, EventLoops peerLoops)
+        DiskProbe file, Executor diskThread, SyncObservingStore store, VoterChannels channels, EventLoops peerLoops, LeaseGrace grace)
         implements Watchdog.Probes {
 
     private static final long PING_TIMEOUT_MILLIS = 5_000;
@@ -31,10 +31,11 @@ record NodeProbes(
         try {
             Endpoint endpoint = Objects.requireNonNull(peer.listener(PeerSettings.LISTENER));
             return channels.call(
-                    endpoint,
-                    MetadataServiceGrpc.getProbeLinkMethod(),
-                    ProbeLinkRequest.getDefaultInstance(),
-                    PING_TIMEOUT_MILLIS);
+                            endpoint,
+                            MetadataServiceGrpc.getProbeLinkMethod(),
+                            ProbeLinkRequest.getDefaultInstance(),
+                            PING_TIMEOUT_MILLIS)
+                    .thenRun(grace::onPeerResponse);
         } catch (RuntimeException e) {
             // A peer that advertises an invalid address must not stop this broker.
             return CompletableFuture.failedFuture(e);

@@ -3,6 +3,7 @@ package io.thalweg.broker.app;
 import io.thalweg.broker.membership.MembershipListener;
 import io.thalweg.broker.membership.MetadataSession;
 import io.thalweg.broker.membership.VoterRefusal;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.runtime.BrokerRuntime;
@@ -26,6 +27,7 @@ final class SessionEvents implements MembershipListener {
     private final NodeState state;
     private final NodeStorage storage;
     private final MetadataNode voter;
+    private final LeaseGrace grace;
     private final Consumer<Throwable> onFatal;
     private final AtomicLong appliedIndex = new AtomicLong();
 
@@ -35,11 +37,17 @@ final class SessionEvents implements MembershipListener {
     private volatile VoterSet knownVoters = VoterSet.UNKNOWN;
 
     SessionEvents(
-            ImageView view, NodeState state, NodeStorage storage, MetadataNode voter, Consumer<Throwable> onFatal) {
+            ImageView view,
+            NodeState state,
+            NodeStorage storage,
+            MetadataNode voter,
+            LeaseGrace grace,
+            Consumer<Throwable> onFatal) {
         this.view = view;
         this.state = state;
         this.storage = storage;
         this.voter = voter;
+        this.grace = grace;
         this.onFatal = onFatal;
     }
 
@@ -142,10 +150,9 @@ final class SessionEvents implements MembershipListener {
         return appliedIndex.get();
     }
 
-    /** Whether this broker's lease holds now. */
-    boolean leased() {
+    LeaseState lease() {
         MetadataSession open = session;
-        return open != null && open.leased();
+        return open == null ? LeaseState.NONE : grace.stateOf(open.lease(), open.image());
     }
 
     int metadataLeader() {

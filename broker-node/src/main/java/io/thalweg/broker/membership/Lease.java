@@ -31,6 +31,11 @@ public record Lease(long fromNanos, long fromWallMillis, long lengthMillis) {
         return new Lease(fromNanos, fromWallMillis, Math.max(0, sessionTimeoutMillis - PROOF_VALID_MILLIS) * 9 / 10);
     }
 
+    /** Returns whether the lease was granted, and has been over for less than that long by the monotonic clock. */
+    public boolean isWithinGrace(long nowNanos, long graceMillis) {
+        return lengthMillis > 0 && TimeUnit.NANOSECONDS.toMillis(nowNanos - fromNanos) < lengthMillis + graceMillis;
+    }
+
     /** Returns whether the lease holds at that time on both clocks. */
     public boolean holds(long nowNanos, long nowWallMillis) {
         long monotonic = TimeUnit.NANOSECONDS.toMillis(nowNanos - fromNanos);

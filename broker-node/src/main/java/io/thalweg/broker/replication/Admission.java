@@ -7,6 +7,7 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.transaction.TransactionError;
 import org.jspecify.annotations.Nullable;
@@ -32,7 +33,7 @@ final class Admission {
 
     /** Stores the batch, answers, or refuses. */
     void admit(ProducerAppend request) {
-        if (request.acks() != Acks.ALL && !context.leased()) {
+        if (request.acks() != Acks.ALL && context.lease() == LeaseState.NONE) {
             context.reject(request, new Rejection.LeaseExpired());
         } else if (followsItsMarker(request.batch())) {
             // The retry asks the coordinator again, and learns how the transaction ended.

@@ -155,6 +155,11 @@ final class LeaderState implements ReplicaState {
         return true;
     }
 
+    /** A replaced leader commits nothing, so producers with acks leader would wait until their timeout. */
+    void onGraceEnded() {
+        pending.failLeaderAcks(new Rejection.LeadershipLost(null, context.leaderEpoch()));
+    }
+
     @Override
     public void onOwnEnd() {
         advanceCommit();

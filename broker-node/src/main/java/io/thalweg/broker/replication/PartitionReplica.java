@@ -13,6 +13,7 @@ import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.replication.view.FollowerServing;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.replication.view.LogHistory;
 import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.PartitionView;
@@ -117,12 +118,15 @@ public final class PartitionReplica {
     }
 
     /**
-     * Whether this broker's lease holds: while it does, nobody else was made leader in its place. True until told
-     * otherwise. Without it a leader promises only what its holders confirm: acks all goes on, other acks are refused
-     * or wait for the commit.
+     * The state of this broker's lease, which is held until told otherwise. Without the lease a leader promises only
+     * what its holders confirm. Appends with acks all go on; other appends are accepted only in the grace period.
      */
-    public List<ReplicaAction> onLease(boolean held) {
-        context.leased(held);
+    public List<ReplicaAction> onLease(LeaseState lease) {
+        boolean graceEnded = context.lease() == LeaseState.GRACE && lease == LeaseState.NONE;
+        context.lease(lease);
+        if (graceEnded && context.state() instanceof LeaderState leader) {
+            leader.onGraceEnded();
+        }
         context.state().onOwnEnd();
         return context.takeActions();
     }

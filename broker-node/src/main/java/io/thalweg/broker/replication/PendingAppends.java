@@ -84,14 +84,20 @@ final class PendingAppends {
 
     /** Answers everything that waits with the same indefinite rejection. */
     void fail(Rejection rejection) {
-        for (PriorityQueue<Pending> queue : List.of(untilCommitted, untilStoredHere)) {
-            Pending first = queue.poll();
-            while (first != null) {
-                outbox.add(new ReplicaAction.RejectAppend(first.token, rejection));
-                first = queue.poll();
-            }
+        rejectAll(untilCommitted, rejection);
+        rejectAll(untilStoredHere, rejection);
+    }
+
+    /** As {@link #fail}, but only for the appends with acks leader. */
+    void failLeaderAcks(Rejection rejection) {
+        rejectAll(untilStoredHere, rejection);
+    }
+
+    private void rejectAll(PriorityQueue<Pending> queue, Rejection rejection) {
+        for (Pending next = queue.poll(); next != null; next = queue.poll()) {
+            bytes -= next.bytes;
+            outbox.add(new ReplicaAction.RejectAppend(next.token, rejection));
         }
-        bytes = 0;
     }
 
     int count() {

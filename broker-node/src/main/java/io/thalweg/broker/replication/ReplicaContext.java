@@ -6,6 +6,7 @@ import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.replication.view.LogHistory;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
@@ -35,7 +36,7 @@ final class ReplicaContext {
     private long persistAtMillis;
     private long attempts;
     private long followAttempt;
-    private boolean leased = true;
+    private LeaseState lease = LeaseState.HELD;
     private boolean diskSpace = true;
     private boolean denseOffsets;
     private long handledFault;
@@ -206,11 +207,15 @@ final class ReplicaContext {
 
     /** Whether nobody else can have been made leader in this broker's place. */
     boolean leased() {
-        return leased;
+        return lease == LeaseState.HELD;
     }
 
-    void leased(boolean held) {
-        leased = held;
+    LeaseState lease() {
+        return lease;
+    }
+
+    void lease(LeaseState now) {
+        lease = now;
     }
 
     /** As {@link PartitionReplica#allowDenseOffsets}. */

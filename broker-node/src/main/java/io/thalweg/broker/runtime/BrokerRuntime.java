@@ -8,6 +8,7 @@ import io.thalweg.broker.runtime.cleaner.Cleaner;
 import io.thalweg.broker.runtime.cleaner.CleaningRequests;
 import io.thalweg.broker.runtime.hosting.Hosting;
 import io.thalweg.broker.runtime.hosting.ImageDispatcher;
+import io.thalweg.broker.runtime.hosting.LeaseWaiters;
 import io.thalweg.broker.runtime.hosting.RuntimeAccess;
 import io.thalweg.broker.runtime.link.PeerDisks;
 import io.thalweg.broker.runtime.loop.LoopClock;
@@ -43,6 +44,8 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.RejectedExecutionException;
@@ -68,6 +71,7 @@ public final class BrokerRuntime implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRuntime.class);
     private static final long TERMINATION_TIMEOUT_SECONDS = 10;
     private static final int HOT_READER_THREADS = 2;
+    private static final int LEASE_CHECK_MILLIS = 20;
     /** How long a bulk lane that was held back waits before it tries again. */
     private static final int THROTTLE_MILLIS = 10;
     /** Small enough not to be a humongous object of the heap, large enough to make the cost of a message vanish. */
@@ -142,7 +146,8 @@ public final class BrokerRuntime implements AutoCloseable {
                 recovered,
                 callbacks.appliedImageIndex());
         CleaningRequests cleanings = new CleaningRequests(() -> wakeCleaner(onFatal));
-        access = new RuntimeAccess(hosting.partitions(), watchers, ports.disk(), cleanings::request);
+        access = new RuntimeAccess(
+                hosting.partitions(), watchers, ports.disk(), cleanings::request, leaseWaiters(callbacks));
         cleaner = new Cleaner(
                 hosting.partitions(),
                 settings.cleaner(),
@@ -156,6 +161,12 @@ public final class BrokerRuntime implements AutoCloseable {
         schedulePasses(settings, callbacks);
     }
 
+    /** The runtime's own timers can block on the disk, so the JDK's timer checks the lease. */
+    private static LeaseWaiters leaseWaiters(RuntimeCallbacks callbacks) {
+        Executor timer = CompletableFuture.delayedExecutor(LEASE_CHECK_MILLIS, TimeUnit.MILLISECONDS, Runnable::run);
+        return new LeaseWaiters(callbacks.lease(), timer);
+    }
+
     private PartitionEnvironment environment(Watchers watchers, RuntimeCallbacks callbacks) {
         return new PartitionEnvironment(
                 ports.store(),
@@ -166,7 +177,7 @@ public final class BrokerRuntime implements AutoCloseable {
                 ports.peers(),
                 watchers,
                 ports.listener(),
-                callbacks.leased(),
+                callbacks.lease(),
                 ports.disk(),
                 peerDisks,
                 coldReaders(callbacks.onFatal()),

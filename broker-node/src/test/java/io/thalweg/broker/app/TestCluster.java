@@ -107,6 +107,11 @@ public final class TestCluster implements AutoCloseable {
                 ports.size() == 1 ? "300ms" : "1s"));
     }
 
+    /** The value of {@code metadata.voters} that makes this broker the only voter. */
+    public String asOnlyVoter(int id) {
+        return id + "@127.0.0.1:" + portsOf(id).peer() + ":" + portsOf(id).raft();
+    }
+
     /** Further settings of a broker, from its next start on. */
     public void set(int id, Map<String, String> settings) {
         further.put(id, settings);

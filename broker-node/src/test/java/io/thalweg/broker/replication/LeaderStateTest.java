@@ -15,6 +15,7 @@ import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.ArrayList;
@@ -284,7 +285,7 @@ final class LeaderStateTest {
     @Test
     void shouldRefuseWhatItAloneWouldPromiseWithoutALease() {
         fixture.view(1, 30);
-        fixture.replica.onLease(false);
+        fixture.replica.onLease(LeaseState.NONE);
 
         assertThat(rejection(fixture.append(Acks.LEADER))).isEqualTo(new Rejection.LeaseExpired());
         assertThat(rejection(fixture.append(Acks.NONE))).isEqualTo(new Rejection.LeaseExpired());
@@ -296,19 +297,45 @@ final class LeaderStateTest {
         fixture.view(1, 30);
         follow(2);
         fixture.append(Acks.LEADER);
-        fixture.replica.onLease(false);
+        fixture.replica.onLease(LeaseState.NONE);
 
         List<ReplicaAction> stored = fixture.store();
-        List<ReplicaAction> renewed = fixture.replica.onLease(true);
+        List<ReplicaAction> renewed = fixture.replica.onLease(LeaseState.HELD);
 
         assertThat(only(ReplicaAction.CompleteAppend.class, stored)).isEmpty();
         assertThat(only(ReplicaAction.CompleteAppend.class, renewed)).hasSize(1);
     }
 
     @Test
+    void shouldStoreInTheGracePeriodButAcknowledgeOnlyAfterTheRenewal() {
+        fixture.view(1, 30);
+        follow(2);
+        fixture.replica.onLease(LeaseState.GRACE);
+
+        assertThat(only(ReplicaAction.Append.class, fixture.append(Acks.LEADER)))
+                .hasSize(1);
+        assertThat(only(ReplicaAction.CompleteAppend.class, fixture.store())).isEmpty();
+        assertThat(rejection(fixture.append(77, 5))).isEqualTo(new Rejection.LeaseExpired());
+        assertThat(only(ReplicaAction.CompleteAppend.class, fixture.replica.onLease(LeaseState.HELD)))
+                .hasSize(1);
+    }
+
+    @Test
+    void shouldFailOnlyLeaderAcksWhenTheGracePeriodEnds() {
+        fixture.view(1, 30);
+        follow(2);
+        fixture.replica.onLease(LeaseState.GRACE);
+        fixture.append(Acks.LEADER);
+        fixture.append(Acks.ALL);
+        fixture.store();
+
+        assertThat(rejection(fixture.replica.onLease(LeaseState.NONE))).isInstanceOf(Rejection.LeadershipLost.class);
+    }
+
+    @Test
     void shouldNotSayWithoutALeaseWhatANewerLeaderMayKnowBetter() {
         fixture.view(1, 30);
-        fixture.replica.onLease(false);
+        fixture.replica.onLease(LeaseState.NONE);
 
         assertThat(rejection(fixture.append(77, 5))).isEqualTo(new Rejection.LeaseExpired());
         assertThat(rejection(fixture.append(5))).isEqualTo(new Rejection.LeaseExpired());

@@ -11,6 +11,7 @@ import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.ReadMode;
@@ -145,6 +146,23 @@ final class SingleRuntimeTest {
             assertThat(refusal(other)).isInstanceOf(Refusal.OffsetOutOfRange.class);
             assertThat(refusal(future)).isInstanceOf(Refusal.OffsetNotYetAvailable.class);
             assertThat(refusal(beyond)).isInstanceOf(Refusal.OffsetOutOfRange.class);
+        }
+    }
+
+    @Test
+    void shouldStoreMixedAcksInOrderInTheGracePeriod() {
+        try (LocalBroker broker = LocalBroker.start(1, new MemoryLogStore(), BrokerEpoch.NONE, metadata)) {
+            createTopic("orders", false);
+            awaitLeading(broker);
+            broker.lease(LeaseState.GRACE);
+
+            var appends = List.of(Acks.NONE, Acks.LEADER, Acks.ALL, Acks.NONE, Acks.LEADER).stream()
+                    .map(acks -> append(broker.access(), PARTITION, acks, "value"))
+                    .toList();
+
+            assertThat(appends.stream().map(result -> join(result).baseOffset()))
+                    .isSorted();
+            assertThat(committed(broker.access(), PARTITION, 0)).hasSize(5);
         }
     }
 

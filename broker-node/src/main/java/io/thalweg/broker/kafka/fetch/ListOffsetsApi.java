@@ -83,7 +83,7 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
                 .thenCompose(response -> response);
     }
 
-    /** The partitions that need object storage wait for it concurrently. */
+    /** The partitions that need object storage or the lease wait for it concurrently. */
     private CompletableFuture<ListOffsetsResponseData> searchAll(
             ListOffsetsRequestData request, KafkaCall call, long deadlineNanos) {
         var response = CompletableFuture.completedFuture(new ListOffsetsResponseData());
@@ -160,7 +160,7 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
                     : new Found(tier.endOffset() - (timestamp == LATEST_TIERED ? 1 : 0), -1);
         }
         // The end that a new or a deposed leader knows may lie below one that clients were told.
-        if (!positions.epochCommitted() || !positions.leased()) {
+        if (!positions.epochCommitted() || !LoadPending.checkLease(positions, parts.partitions())) {
             throw new LedPartitions.Refused(Errors.OFFSET_NOT_AVAILABLE);
         }
         if (timestamp == LATEST) {

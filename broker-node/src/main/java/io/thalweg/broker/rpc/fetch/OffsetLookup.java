@@ -25,8 +25,9 @@ import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the questions of one request for the offsets of one partition. A question by time blocks on the disk, and
- * throws {@link LoadPending} if it needs object storage; asked again, it continues. For one thread at a time.
+ * Answers the questions of one request for the offsets of one partition. A question by time blocks on the disk. A
+ * lookup throws {@link LoadPending} if it must wait for object storage or the lease; asked again, it continues.
+ * For one thread at a time.
  */
 public final class OffsetLookup {
 
@@ -73,7 +74,7 @@ public final class OffsetLookup {
     /** A deposed leader's end is not the end: the lease is looked at after the positions were. */
     private ListOffsetsResponse latest(PartitionId partition, PartitionPositions positions, ReadMode mode)
             throws RejectedException {
-        if (!positions.leased()) {
+        if (!LoadPending.checkLease(positions, partitions)) {
             throw new RejectedException(hints.leaseExpired(partition));
         }
         return at(positions, end(positions, mode), -1);

@@ -5,7 +5,10 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
-/** Suspends a task that needs data from object storage, so that its thread does not wait. The task then runs again. */
+/**
+ * Suspends a task that needs data from object storage, or the broker's lease, so that its thread does not wait. The
+ * task then runs again.
+ */
 public final class LoadPending extends RuntimeException {
     private final transient CompletionStage<Void> progress;
 
@@ -22,6 +25,15 @@ public final class LoadPending extends RuntimeException {
             throw new LoadPending(loading.progress());
         }
         return outcome;
+    }
+
+    /** Returns whether a leader held its lease at these positions, or suspends the caller if a renewal is expected. */
+    public static boolean checkLease(PartitionPositions positions, PartitionAccess partitions) {
+        CompletionStage<Void> renewal = positions.leading() && !positions.leased() ? partitions.awaitLease() : null;
+        if (renewal != null) {
+            throw new LoadPending(renewal);
+        }
+        return positions.leased();
     }
 
     /** Runs a task on the calling thread, and again on the executor after each suspension. */

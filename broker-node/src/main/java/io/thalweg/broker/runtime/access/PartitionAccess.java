@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.access;
 import io.thalweg.broker.producer.ActiveProducer;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.BrokerId;
@@ -13,6 +14,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -144,6 +146,18 @@ public interface PartitionAccess {
      * must not be blocked.
      */
     CompletableFuture<Outcome<List<ActiveProducer>>> producers(PartitionId partition);
+
+    /** The state of this broker's lease now. It vouches only for what the caller has read before. */
+    LeaseState lease();
+
+    /**
+     * For a caller that found a leader without its lease. The stage completes when the lease is renewed or its grace
+     * period ends, on a thread that must not be blocked. The caller must then read the positions again.
+     *
+     * @return null if no renewal is expected, or if too many callers wait
+     */
+    @Nullable
+    CompletionStage<Void> awaitLease();
 
     /** The partition's positions now. */
     Outcome<PartitionPositions> positions(PartitionId partition);

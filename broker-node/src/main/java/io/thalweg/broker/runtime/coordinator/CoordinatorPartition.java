@@ -6,6 +6,7 @@ import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
@@ -57,8 +58,8 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     /** How long a request of the kind {@link DiskUse#USES_RESERVE} makes the reserve available. */
     private static final long RESERVE_MILLIS = 10_000;
 
-    private static final long STACK_TRACE_INTERVAL_MILLIS = 10_000;
     private static final Refusal OVERLOADED = new Refusal.ByReplica(new Rejection.Overloaded());
+    private static final Refusal LEASE_EXPIRED = new Refusal.ByReplica(new Rejection.LeaseExpired());
 
     private enum State {
         /** Only applies committed rows. */
@@ -80,6 +81,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     private final TableSnapshots snapshots;
     private final ResolutionMarkers markers;
     private final MemberLog notes = new MemberLog(LOG::info);
+    private final ShardFailureLog failures;
     /** The newest change of the topics that the loop has not applied. */
     private final AtomicReference<@Nullable Topics> changedTopics = new AtomicReference<>();
 
@@ -89,7 +91,6 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     private long leaderEpoch;
     private boolean lastTermNeededReserve;
     private long reserveUntilMillis = Long.MIN_VALUE;
-    private long nextStackTraceMillis = Long.MIN_VALUE;
 
     public CoordinatorPartition(
             PartitionId id,
@@ -106,6 +107,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         this.snapshots = new TableSnapshots(
                 id, partitions, rows, appender, context.clockMillis(), context.maySnapshot(), this::onChunkRefused);
         this.markers = new ResolutionMarkers(id.index(), appender);
+        this.failures = new ShardFailureLog(LOG, notes, TOPIC + "-" + id.index());
     }
 
     /** The shards, or null if the partition does not serve. Other threads may use only their thread-safe methods. */
@@ -128,7 +130,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     /** From any thread. Runs the handler on the loop if the request is admitted. */
     public void request(DiskUse use, Consumer<CoordinatorFailure> failed, BiConsumer<S, OpenRequest> handler) {
         if (!mailbox.offer(() -> admit(use, failed, handler))) {
-            failed.accept(notStored(positionsShow(PartitionPositions::leading) ? OVERLOADED : null));
+            failed.accept(notStored(isLeading() ? OVERLOADED : null));
         }
     }
 
@@ -210,6 +212,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         ServingTerm serving = term;
         if (serving != null) {
             snapshots.appendChunk();
+            serving.pending.reviewHeld(this::lease, now());
             serving.drainInbox();
             serving.forEach(Shard::onTick);
         } else if (state == State.RESOLVING && isOff(Rule.RESOLVE_BEFORE_SERVING)) {
@@ -222,7 +225,9 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     @Override
     public boolean needsNextTick() {
         ServingTerm serving = term;
-        return serving == null ? state == State.RESOLVING : snapshots.isActive() || serving.any(Shard::needsNextTick);
+        return serving == null
+                ? state == State.RESOLVING
+                : snapshots.isActive() || serving.pending.hasHeld() || serving.any(Shard::needsNextTick);
     }
 
     private void serve() {
@@ -270,15 +275,6 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         }
     }
 
-    private void logException(RuntimeException e) {
-        if (now() >= nextStackTraceMillis) {
-            nextStackTraceMillis = now() + STACK_TRACE_INTERVAL_MILLIS;
-            LOG.error("The coordinator of {}-{} failed, and reloads its state", TOPIC, id.index(), e);
-        } else {
-            notes.write("The coordinator of " + TOPIC + "-" + id.index() + " failed again: " + e, now());
-        }
-    }
-
     private CoordinatorFailure notStored(@Nullable Refusal cause) {
         return new CoordinatorFailure(id, cause, null);
     }
@@ -287,9 +283,13 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         return new CoordinatorFailure(id, cause, new LeaderEpoch(leaderEpoch));
     }
 
-    private boolean positionsShow(Predicate<PartitionPositions> condition) {
+    private boolean isLeading() {
         return partitions.positions(id) instanceof Outcome.Found<PartitionPositions> hosted
-                && condition.test(hosted.value());
+                && hosted.value().leading();
+    }
+
+    private LeaseState lease() {
+        return isOff(Rule.LEASE_WITHOUT_ROWS) ? LeaseState.HELD : isLeading() ? partitions.lease() : LeaseState.NONE;
     }
 
     private boolean isOff(Rule rule) {
@@ -341,7 +341,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
             appender.append(decision.rows(), now(), decision.mayUseReserve() || mayUseReserve(), new AppendListener() {
                 @Override
                 public void appended(Appended outcome) {
-                    pending.committed(entry);
+                    pending.rowsCommitted(entry);
                 }
 
                 @Override
@@ -396,7 +396,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
                     step.run();
                 }
             } catch (RuntimeException e) {
-                logException(e);
+                failures.write(e, now());
                 if (request != null) {
                     request.fail(inDoubt(
                             new Refusal.ByReplica(new Rejection.Faulted("a group request failed: " + e, true))));
@@ -447,23 +447,35 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
 
             @Override
             public void respond(Decision decision, Runnable response) {
-                if (!decision.rows().isEmpty() || requireLease()) {
-                    submit(new Decision(decision.rows(), decision.mayUseReserve(), () -> {
-                        decision.effects().run();
-                        if (close()) {
-                            response.run();
-                        }
-                    }));
+                Runnable effects = () -> {
+                    decision.effects().run();
+                    if (close()) {
+                        response.run();
+                    }
+                };
+                if (!decision.rows().isEmpty() || lease() == LeaseState.HELD) {
+                    submit(new Decision(decision.rows(), decision.mayUseReserve(), effects));
+                } else {
+                    hold(effects);
                 }
             }
 
             @Override
-            public boolean requireLease() {
-                boolean leased = positionsShow(PartitionPositions::leased) || isOff(Rule.LEASE_WITHOUT_ROWS);
-                if (!leased) {
-                    fail(notStored(new Refusal.ByReplica(new Rejection.LeaseExpired())));
+            public void withLease(Runnable step) {
+                if (lease() == LeaseState.HELD) {
+                    step.run();
+                } else {
+                    hold(step);
                 }
-                return leased;
+            }
+
+            private void hold(Runnable step) {
+                Runnable reject = () -> fail(notStored(LEASE_EXPIRED));
+                if (lease() == LeaseState.NONE) {
+                    reject.run();
+                } else {
+                    pending.hold(() -> run(this, step), reject, now());
+                }
             }
 
             @Override

@@ -288,7 +288,8 @@ public final class GroupCoordinators implements GroupAccess {
             partition.request(
                     DiskUse.UNCHECKED,
                     failure -> found.complete(Optional.empty()),
-                    (drivers, request) -> drivers.groups.describeAll(request, wanted, limit, found::complete));
+                    (drivers, request) -> request.withLease(
+                            () -> drivers.groups.describeAll(request, wanted, limit, found::complete)));
         });
         return shards;
     }

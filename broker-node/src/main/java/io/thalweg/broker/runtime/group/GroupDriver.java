@@ -138,7 +138,7 @@ final class GroupDriver implements Shard {
         if (waitingLists >= MAX_WAITING_LISTS) {
             request.close();
             listener.accept(Optional.empty());
-        } else if (request.requireLease()) {
+        } else {
             List<GroupDescription> groups = shard().describeAll(wanted, limit);
             request.respond(Decision.NONE, () -> listener.accept(Optional.of(groups)));
             waitingLists++;

@@ -344,11 +344,11 @@ final class TransactionRequests implements TransactionAccess {
             IntUnaryOperator index,
             GroupListener<T> listener,
             BiConsumer<TransactionDriver, ListenerReply<T>> request) {
-        run(index, DiskUse.CHECKED_BY_SHARD, listener, (drivers, call) -> {
-            if (call.request().requireLease()) {
-                request.accept(drivers.transactions, call);
-            }
-        });
+        run(
+                index,
+                DiskUse.CHECKED_BY_SHARD,
+                listener,
+                (drivers, call) -> call.request().withLease(() -> request.accept(drivers.transactions, call)));
     }
 
     private <T> void run(

@@ -4,6 +4,7 @@ import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.producer.ActiveProducer;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.CommittedBatches;
@@ -35,6 +36,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -44,6 +46,7 @@ public final class RuntimeAccess implements PartitionAccess {
     private final Watchers watchers;
     private final DiskSpace disk;
     private final CleaningRequester cleanings;
+    private final LeaseWaiters lease;
     private volatile boolean closed;
 
     /** Passes {@link #requestCleaning} on to the cleaner. */
@@ -52,7 +55,13 @@ public final class RuntimeAccess implements PartitionAccess {
         boolean request(HostedPartition partition, long logEnd);
     }
 
-    public RuntimeAccess(HostedPartitions hosted, Watchers watchers, DiskSpace disk, CleaningRequester cleanings) {
+    public RuntimeAccess(
+            HostedPartitions hosted,
+            Watchers watchers,
+            DiskSpace disk,
+            CleaningRequester cleanings,
+            LeaseWaiters lease) {
+        this.lease = lease;
         this.cleanings = cleanings;
         this.hosted = hosted;
         this.watchers = watchers;
@@ -198,6 +207,16 @@ public final class RuntimeAccess implements PartitionAccess {
     @Override
     public Subscription onCommitted(PartitionId partition, Runnable wakeUp) {
         return watchers.add(partition, wakeUp);
+    }
+
+    @Override
+    public LeaseState lease() {
+        return lease.state();
+    }
+
+    @Override
+    public @Nullable CompletionStage<Void> awaitLease() {
+        return lease.add();
     }
 
     @Override

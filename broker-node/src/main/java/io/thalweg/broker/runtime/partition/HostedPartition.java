@@ -14,6 +14,7 @@ import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
@@ -63,7 +64,7 @@ public final class HostedPartition implements TurnMember {
     private List<Runnable> releases = List.of();
     private long lastTurn = -1;
     private boolean gone;
-    private boolean leased = true;
+    private LeaseState lease = LeaseState.HELD;
     private boolean diskSpace = true;
     private List<BrokerId> replicas = List.of();
     private @Nullable FaultReport report;
@@ -336,10 +337,11 @@ public final class HostedPartition implements TurnMember {
         if (report != null && !gone && report.due(turn.monotonicMillis())) {
             executor.reportFault(report.cause());
         }
-        if (needsNextTick()) {
+        if (needsNextTick()
+                || (lease == LeaseState.GRACE && !resources.pending().isEmpty())) {
             return Next.AT_ONCE;
         }
-        Next idle = leased && diskSpace && !resources.hasTimers() ? Next.RARELY : Next.LATER;
+        Next idle = lease == LeaseState.HELD && diskSpace && !resources.hasTimers() ? Next.RARELY : Next.LATER;
         return resources.pending().isEmpty() ? idle : Next.SOON;
     }
 
@@ -460,10 +462,10 @@ public final class HostedPartition implements TurnMember {
     }
 
     private void lookAtLease(Turn turn) {
-        boolean held = environment.leased().getAsBoolean();
-        if (held != leased) {
-            leased = held;
-            absorb(turn, replica.onLease(held));
+        LeaseState now = environment.lease().get();
+        if (now != lease) {
+            lease = now;
+            absorb(turn, replica.onLease(now));
         }
     }
 

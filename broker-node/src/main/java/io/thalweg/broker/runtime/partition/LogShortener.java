@@ -9,6 +9,7 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaRole;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
@@ -67,7 +68,7 @@ public final class LogShortener {
             answer.refused(new Refusal.OffsetNotYetAvailable(offset, now.highWatermark()));
         } else if (offset > now.highWatermark()) {
             answer.refused(
-                    environment.leased().getAsBoolean()
+                    environment.lease().get() == LeaseState.HELD
                             ? new Refusal.OffsetOutOfRange(offset, layout.logStart(), now.highWatermark())
                             : new Refusal.ByReplica(new Rejection.LeaseExpired()));
         } else if (target <= layout.loggedStart()) {

@@ -7,6 +7,7 @@ import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.CommittedFiles;
 import io.thalweg.broker.runtime.access.EpochEnd;
@@ -440,7 +441,7 @@ public final class PartitionReader {
 
     /** To be asked after the positions were looked at. */
     private boolean leased() {
-        return environment.leased().getAsBoolean();
+        return environment.lease().get() == LeaseState.HELD;
     }
 
     private static boolean sameEpoch(Published before, Published after) {

@@ -22,6 +22,7 @@ import org.slf4j.LoggerFactory;
  *
  * <ul>
  *   <li>until the coordinator has confirmed the state, if it has not done so recently;
+ *   <li>for the broker's lease, during its grace period;
  *   <li>for one read, if that may add to the records that it would get;
  *   <li>for further reads while it would get nothing, up to where the log ended at its arrival, or until
  *       {@link #MAX_READS} have found only scheduled records;

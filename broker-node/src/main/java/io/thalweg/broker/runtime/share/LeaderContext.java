@@ -2,7 +2,9 @@ package io.thalweg.broker.runtime.share;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.LoadPending;
+import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.security.authorization.NewestPolicy;
 import io.thalweg.broker.share.IndexSpace;
 import io.thalweg.broker.share.ShareError;
@@ -20,6 +22,9 @@ import java.util.function.Supplier;
 
 /** What all states of a broker share: ports, time, memory and counters. Used only on the share thread. */
 final class LeaderContext {
+    /** How often a state that waits for the lease checks it. */
+    static final long LEASE_CHECK_MILLIS = 100;
+
     private static final int MIN_READ_BYTES = 16 << 10;
     private static final int MAX_READ_BYTES = 1 << 20;
 
@@ -73,6 +78,11 @@ final class LeaderContext {
 
     ShareTime now() {
         return now;
+    }
+
+    /** Whether the leader had no lease at these positions, but expects a renewal. */
+    boolean awaitsLease(PartitionPositions positions) {
+        return !positions.leased() && ports.partitions().lease() != LeaseState.NONE;
     }
 
     /** The monotonic time, which may be negative. */

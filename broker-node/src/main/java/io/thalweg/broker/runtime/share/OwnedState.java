@@ -108,15 +108,16 @@ final class OwnedState {
         if (refusal == null && (deliveries.hasWaiting() || !waiters.isEmpty())) {
             refusal = deadLetters.refusalOfLoop();
         }
-        if (!outcomes.isCatchingUp()) {
+        boolean awaitsLease = positions.epochCommitted() && context.awaitsLease(positions);
+        if (!awaitsLease && !outcomes.isCatchingUp()) {
             deliveries.step(refusal);
         }
-        if (refusal != null) {
+        if (!awaitsLease && refusal != null) {
             waiters.wakeAll();
         }
         source.supply(deliveries.isVerified() ? waiters.demand() : 0);
         source.index().step(waiters.demand());
-        boolean offer = !deliveries.hasWaiting() && !source.isPaused();
+        boolean offer = !awaitsLease && !deliveries.hasWaiting() && !source.isPaused();
         waiters.wake(offer ? partition.available() : 0, context.millis());
         deadLetters.step();
         answerInquiries();
@@ -125,7 +126,8 @@ final class OwnedState {
         source.account();
         boolean inUse = hasWorkers || hasWork() || deliveries.hasWaiting();
         writer.step(inUse);
-        return Math.min(writer.deadlineMillis(inUse), deadlineMillis());
+        long leaseCheckMillis = awaitsLease ? context.millis() + LeaderContext.LEASE_CHECK_MILLIS : Long.MAX_VALUE;
+        return Math.min(leaseCheckMillis, Math.min(writer.deadlineMillis(inUse), deadlineMillis()));
     }
 
     private long deadlineMillis() {

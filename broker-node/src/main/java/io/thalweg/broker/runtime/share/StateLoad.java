@@ -74,6 +74,10 @@ final class StateLoad {
     }
 
     private void takeOver(PartitionPositions positions) {
+        if (context.awaitsLease(positions)) {
+            retryAtMillis = context.millis() + LeaderContext.LEASE_CHECK_MILLIS;
+            return;
+        }
         if (!positions.leased()) {
             throw Refusals.noLease();
         }

@@ -8,9 +8,11 @@ import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.LeaderHints;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
@@ -74,6 +76,33 @@ final class OffsetLookupTest {
         assertThat(at(2_001).getOffset()).isEqualTo(early + 2);
         assertThat(at(2_001).getTimeMillis()).isEqualTo(2_002);
         assertThat(at(3_001).getOffset()).isEqualTo(late + 1);
+    }
+
+    @Test
+    void shouldReadTheLatestOffsetAgainAfterTheLeaseIsRenewed() throws Exception {
+        broker.lease(LeaseState.GRACE);
+        var latest =
+                LoadPending.run(() -> lookUp(ListOffsetsRequest.newBuilder().setLatest(true)), Runnable::run);
+        long last = append(batch(Codec.NONE, 10, 1_000));
+        assertThat(latest).isNotDone();
+
+        broker.lease(LeaseState.HELD);
+
+        assertThat(latest.get(1, TimeUnit.MINUTES).getOffset()).isEqualTo(last + 1);
+    }
+
+    @Test
+    void shouldRejectAWaitingLookupWhenTheGracePeriodEnds() {
+        broker.lease(LeaseState.GRACE);
+        var afterLastRecord = LoadPending.run(() -> at(1_000), Runnable::run);
+        assertThat(afterLastRecord).isNotDone();
+
+        broker.lease(LeaseState.NONE);
+
+        assertThat(afterLastRecord)
+                .failsWithin(1, TimeUnit.MINUTES)
+                .withThrowableThat()
+                .withCauseInstanceOf(RejectedException.class);
     }
 
     @Test

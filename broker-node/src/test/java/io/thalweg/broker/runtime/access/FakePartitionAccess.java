@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.access;
 
 import io.thalweg.broker.producer.ActiveProducer;
 import io.thalweg.broker.record.TransactionMarker;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.BrokerId;
@@ -12,6 +13,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -41,6 +43,16 @@ public abstract class FakePartitionAccess implements PartitionAccess {
     @Override
     public Subscription onCommitted(PartitionId partition, Runnable wakeUp) {
         throw new UnsupportedOperationException();
+    }
+
+    @Override
+    public LeaseState lease() {
+        return LeaseState.NONE;
+    }
+
+    @Override
+    public @Nullable CompletionStage<Void> awaitLease() {
+        return null;
     }
 
     @Override

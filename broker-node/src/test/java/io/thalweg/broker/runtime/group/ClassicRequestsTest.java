@@ -14,6 +14,7 @@ import io.thalweg.broker.group.classic.ClassicJoin;
 import io.thalweg.broker.group.classic.ClassicSync;
 import io.thalweg.broker.group.classic.MemberProfile;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.metadata.apply.Applied;
@@ -114,6 +115,28 @@ final class ClassicRequestsTest {
         log.refuse(new Rejection.NotEnoughReplicas(2, 1));
 
         assertThat(heard).singleElement().isInstanceOf(GroupRefusal.ByPartition.class);
+    }
+
+    @Test
+    void shouldHoldHeartbeatsAndListsInTheGracePeriod() {
+        finalise();
+        join();
+        tick();
+        log.commitAll();
+        ClassicIdentity member = member();
+        heard.clear();
+
+        log.lease(LeaseState.GRACE);
+        groups.classic().heartbeat(GROUP, member, 1, listener);
+        var list = groups.describeShards(group -> true).get(PARTITION.index());
+        assertThat(heard).isEmpty();
+        assertThat(list).isNotDone();
+
+        log.lease(LeaseState.HELD);
+        tick();
+
+        assertThat(heard).containsExactly(new ClassicAnswer.Plain(NONE));
+        assertThat(list).isCompletedWithValueMatching(found -> found.isPresent());
     }
 
     @Test

@@ -12,6 +12,7 @@ import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -237,6 +238,54 @@ final class CoordinatorPartitionTest {
         GroupRefusal noLease = new GroupRefusal.ByPartition(
                 COORDINATOR, new io.thalweg.broker.runtime.access.Refusal.ByReplica(new Rejection.LeaseExpired()));
         assertThat(refusals).containsExactly(noLease, noLease);
+    }
+
+    @Test
+    void shouldHoldResponsesUntilTheLeaseIsRenewed() {
+        log.lease(LeaseState.GRACE);
+        ask("first");
+        partition.onTick(nowMillis);
+        assertThat(heard).isEmpty();
+        assertThat(partition.needsNextTick()).isTrue();
+
+        log.lease(LeaseState.HELD);
+        ask("second");
+        partition.onTick(nowMillis);
+
+        assertThat(heard).containsExactly("first none", "second none");
+    }
+
+    @Test
+    void shouldConfirmHeldResponsesOnlyByLaterRows() {
+        log.lease(LeaseState.GRACE);
+        ask("before");
+        commit(7, "commit");
+        ask("after");
+
+        log.commitAll();
+
+        assertThat(heard).containsExactly("before none", "commit");
+
+        partition.onLeadingEnded();
+
+        assertThat(heard).containsExactly("before none", "commit", "after refused");
+    }
+
+    @Test
+    void shouldRejectHeldResponsesAtTheirDeadlineOrTheEndOfTheGracePeriod() {
+        log.lease(LeaseState.GRACE);
+        ask("old");
+        nowMillis += 5_000;
+        ask("new");
+        partition.onTick(nowMillis);
+        assertThat(heard).containsExactly("old refused");
+
+        commit(7, "commit");
+        log.lease(LeaseState.NONE);
+        partition.onTick(nowMillis);
+        log.commitAll();
+
+        assertThat(heard).containsExactly("old refused", "new refused", "commit");
     }
 
     @Test

@@ -7,6 +7,7 @@ import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.FakePartitionAccess;
@@ -41,7 +42,7 @@ final class ScriptedPartition extends FakePartitionAccess {
     private final Deque<RecordBatch> kept = new ArrayDeque<>();
 
     final PartitionId id;
-    private boolean leased = true;
+    private LeaseState lease = LeaseState.HELD;
     private long logEnd;
     private long logStart;
     private long keptBytes;
@@ -64,7 +65,11 @@ final class ScriptedPartition extends FakePartitionAccess {
     }
 
     void leased(boolean held) {
-        leased = held;
+        lease(held ? LeaseState.HELD : LeaseState.NONE);
+    }
+
+    void lease(LeaseState state) {
+        lease = state;
     }
 
     /** A nearly full disk refuses appends at once, unless they may use the reserve. */
@@ -255,9 +260,14 @@ final class ScriptedPartition extends FakePartitionAccess {
     }
 
     @Override
+    public LeaseState lease() {
+        return lease;
+    }
+
+    @Override
     public Outcome<PartitionPositions> positions(PartitionId partition) {
-        return new Outcome.Found<>(
-                new PartitionPositions(id, true, EPOCH, logStart, logEnd, logEnd, logEnd, true, leased));
+        return new Outcome.Found<>(new PartitionPositions(
+                id, true, EPOCH, logStart, logEnd, logEnd, logEnd, true, lease == LeaseState.HELD));
     }
 
     private static final class Deaf implements AppendListener {

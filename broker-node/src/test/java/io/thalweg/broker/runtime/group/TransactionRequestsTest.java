@@ -15,6 +15,7 @@ import io.thalweg.broker.group.transactional.OffsetsResult;
 import io.thalweg.broker.group.transactional.StableOffsets;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.transaction.EnlistResponse;
@@ -283,6 +284,19 @@ final class TransactionRequestsTest {
         tick(60_000);
         tick(100);
         assertThat(transactions.figures()).isEqualTo(new TransactionFigures(1, 0, 0, 0, 0, 500, 1, 1));
+    }
+
+    @Test
+    void shouldReadStableOffsetsOnlyAfterTheLeaseIsRenewed() {
+        enable();
+        log.lease(LeaseState.GRACE);
+        Heard<StableOffsets> response = call(heard -> transactions.stableOffsets(GROUP, Set.of(), heard));
+        assertThat(response.result).isNull();
+
+        log.lease(LeaseState.HELD);
+        tick(100);
+
+        assertThat(response.result).isNotNull();
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.hosting;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.partition.Watchers;
@@ -17,8 +18,12 @@ final class RuntimeAccessTest {
     private static final PartitionId PARTITION = new PartitionId(new TopicId(new UUID(7, 7)), 0);
 
     private final HostedPartitions hosted = new HostedPartitions();
-    private final RuntimeAccess access =
-            new RuntimeAccess(hosted, new Watchers(), DiskSpace.UNLIMITED, (partition, logEnd) -> false);
+    private final RuntimeAccess access = new RuntimeAccess(
+            hosted,
+            new Watchers(),
+            DiskSpace.UNLIMITED,
+            (partition, logEnd) -> false,
+            new LeaseWaiters(() -> LeaseState.HELD, task -> {}));
 
     @Test
     void shouldNotBeReadyBeforeTheFirstImage() {

@@ -17,6 +17,7 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.view.FollowerServing;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.replication.view.LogOffer;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.rpc.peer.PeerSettings;
@@ -99,7 +100,7 @@ final class PartitionReaderTest {
                             PeerSettings.usual(new UUID(1, 2), new BrokerId(1)), PartitionReaderTest::dialled, () -> 0),
                     new Watchers(),
                     RuntimeListener.NONE,
-                    leased::get,
+                    () -> leased.get() ? LeaseState.HELD : LeaseState.NONE,
                     DiskSpace.UNLIMITED,
                     new PeerDisks(),
                     new ColdReaders(Runnable::run, Runnable::run),

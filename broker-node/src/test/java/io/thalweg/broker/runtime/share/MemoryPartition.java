@@ -4,6 +4,7 @@ import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.CommittedBatches;
@@ -45,6 +46,7 @@ final class MemoryPartition extends FakePartitionAccess {
     long openTransactionAt = -1;
     boolean leading = true;
     boolean leased = true;
+    LeaseState withoutLease = LeaseState.NONE;
     boolean established = true;
     boolean deleted;
     int reads;
@@ -142,6 +144,11 @@ final class MemoryPartition extends FakePartitionAccess {
     public Subscription onCommitted(PartitionId partition, Runnable wakeUp) {
         watchers.add(wakeUp);
         return () -> watchers.remove(wakeUp);
+    }
+
+    @Override
+    public LeaseState lease() {
+        return leased ? LeaseState.HELD : withoutLease;
     }
 
     @Override

@@ -11,6 +11,7 @@ import io.thalweg.broker.log.testing.MemoryQuarantine;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RuntimeMeters;
 import io.thalweg.broker.net.FreePorts;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.peer.PeerStreams;
@@ -42,7 +43,6 @@ import java.util.Map;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongSupplier;
@@ -61,7 +61,7 @@ public final class LocalBroker implements AutoCloseable {
     private final BrokerEpoch epoch;
     private final int port;
     private final FillingDisk disk = new FillingDisk();
-    private final AtomicBoolean leased = new AtomicBoolean(true);
+    private volatile LeaseState lease = LeaseState.HELD;
     private final AtomicLong skippedNanos = new AtomicLong();
     private final AtomicLong appliedImage = new AtomicLong();
     private final AtomicReference<@Nullable Throwable> fatal = new AtomicReference<>();
@@ -105,7 +105,7 @@ public final class LocalBroker implements AutoCloseable {
                         new LoopClock(beginning.wallMillis(), () -> System.nanoTime() + skippedNanos.get()),
                         appliers,
                         (enlistment, responses) -> coordinators.enlist(enlistment, responses)),
-                new RuntimeCallbacks(appliedImage::set, leased::get, () -> 0, fatal::set),
+                new RuntimeCallbacks(appliedImage::set, () -> lease, () -> 0, fatal::set),
                 store.recover());
         TreeMap<String, Endpoint> listeners = new TreeMap<>();
         listeners.put(PeerSettings.LISTENER, new Endpoint("127.0.0.1", port));
@@ -267,7 +267,11 @@ public final class LocalBroker implements AutoCloseable {
 
     /** Says whether the broker's lease holds from now on; it does at first. */
     public void leased(boolean held) {
-        leased.set(held);
+        lease(held ? LeaseState.HELD : LeaseState.NONE);
+    }
+
+    public void lease(LeaseState state) {
+        lease = state;
     }
 
     /** The broker hears nothing of metadata and peers any more; clients still reach it. */

@@ -3,6 +3,7 @@ package io.thalweg.broker.simulation.coordinator;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.FakePartitionAccess;
@@ -229,6 +230,11 @@ public final class CoordinatorProcess {
             } else {
                 post(() -> admit(request, listener));
             }
+        }
+
+        @Override
+        public LeaseState lease() {
+            return isLeased() ? LeaseState.HELD : LeaseState.NONE;
         }
 
         @Override
