@@ -21,6 +21,7 @@ final class LeaseGrace {
     private final BrokerId self;
     private final ProcessClock clock;
     private volatile long peerResponseNanos;
+    private volatile boolean starved;
 
     LeaseGrace(BrokerId self, ProcessClock clock) {
         this.self = self;
@@ -33,6 +34,11 @@ final class LeaseGrace {
         peerResponseNanos = clock.nanos().getAsLong();
     }
 
+    /** In a starved cluster, late pings do not mean isolation, and no broker is replaced within the grace period. */
+    void setStarved(boolean now) {
+        starved = now;
+    }
+
     LeaseState stateOf(Lease lease, ClusterImage image) {
         long nowNanos = clock.nanos().getAsLong();
         if (lease.holds(nowNanos, clock.wallMillis().getAsLong())) {
@@ -42,7 +48,7 @@ final class LeaseGrace {
         boolean expectsRenewal = lease.isWithinGrace(nowNanos, GRACE_MILLIS)
                 && broker != null
                 && broker.active()
-                && !isIsolated(image, nowNanos);
+                && (starved || !isIsolated(image, nowNanos));
         return expectsRenewal ? LeaseState.GRACE : LeaseState.NONE;
     }
 

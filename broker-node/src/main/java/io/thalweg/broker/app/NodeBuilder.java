@@ -11,7 +11,6 @@ import io.thalweg.broker.credential.CredentialFiles;
 import io.thalweg.broker.membership.MetadataSession;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.membership.Watchdog;
-import io.thalweg.broker.metrics.CpuWait;
 import io.thalweg.broker.metrics.DirectMemory;
 import io.thalweg.broker.metrics.ImageMeters;
 import io.thalweg.broker.metrics.LaneMeters;
@@ -456,21 +455,18 @@ final class NodeBuilder {
         DiskProbe file = new DiskProbe(settings.node().dataDirectory());
         assembly.add("disk probe", file, file::close);
         var probes = new NodeProbes(
-                file, threads.pool("disk-probe", 1), storage.store(), membership.channels(), listeners.peerLoops(), leaseGrace);
+                file,
+                threads.pool("disk-probe", 1),
+                storage.store(),
+                membership.channels(),
+                listeners.peerLoops(),
+                leaseGrace);
         var watchdog = new Watchdog(
                 self,
                 probes,
                 membership.cpu(),
                 () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong()));
-        Runnable tick = () -> {
-            watchdog.tick(view.image());
-            if (watchdog.vitals().starved()) {
-                voter.onStarved();
-            }
-        };
-        threads.timer("watchdog").scheduleWithFixedDelay(tick, 0, Watchdog.TICK_MILLIS, TimeUnit.MILLISECONDS);
-        CpuWait.register(metrics, membership.cpu()::isStarved);
-        RoomMeters.diskDelay(metrics, () -> watchdog.vitals().diskMillis());
+        new NodeWatchdog(watchdog, view, voter, leaseGrace).start(threads.timer("watchdog"), metrics);
         return watchdog;
     }
 

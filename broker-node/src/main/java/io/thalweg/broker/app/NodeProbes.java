@@ -16,7 +16,12 @@ import java.util.concurrent.Executor;
 
 /** Connects the {@link Watchdog} to this broker's disk, CPU and peers. */
 record NodeProbes(
-        DiskProbe file, Executor diskThread, SyncObservingStore store, VoterChannels channels, EventLoops peerLoops, LeaseGrace grace)
+        DiskProbe file,
+        Executor diskThread,
+        SyncObservingStore store,
+        VoterChannels channels,
+        EventLoops peerLoops,
+        LeaseGrace grace)
         implements Watchdog.Probes {
 
     private static final long PING_TIMEOUT_MILLIS = 5_000;

@@ -144,7 +144,8 @@ public final class SettingCatalogue {
                     DURATION + "2s to 60s",
                     "The time without a heartbeat after which the metadata leader fences this broker and elects new"
                             + " leaders for its partitions. Below feature level 4, the default is 6s."
-                            + " Otherwise it grows to three times metadata.election.timeout, up to 6s."),
+                            + " Otherwise it grows to three times metadata.election.timeout, up to 6s."
+                            + " Unless you set it, it is 10s while a broker is short of CPU time."),
             new Setting(
                     ELECTION_TIMEOUT,
                     "600ms",

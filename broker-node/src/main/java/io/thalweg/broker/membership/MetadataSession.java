@@ -38,7 +38,7 @@ import org.slf4j.LoggerFactory;
  * Keeps one session with the metadata leader for the life of the process: finds the leader, registers, follows the
  * feed, sends heartbeats at the interval and at once when the applied image index grows, and starts over when the
  * stream ends. A silent session stays open until another one replaces it, because its leader may only have paused.
- * All state belongs to the session's one-threaded executor; {@link #leased}, {@link #image} and
+ * All state belongs to the session's one-threaded executor; {@link #lease}, {@link #image} and
  * {@link #metadataLeader} may be read from any thread.
  */
 public final class MetadataSession implements AutoCloseable {
@@ -129,11 +129,6 @@ public final class MetadataSession implements AutoCloseable {
                 search.askNow();
             }
         });
-    }
-
-    /** Returns whether this broker's lease holds now. */
-    public boolean leased() {
-        return lease.holds(clock.nanos().getAsLong(), clock.wallMillis().getAsLong());
     }
 
     /** Returns the last lease, even if it has expired, or {@link Lease#NONE} if it was given up. Any thread. */

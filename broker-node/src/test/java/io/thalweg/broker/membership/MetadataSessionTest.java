@@ -230,13 +230,13 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
         Stream stream = registered();
         await().until(() -> stream.received.stream().anyMatch(SessionRequest::hasBeat));
         stream.respond(BeatAnswer.newBuilder().setLeaseMillis(1_000));
-        await().until(session::leased);
+        await().until(() -> session.lease().holds(0, 0));
 
         stream.respond(BeatAnswer.newBuilder().setRevocation(3));
 
         await().until(() ->
                 stream.received.stream().anyMatch(request -> request.getBeat().getRevocation() == 3));
-        assertThat(session.leased()).isFalse();
+        assertThat(session.lease()).isEqualTo(Lease.NONE);
     }
 
     @Test

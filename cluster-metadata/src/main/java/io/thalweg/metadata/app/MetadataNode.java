@@ -149,6 +149,11 @@ public final class MetadataNode implements AutoCloseable {
         }
     }
 
+    /** Whether {@link #onStarved} is in effect. */
+    public boolean isStarved() {
+        return voter.isStarved();
+    }
+
     /** Raft term of this voter. */
     public long term() {
         return voter.leadership().term();
