@@ -6,6 +6,7 @@ import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Starvation;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -34,7 +35,7 @@ final class LeaseGrace {
         peerResponseNanos = clock.nanos().getAsLong();
     }
 
-    /** In a starved cluster, late pings do not mean isolation, and no broker is replaced within the grace period. */
+    /** In a starved cluster, late pings do not mean isolation, and a metadata failover takes longer. */
     void setStarved(boolean now) {
         starved = now;
     }
@@ -45,7 +46,7 @@ final class LeaseGrace {
             return LeaseState.HELD;
         }
         Broker broker = image.broker(self);
-        boolean expectsRenewal = lease.isWithinGrace(nowNanos, GRACE_MILLIS)
+        boolean expectsRenewal = lease.isWithinGrace(nowNanos, starved ? Starvation.SESSION_MILLIS : GRACE_MILLIS)
                 && broker != null
                 && broker.active()
                 && (starved || !isIsolated(image, nowNanos));

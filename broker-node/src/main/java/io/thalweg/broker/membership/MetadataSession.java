@@ -165,7 +165,7 @@ public final class MetadataSession implements AutoCloseable {
     public CompletableFuture<Void> leave() {
         executor.execute(() -> {
             Attempt attempt = current;
-            boolean open = attempt != null && !attempt.silent && !closed;
+            boolean open = !closed;
             stop();
             if (attempt != null && open) {
                 attempt.channel.leave();

@@ -52,14 +52,14 @@ final class SessionSearch {
     }
 
     private void ask() {
-        long slack = slackMillis.getAsLong();
         Endpoint voter = order.nextExcept(opening.keySet());
         if (voter != null) {
             Channel channel = opener.apply(voter);
             opening.put(voter, channel);
-            executor.schedule(() -> expire(voter, channel), OPENING_MILLIS + 2 * slack, TimeUnit.MILLISECONDS);
+            long timeoutMillis = OPENING_MILLIS + 2 * slackMillis.getAsLong();
+            executor.schedule(() -> expire(voter, channel), timeoutMillis, TimeUnit.MILLISECONDS);
         }
-        schedule(() -> askNext(null), NEXT_VOTER_MILLIS + slack / 3);
+        schedule(() -> askNext(null), NEXT_VOTER_MILLIS);
     }
 
     private void expire(Endpoint voter, Channel channel) {

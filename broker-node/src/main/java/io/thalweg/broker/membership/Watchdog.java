@@ -27,6 +27,7 @@ public final class Watchdog {
 
     private static final long DISK_PAUSE_MILLIS = 150;
     private static final long FAILURE_PAUSE_MILLIS = 1_000;
+    private static final int MAX_WRITES_PER_TASK = 5;
     private static final int MAX_PINGS_PER_TICK = 2;
     /** A longer gap between two ticks is a pause of this process, which says nothing about its disk or network. */
     private static final long MAX_TICK_GAP_MILLIS = 300;
@@ -87,7 +88,8 @@ public final class Watchdog {
         long diskMillis = Math.max(disk.read(pause), storeStallMillis(pause));
         disk.startAfter(DISK_PAUSE_MILLIS, probes::disk);
         // A network thread that writes to the log may be waiting for the disk.
-        cpu.sample(probes.cpuWaitMillis(), backlog.read(pause) - diskMillis, elapsed);
+        long backlogMillis = backlog.read(pause) - MAX_WRITES_PER_TASK * diskMillis;
+        cpu.sample(probes.cpuWaitMillis(), backlogMillis, elapsed);
         backlog.startAfter(TICK_MILLIS, probes::networkThreads);
         vitals = new Vitals(
                 diskMillis,

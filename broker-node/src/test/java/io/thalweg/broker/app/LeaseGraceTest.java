@@ -48,6 +48,14 @@ final class LeaseGraceTest {
     }
 
     @Test
+    void shouldLastLongerAndNeedNoResponsesDuringStarvation() {
+        grace.setStarved(true);
+
+        assertThat(stateAt(11_799)).isEqualTo(LeaseState.GRACE);
+        assertThat(stateAt(11_800)).isEqualTo(LeaseState.NONE);
+    }
+
+    @Test
     void shouldNeedNoResponsesWithoutActivePeers() {
         metadata.apply(new Command.FenceBrokers(List.of(peer.identity())));
 

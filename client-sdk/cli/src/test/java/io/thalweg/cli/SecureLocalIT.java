@@ -45,7 +45,9 @@ final class SecureLocalIT {
     @Test
     void shouldLetOnlyTheAdministratorInAtFirst() throws IOException {
         shell.ok("whoami", "admin-secret", "enforce");
-        shell.ok("cluster health --strict");
+        assertThat(shell.ok("cluster health -o json").json().get("warnings"))
+                .as("only a busy test machine causes a warning")
+                .allMatch(warning -> warning.asText().contains("short of CPU time"));
         shell.ok("access status -o json", "\"tlsMode\":\"required\"");
         shell.run("topic list --profile none -b " + bootstrap).ended(4, "TLS_FAILED", "--tls-ca");
         shell.run("topic list --profile none --tls-authorities ~/c/security/ca.crt -b " + bootstrap)

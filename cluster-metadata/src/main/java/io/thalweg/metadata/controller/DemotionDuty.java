@@ -34,6 +34,8 @@ final class DemotionDuty {
     private static final long HAND_OFF_MILLIS = 2_000;
 
     private static final long STALL_OVER_MILLIS = 60_000;
+    /** A broker that is fenced this long after its demotion is probably down, and needs its mark least. */
+    private static final long DOWN_MILLIS = 60_000;
 
     private final Supervision settings;
     private final SessionTable sessions;
@@ -109,7 +111,7 @@ final class DemotionDuty {
             return;
         }
         image.brokers().stream()
-                .filter(other -> other.degradation().cause().automatic() && isFitter(other, finding, nowMillis))
+                .filter(other -> other.degradation().cause().automatic() && givesWay(other, finding, nowMillis))
                 .min(Comparator.comparing((Broker other) -> isSick(other, nowMillis))
                         .thenComparing(other -> other.degradation().rank()))
                 .ifPresent(other -> {
@@ -140,7 +142,8 @@ final class DemotionDuty {
             findings.put(
                     broker.id(),
                     new Outliers.Finding(
-                            Cause.UNRESPONSIVE, "it sent no heartbeat for " + settings.sessionMillis() + " ms"));
+                            Cause.UNRESPONSIVE,
+                            "it sent no heartbeat for at least " + settings.sessionMillis() + " ms"));
         }
         return findings;
     }
@@ -219,14 +222,15 @@ final class DemotionDuty {
             return new Outliers.Finding(Cause.SLOW_DISK, "its disk stalled earlier");
         }
         // A new mark ranks this broker last.
-        return finding != null && lessFit.anyMatch(other -> isFitter(other, finding, nowMillis)) ? finding : null;
+        return finding != null && lessFit.anyMatch(other -> givesWay(other, finding, nowMillis)) ? finding : null;
     }
 
-    /** Whether a degraded broker has recovered, or if the finding is a stall, whether it is merely slow or fenced. */
-    private boolean isFitter(Broker degraded, Outliers.Finding finding, long nowMillis) {
+    /** Whether a degraded broker has recovered or is down. For a stall, any broker that is not stalled gives way. */
+    private boolean givesWay(Broker degraded, Outliers.Finding finding, long nowMillis) {
         boolean stalled = degraded.active() && nowMillis - history(degraded).stalledMillis <= SAMPLE_MILLIS;
         boolean recovered = degraded.active() && !isSick(degraded, nowMillis);
-        return !stalled && (recovered || finding.cause() == Cause.STALLED_DISK);
+        boolean down = !degraded.active() && nowMillis - history(degraded).markedMillis >= DOWN_MILLIS;
+        return !stalled && (recovered || down || finding.cause() == Cause.STALLED_DISK);
     }
 
     private boolean isSick(Broker broker, long nowMillis) {

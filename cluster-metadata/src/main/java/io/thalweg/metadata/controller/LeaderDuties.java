@@ -30,6 +30,7 @@ public final class LeaderDuties {
     private final long searchMillis;
     private final long tickMillis;
     private final long starvedMillis;
+    private final long termStartMillis;
     private final int predecessor;
     private final Leases leases;
     private final DemotionDuty demotions;
@@ -46,6 +47,7 @@ public final class LeaderDuties {
         this.searchMillis = settings.searchMillis();
         this.tickMillis = settings.tickMillis();
         this.starvedMillis = settings.starvedMillis();
+        this.termStartMillis = start.listeningSinceMillis();
         this.predecessor = start.predecessor();
         this.leases = new Leases(sessionMillis);
         this.demotions = new DemotionDuty(settings, start, sessions, leases);
@@ -162,7 +164,9 @@ public final class LeaderDuties {
         BrokerSession session = sessions.session(broker);
         long heardMillis = Math.max(listeningSinceMillis, session == null ? Long.MIN_VALUE : session.heardMillis());
         if (starved || (session != null && session.starved())) {
-            return heardMillis + starvedMillis;
+            // A starved leader pauses often, so a pause must not restart the long timeout.
+            long sinceMillis = session == null ? termStartMillis : session.heardMillis();
+            return Math.max(sinceMillis + starvedMillis, heardMillis + sessionMillis);
         }
         if (session == null && broker.id().value() != predecessor) {
             return heardMillis + searchMillis;

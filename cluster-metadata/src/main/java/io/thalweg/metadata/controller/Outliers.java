@@ -206,7 +206,7 @@ final class Outliers {
         Symptom silence = subject.silence;
         disk.compare(
                 ofPeers(subject, peer -> peer.reporting ? peer.disk.peakMillis() : Double.MAX_VALUE),
-                subject.starved && disk.millis() < STALL_MILLIS,
+                subject.isExcused() && disk.millis() < STALL_MILLIS,
                 elapsed);
         if (!settings.fixedSession() && sampledMillis >= subject.warmMillis) {
             silence.compare(

@@ -225,6 +225,30 @@ final class SupervisionTest {
     }
 
     @Test
+    void shouldFenceASilentBrokerAlthoughItsStarvedLeaderKeepsPausing() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        duties.setStarved(true);
+
+        for (int pause = 0; pause < 4; pause++) {
+            now += 600;
+            pass(duties, 3_000, id -> id == 3 ? SILENT : 2);
+        }
+
+        assertThat(broker(3).active()).isFalse();
+    }
+
+    @Test
+    void shouldDemoteASlowBrokerWhileAnotherStaysDown() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 4);
+        pass(duties, 70_000, id -> id == 4 ? SILENT : 2);
+        assertThat(degraded()).containsExactly(4);
+
+        pass(duties, 5_000, id -> id == 4 ? SILENT : id == 3 ? 300 : 2);
+
+        assertThat(degraded()).containsExactly(3);
+    }
+
+    @Test
     void shouldNotEndAProbationDuringAPause() {
         LeaderDuties duties = lead(DEFAULTS, 4, 3);
         pass(duties, 500, id -> id == 3 ? 1_500 : 2);

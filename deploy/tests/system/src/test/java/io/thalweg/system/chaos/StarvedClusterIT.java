@@ -20,8 +20,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Brokers with a quarter of a CPU each serve the chaos load and bursts of new clients, and restart in turn. The properties
- * {@code starved.percent}, {@code starved.minutes}, {@code starved.burst} and {@code starved.restarts} change the conditions.
+ * Brokers with a quarter of a CPU each serve the chaos load and bursts of new clients, and restart in turn. The
+ * properties {@code starved.*} change the conditions.
  */
 final class StarvedClusterIT {
     private static final int PERCENT = Integer.getInteger("starved.percent", 25);
