@@ -406,7 +406,8 @@ public final class MetadataSession implements AutoCloseable {
                 lastHeardNanos = now;
             }
             lastCheckNanos = now;
-            return !sent.isEmpty() && now - lastHeardNanos > timeout / 2;
+            return !sent.isEmpty()
+                    && now - lastHeardNanos > timeout / 2 + TimeUnit.MILLISECONDS.toNanos(leaderSlackMillis);
         }
 
         /**

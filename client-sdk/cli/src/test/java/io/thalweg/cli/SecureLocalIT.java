@@ -47,7 +47,7 @@ final class SecureLocalIT {
         shell.ok("whoami", "admin-secret", "enforce");
         assertThat(shell.ok("cluster health -o json").json().get("warnings"))
                 .as("only a busy test machine causes a warning")
-                .allMatch(warning -> warning.asText().contains("short of CPU time"));
+                .allMatch(warning -> warning.asString().contains("short of CPU time"));
         shell.ok("access status -o json", "\"tlsMode\":\"required\"");
         shell.run("topic list --profile none -b " + bootstrap).ended(4, "TLS_FAILED", "--tls-ca");
         shell.run("topic list --profile none --tls-authorities ~/c/security/ca.crt -b " + bootstrap)

@@ -18,15 +18,15 @@ import org.jspecify.annotations.Nullable;
 /**
  * Finds the brokers whose disk, heartbeats or network links are much slower than those of their peers. A delay that
  * most brokers share is no finding, because a demotion would not help. Neither is a delay that a shortage of CPU time
- * explains, unless the peers have CPU time to spare. Pure; confined to one thread.
+ * explains; {@link LoneStarvation} decides about that. Pure; confined to one thread.
  */
 final class Outliers {
 
     static final long STALL_MILLIS = 1_000;
+    static final long SLOW_LINK_MILLIS = 150;
 
     private static final long SLOW_DISK_MILLIS = 100;
     private static final long LATE_HEARTBEAT_MILLIS = 200;
-    private static final long SLOW_LINK_MILLIS = 150;
     /** A longer gap between two samples is a pause of this process, in which it could hear nobody. */
     private static final long MAX_SAMPLE_GAP_MILLIS = 250;
 
@@ -39,11 +39,9 @@ final class Outliers {
     /** Pauses of different brokers within this time are taken to have a common cause, such as overload. */
     private static final long SHARED_PAUSE_MILLIS = 15_000;
 
-    /** A broker that alone is starved for this long is neither warming up nor handling a burst. */
-    private static final long STARVED_ALONE_MILLIS = 60_000;
-
     private final Supervision settings;
     private final TermStart start;
+    private final LoneStarvation starvation = new LoneStarvation();
     private Map<BrokerIdentity, Subject> subjects = Map.of();
     private Map<Link, Symptom> links = Map.of();
     private boolean starved;
@@ -69,21 +67,10 @@ final class Outliers {
         private boolean paused;
         private boolean onlyRaftResponds;
         private boolean starved;
-        private long starvedAloneMillis;
 
         Subject(Broker broker, long warmMillis) {
             this.broker = broker;
             this.warmMillis = warmMillis;
-        }
-
-        /** Whether this broker is starved, and a demotion might only pass its work on. */
-        boolean isExcused() {
-            return starved && starvedAloneMillis <= (broker.degraded() ? 0 : STARVED_ALONE_MILLIS);
-        }
-
-        /** Names a shortage of CPU time rather than its symptom. */
-        Finding lateness(Cause cause, String detail) {
-            return starved ? new Finding(Cause.UNRESPONSIVE, "it is short of CPU time") : new Finding(cause, detail);
         }
 
         /** A peer that pauses responds late over a good link too. */
@@ -101,7 +88,7 @@ final class Outliers {
         this.listeningSinceMillis = start.nowMillis();
     }
 
-    /** Sets whether this leader is starved, which can keep it from hearing that in its own heartbeats. */
+    /** Sets whether this leader is starved, and therefore hears all heartbeats late. */
     void setStarved(boolean now) {
         starved = now;
     }
@@ -110,13 +97,13 @@ final class Outliers {
     Map<BrokerId, Finding> examine(ClusterImage image, SessionTable sessions, long nowMillis) {
         long elapsed = nowMillis - sampledMillis;
         sampledMillis = nowMillis;
+        Map<BrokerId, Finding> findings = new HashMap<>(starvation.examine(image, sessions, elapsed));
         if (elapsed > MAX_SAMPLE_GAP_MILLIS) {
             listeningSinceMillis = nowMillis;
-            return Map.of();
+            return findings;
         }
         sampleBrokers(image, sessions, elapsed);
         sampleLinks(elapsed);
-        Map<BrokerId, Finding> findings = new HashMap<>();
         for (Subject subject : subjects.values()) {
             Finding finding = examineBroker(subject, elapsed);
             if (finding != null) {
@@ -138,8 +125,7 @@ final class Outliers {
             Subject subject = subjectOf(broker);
             subject.reporting = sampledMillis - session.heardMillis() < MAX_REPORT_AGE_MILLIS;
             subject.vitals = subject.reporting ? vitals : Vitals.NONE;
-            subject.starved = vitals.starved()
-                    || (starved && !subject.reporting && broker.id().value() == start.self());
+            subject.starved = vitals.starved();
             subject.onlyRaftResponds =
                     sessions.runningMillis(broker.id(), session.heardMillis()) > session.heardMillis();
             subject.disk.sample(subject.vitals.diskMillis(), elapsed);
@@ -151,11 +137,7 @@ final class Outliers {
             next.put(broker.identity(), subject);
         }
         subjects = next;
-        for (Subject subject : subjects.values()) {
-            subject.paused = hasPaused(subject);
-            boolean alone = subject.starved && ofPeers(subject, peer -> peer.starved ? 1 : 0) == 0;
-            subject.starvedAloneMillis = alone ? subject.starvedAloneMillis + elapsed : 0;
-        }
+        subjects.values().forEach(subject -> subject.paused = hasPaused(subject));
     }
 
     /**
@@ -206,12 +188,12 @@ final class Outliers {
         Symptom silence = subject.silence;
         disk.compare(
                 ofPeers(subject, peer -> peer.reporting ? peer.disk.peakMillis() : Double.MAX_VALUE),
-                subject.isExcused() && disk.millis() < STALL_MILLIS,
+                subject.starved && !starvation.isLasting(subject.broker) && disk.millis() < STALL_MILLIS,
                 elapsed);
         if (!settings.fixedSession() && sampledMillis >= subject.warmMillis) {
             silence.compare(
                     ofPeers(subject, peer -> peer.silence.peakMillis()),
-                    subject.onlyRaftResponds || subject.isExcused() || isLeaderExcused(),
+                    subject.onlyRaftResponds || subject.starved || starved,
                     elapsed);
         }
         boolean slowDisk = isChronic(subject, each -> each.disk);
@@ -223,13 +205,8 @@ final class Outliers {
             return new Finding(Cause.SLOW_DISK, "a write to its disk took " + disk.millis() + " ms");
         }
         return isChronic(subject, each -> each.silence)
-                ? subject.lateness(Cause.UNRESPONSIVE, "its heartbeats were repeatedly late")
+                ? new Finding(Cause.UNRESPONSIVE, "its heartbeats were repeatedly late")
                 : null;
-    }
-
-    private boolean isLeaderExcused() {
-        return subjects.values().stream()
-                .anyMatch(each -> each.broker.id().value() == start.self() && each.isExcused());
     }
 
     private boolean isChronic(Subject subject, Function<Subject, Symptom> symptom) {
@@ -253,7 +230,7 @@ final class Outliers {
         double usualMillis = ofGoodLinks(Symptom::peakMillis);
         double usualScore = ofGoodLinks(Symptom::score);
         links.forEach((link, symptom) -> {
-            symptom.compare(usualMillis, link.low().isExcused() || link.high().isExcused(), elapsed);
+            symptom.compare(usualMillis, link.low().starved || link.high().starved, elapsed);
             if (!symptom.outlier()) {
                 return;
             }
@@ -261,7 +238,7 @@ final class Outliers {
             if (symptom.chronic(usualScore, blamed.broker.degraded())) {
                 findings.putIfAbsent(
                         blamed.broker.id(),
-                        blamed.lateness(
+                        new Finding(
                                 Cause.SLOW_NETWORK,
                                 "a round trip to a peer took " + symptom.millis() + " ms longer than usual (link "
                                         + link.low().broker.id() + "-"
@@ -276,11 +253,8 @@ final class Outliers {
         return sorted.length == 0 ? 0 : sorted[(sorted.length - 1) / 3];
     }
 
-    /** Returns the end that is starved, or whose other links are bad too. Otherwise it returns the cheaper end. */
+    /** Returns the end whose other links are bad too. Otherwise either end will do, so the cheaper one. */
     private Subject blame(Link link, Symptom symptom) {
-        if (link.low().starved != link.high().starved) {
-            return link.low().starved ? link.low() : link.high();
-        }
         double difference = totalScore(link.low()) - totalScore(link.high());
         if (Math.abs(difference) > symptom.score() / 5) {
             return difference > 0 ? link.low() : link.high();

@@ -209,8 +209,7 @@ final class LeaderTerm {
                 .setLease(grant.fixed())
                 .setLeaseMillis(grant.millis())
                 .setRevocation(grant.revocation())
-                .setStarved(sessions().stream()
-                        .anyMatch(own -> own.broker().id().value() == settings.self() && own.starved()))
+                .setStarved(!supervision.fixedSession() && isOwnBrokerStarved())
                 .setMetadataLeader(settings.self());
         VoterSet voters = quorum.voters();
         if (stream.mustTellVoters(voters.index())) {
@@ -219,6 +218,10 @@ final class LeaderTerm {
         stream.answer(answer.build());
         stream.request();
         run();
+    }
+
+    private boolean isOwnBrokerStarved() {
+        return sessions().stream().anyMatch(each -> each.broker().id().value() == settings.self() && each.starved());
     }
 
     void evidence(SessionStream stream, EvidenceReport report) {

@@ -248,6 +248,22 @@ final class SupervisionTest {
         assertThat(degraded()).containsExactly(3);
     }
 
+    @ParameterizedTest
+    @CsvSource({"2000, true", "50, false"})
+    void shouldDemoteItselfIfItAloneIsStarvedAndDelaysItsPeers(long delayMillis, boolean demoted) {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        duties.setStarved(true);
+        starved = Set.of(1);
+        linkMillis = Map.of(1, delayMillis);
+
+        while (now < 65_000) {
+            now += 600;
+            pass(duties, 100, id -> 2);
+        }
+
+        assertThat(degraded()).isEqualTo(demoted ? List.of(1) : List.of());
+    }
+
     @Test
     void shouldNotEndAProbationDuringAPause() {
         LeaderDuties duties = lead(DEFAULTS, 4, 3);

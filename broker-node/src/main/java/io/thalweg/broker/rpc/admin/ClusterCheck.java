@@ -116,7 +116,8 @@ final class ClusterCheck {
         if (answer.silent() && !diagnosed) {
             problems.add("broker " + id + " is registered as active, but broker " + self + " cannot reach it at "
                     + answer.broker().listener(PEER) + ": check listener.peer.advertised of broker " + id
-                    + ", its entry in metadata.voters if it is a voter, and firewalls");
+                    + ", its entry in metadata.voters if it is a voter, and firewalls;"
+                    + " if it responds only slowly, check its log for a shortage of CPU time");
         }
         if (condition == null) {
             return;

@@ -128,7 +128,7 @@ final class SickBrokerCases {
         BrokerProcess victim = metadataLeader();
         report("only " + victim + " is starved");
         brokers.heal();
-        victim.limitCpu(STARVED_PERCENT / 3);
+        victim.limitCpu(STARVED_PERCENT);
         Patience.until(OBSERVATION, () -> !sanctions.except(List.of()).isEmpty());
         await(
                 "health names the starved broker",
