@@ -138,7 +138,7 @@ final class WatchdogTest implements Watchdog.Probes {
 
     @Test
     void shouldReportStarvationAtOnceButWarnOnlyIfItLasts() {
-        cpuWaitPerTick = 25;
+        cpuWaitPerTick = 40;
         pass(1_000);
         assertThat(watchdog.vitals().starved()).isTrue();
         assertThat(cpu.isLasting()).isFalse();
@@ -155,7 +155,7 @@ final class WatchdogTest implements Watchdog.Probes {
 
     @Test
     void shouldTakeNeitherShortWaitsNorAPauseForStarvation() {
-        cpuWaitPerTick = 3;
+        cpuWaitPerTick = 10;
         pass(60_000);
 
         now += 10_000;
