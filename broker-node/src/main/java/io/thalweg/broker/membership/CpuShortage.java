@@ -17,6 +17,7 @@ public final class CpuShortage {
     private static final double DECAY_MILLIS = 2_000;
     /** Fully used CPUs cause up to about a tenth, and faults are still easy to tell from load there. */
     private static final double STARVED_WAIT_MILLIS = 0.15 * DECAY_MILLIS;
+
     private static final long STARVED_BACKLOG_MILLIS = 500;
     /** Load comes in bursts, and a backlog outlasts its cause. */
     private static final long HOLD_MILLIS = 10_000;

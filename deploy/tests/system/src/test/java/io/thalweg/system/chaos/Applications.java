@@ -103,6 +103,10 @@ final class Applications implements AutoCloseable {
         }
     }
 
+    void setSlowdown(int factor) {
+        recorder.setSlowdown(factor);
+    }
+
     /** Whether one of them saw what no broker may do: the run has failed, whatever comes. */
     boolean areSpoiled() {
         return !recorder.surprises().isEmpty();

@@ -232,7 +232,10 @@ final class SickBrokerCases {
     }
 
     private void awaitDiagnosis(Sickness sickness, BrokerProcess victim) {
+        long fullLoadUntil = System.nanoTime() + LIMIT.toNanos() / 6;
         await("only the sick broker is demoted, and health names it", () -> {
+            // The load can starve a slow test machine, and starved brokers tolerate pauses and slow links.
+            applications.setSlowdown(System.nanoTime() < fullLoadUntil ? 1 : 20);
             assertThat(sanctions.except(sickness.suspects(victim))).isEmpty();
             List<DegradedBroker> degraded = degraded();
             if (degraded.size() != 1 || !sickness.explains(degraded.get(0), victim)) {
@@ -241,6 +244,7 @@ final class SickBrokerCases {
             int id = degraded.get(0).id();
             return partitions().noneMatch(partition -> partition.inSync().contains(id)) && healthNames(id);
         });
+        applications.setSlowdown(1);
     }
 
     private boolean healthNames(int id) {

@@ -23,6 +23,16 @@ public final class Recorder {
     private final Queue<EndSight> ends = new ConcurrentLinkedQueue<>();
     private final Map<String, LongAdder> failures = new ConcurrentHashMap<>();
     private final Queue<Finding> surprises = new ConcurrentLinkedQueue<>();
+    private volatile int slowdown = 1;
+
+    /** Divides the rate of the native writers by this factor. */
+    public void setSlowdown(int factor) {
+        slowdown = factor;
+    }
+
+    int slowdown() {
+        return slowdown;
+    }
 
     synchronized void write(Write write) {
         writes.add(write);

@@ -39,7 +39,8 @@ public final class Writer {
                 .deliveryTimeout(delivery)
                 .compression(id % 2 == 0 ? Compression.LZ4 : Compression.NONE)
                 .build();
-        this.worker = Worker.start("writer-" + id, recorder, () -> PAUSE_MILLIS, this::step, producer::close);
+        this.worker = Worker.start(
+                "writer-" + id, recorder, () -> PAUSE_MILLIS * recorder.slowdown(), this::step, producer::close);
     }
 
     /** Starts to write. A short delivery timeout makes unknown outcomes, a long one makes retries. */
