@@ -167,7 +167,7 @@ final class NodeBuilder {
         NodePorts bound = boundPorts(clientPort, peerPort, httpPort);
 
         // The session starts last, because it tells the cluster where this broker listens.
-        Watchdog watchdog = startWatchdog(membership, listeners, voter);
+        Watchdog watchdog = startWatchdog(membership, listeners, voter, peers);
         MetadataSession session =
                 createSession(membership, runtime, events, watchdog, registration(listeners, bound, voter));
         events.connect(session, producerIds);
@@ -451,7 +451,8 @@ final class NodeBuilder {
         return assembly.add("session", session, session::close);
     }
 
-    private Watchdog startWatchdog(NodeMembership membership, Listeners listeners, MetadataNode voter) {
+    private Watchdog startWatchdog(
+            NodeMembership membership, Listeners listeners, MetadataNode voter, PeerStreams peers) {
         DiskProbe file = new DiskProbe(settings.node().dataDirectory());
         assembly.add("disk probe", file, file::close);
         var probes = new NodeProbes(
@@ -466,7 +467,7 @@ final class NodeBuilder {
                 probes,
                 membership.cpu(),
                 () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong()));
-        new NodeWatchdog(watchdog, view, voter, leaseGrace).start(threads.timer("watchdog"), metrics);
+        new NodeWatchdog(watchdog, view, voter, leaseGrace, peers).start(threads.timer("watchdog"), metrics);
         return watchdog;
     }
 

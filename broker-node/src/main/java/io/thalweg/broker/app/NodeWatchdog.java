@@ -5,12 +5,13 @@ import io.thalweg.broker.metrics.CpuWait;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RoomMeters;
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.metadata.app.MetadataNode;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the {@link Watchdog}, and reports a shortage of CPU time to the components whose timeouts depend on it. */
-record NodeWatchdog(Watchdog watchdog, ImageView view, MetadataNode voter, LeaseGrace grace) {
+record NodeWatchdog(Watchdog watchdog, ImageView view, MetadataNode voter, LeaseGrace grace, PeerStreams peers) {
 
     /** @param timer a thread that does nothing else, because the watchdog measures its waiting time */
     void start(ScheduledExecutorService timer, MetricsRegistry metrics) {
@@ -25,5 +26,6 @@ record NodeWatchdog(Watchdog watchdog, ImageView view, MetadataNode voter, Lease
             voter.onStarved();
         }
         grace.setStarved(voter.isStarved());
+        peers.setStarved(voter.isStarved());
     }
 }

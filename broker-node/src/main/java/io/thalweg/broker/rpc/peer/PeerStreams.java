@@ -15,10 +15,12 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Starvation;
 import io.thalweg.proto.v1.Hello;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
 import io.thalweg.proto.v1.Welcome;
 import io.thalweg.stream.FrameArena;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -63,6 +65,7 @@ public final class PeerStreams implements PeerLinks {
 
     private volatile @Nullable PeerTopology topology;
     private volatile @Nullable Started started;
+    private volatile boolean starved;
 
     private record Started(PeerListener listener, LeaderDials dials) {}
 
@@ -80,6 +83,11 @@ public final class PeerStreams implements PeerLinks {
             return made;
         });
         thread.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
+    }
+
+    /** Tolerates a longer silence in a starved cluster, because a new stream costs a handshake for every partition. */
+    public void setStarved(boolean now) {
+        starved = now;
     }
 
     /** The service for the peer listener. Refuses followers until {@link #start} and the first image. */
@@ -300,8 +308,9 @@ public final class PeerStreams implements PeerLinks {
     private void pingAll(LeaderDials dials) {
         PeerTopology known = topology;
         long image = known == null ? 0 : known.image().index();
-        long deadBefore = nanoClock.getAsLong() - settings.deadAfter().toNanos();
-        Status dead = Status.UNAVAILABLE.withDescription("the peer was silent for " + settings.deadAfter());
+        Duration deadAfter = starved ? Duration.ofMillis(Starvation.SESSION_MILLIS) : settings.deadAfter();
+        long deadBefore = nanoClock.getAsLong() - deadAfter.toNanos();
+        Status dead = Status.UNAVAILABLE.withDescription("the peer was silent for " + deadAfter);
         for (AcceptedStream stream : accepted.values()) {
             stream.ping(image);
             if (stream.heardNanos() - deadBefore < 0) {

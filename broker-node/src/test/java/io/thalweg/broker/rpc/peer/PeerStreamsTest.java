@@ -217,6 +217,19 @@ final class PeerStreamsTest {
     }
 
     @Test
+    void shouldWaitLongerForASilentFollowerInAStarvedCluster() {
+        ready();
+        streams.setStarved(true);
+        Dialled dialled = hello(CLUSTER, 2, 10);
+        await().until(() -> events.heard().size() == 1);
+
+        nanos.addAndGet(TimeUnit.SECONDS.toNanos(11));
+
+        assertThat(dialled.ended().orTimeout(10, TimeUnit.SECONDS).join().getDescription())
+                .endsWith("silent for PT10S");
+    }
+
+    @Test
     void shouldDialActiveBrokersBeforeTheyLeadAndOnlyThose() {
         // given
         List<Endpoint> opened = new CopyOnWriteArrayList<>();
