@@ -303,7 +303,10 @@ final class PeerStreamsTest {
                 .sync(new StreamObserver<>() {
                     @Override
                     public void onNext(LeaderMessage message) {
-                        received.add(message);
+                        // Pings follow the real clock.
+                        if (!message.hasPing()) {
+                            received.add(message);
+                        }
                     }
 
                     @Override
