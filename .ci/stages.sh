@@ -35,7 +35,8 @@ start_stage() { # NAME
   local prefix=() TIMEFORMAT='%0R %0U %0S'
   [ "${load_of[$1]}" != idle ] || prefix+=(nice -n 19)
   # tini adopts the brokers that `local up` detaches, so that their CPU time is counted.
-  ! command -v tini >/dev/null || prefix+=(tini -s --)
+  # It starts a new process group, to which -g forwards signals.
+  ! command -v tini >/dev/null || prefix+=(tini -s -g --)
   echo "==> $1: started at $SECONDS s"
   rm -f "$logs/$1.passed"
   # Job control gives the stage a process group, and keeps it from ignoring SIGINT.
