@@ -13,6 +13,7 @@ import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchCredit;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchServiceGrpc;
+import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.OpenPartition;
 import io.thalweg.proto.v1.StreamControl;
 import io.thalweg.proto.v1.StreamOpening;
@@ -91,6 +92,8 @@ final class StalledConsumersIT {
         metrics = URI.create(Files.readString(log).replaceFirst("(?s).* http=(127.0.0.1:\\d+).*", "http://$1/metrics"));
         RawClient client = new RawClient(healthy);
         topic = client.createTopic("backlog", 1, 1).getTopicId();
+        var latest = ListOffsetsRequest.newBuilder().setTopic("backlog").setLatest(true);
+        TestCluster.soon(() -> client.fetches().listOffsets(latest.build()));
         for (int batch = 0; batch < BATCHES; batch++) {
             client.produce("backlog", 0, "x".repeat(BATCH_BYTES));
         }
