@@ -39,6 +39,7 @@ final class Applications implements AutoCloseable {
     private @Nullable QueueLoad queues;
 
     private Applications(BrokerSet brokers, Topic topic, Random random, @Nullable String kafkaGroupProtocol) {
+        recorder.yieldTo(brokers::hasSlowStart);
         clients = IntStream.range(0, 2)
                 .mapToObj(index -> connect(brokers, Duration.ofSeconds(5)))
                 .toList();

@@ -85,6 +85,7 @@ final class DamageIT {
                 .join();
         nemesis.rollingRestart();
         Recorder recorder = new Recorder();
+        recorder.yieldTo(brokers::hasSlowStart);
         List<Writer> writers = List.of(
                 Writer.start(client, 1, TOPIC, recorder, Duration.ofSeconds(60)),
                 Writer.start(client, 2, TOPIC, recorder, Duration.ofSeconds(10)));

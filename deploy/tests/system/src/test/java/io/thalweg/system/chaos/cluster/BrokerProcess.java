@@ -24,9 +24,10 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** One broker as a process of its own. Used by one thread, but for {@link #process}. */
+/** One broker as a process of its own. Used by one thread, except where a method says otherwise. */
 public final class BrokerProcess {
     private static final Duration LONGEST_STOP = Duration.ofSeconds(40);
+    private static final Duration USUAL_START = Duration.ofSeconds(4);
     private static final int ASK_MILLIS = 1_000;
     private static final int HANG_MILLIS = 30_000;
 
@@ -41,7 +42,9 @@ public final class BrokerProcess {
     private volatile @Nullable Process process;
     private volatile @Nullable CpuQuota quota;
     private boolean paused;
-    private long logBegin;
+    private volatile long logBegin;
+    private volatile long startedNanos;
+    private volatile @Nullable Process joined;
 
     /** @param http where it is asked how it is */
     BrokerProcess(int id, Path home, Path folder, List<String> inside, Map<String, String> settings, Address http) {
@@ -134,6 +137,7 @@ public final class BrokerProcess {
                     builder.environment().put(name, value);
                 }
             });
+            startedNanos = System.nanoTime();
             process = builder.start();
             if (quota != null) {
                 process().ifPresent(quota::add);
@@ -142,6 +146,22 @@ public final class BrokerProcess {
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
+    }
+
+    /** Whether it has not reached the metadata leader in the time that a start usually takes. From any thread. */
+    boolean isStartingSlowly() {
+        Process current = process;
+        if (current == null
+                || current.equals(joined)
+                || !current.isAlive()
+                || System.nanoTime() - startedNanos < USUAL_START.toNanos()) {
+            return false;
+        }
+        if (said().contains("session with the metadata leader")) {
+            joined = current;
+            return false;
+        }
+        return true;
     }
 
     /** Limits the broker to a percentage of one CPU, also after a restart, until {@link BrokerSet#heal}. */

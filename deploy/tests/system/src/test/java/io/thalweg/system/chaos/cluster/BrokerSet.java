@@ -173,6 +173,11 @@ public final class BrokerSet implements AutoCloseable {
         return brokers;
     }
 
+    /** Whether a broker is taking unusually long to start. From any thread. */
+    public boolean hasSlowStart() {
+        return brokers.stream().anyMatch(BrokerProcess::isStartingSlowly);
+    }
+
     /** Returns all brokers but one. */
     public List<BrokerProcess> except(BrokerProcess broker) {
         return brokers.stream().filter(other -> other.id() != broker.id()).toList();

@@ -14,9 +14,12 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.LongAdder;
+import java.util.function.BooleanSupplier;
 
 /** Collects the history of all clients. Thread-safe; keeps the order of each thread. */
 public final class Recorder {
+    private static final long YIELD_MILLIS = 500;
+
     private final Queue<Write> writes = new ConcurrentLinkedQueue<>();
     private int written;
     private final Queue<Sight> sights = new ConcurrentLinkedQueue<>();
@@ -24,6 +27,20 @@ public final class Recorder {
     private final Map<String, LongAdder> failures = new ConcurrentHashMap<>();
     private final Queue<Finding> surprises = new ConcurrentLinkedQueue<>();
     private volatile int slowdown = 1;
+    private volatile BooleanSupplier slowStart = () -> false;
+
+    /**
+     * Lowers the load while a broker starts slowly. Where the load saturates the CPUs, it would stretch a start to
+     * minutes. The fault, the failover and the broker's catching up still get the full load.
+     */
+    public void yieldTo(BooleanSupplier slowStart) {
+        this.slowStart = slowStart;
+    }
+
+    /** Returns the pause before a client's next step. Clients without a pause only follow the others. */
+    long pauseMillis(long usualMillis) {
+        return usualMillis > 0 && slowStart.getAsBoolean() ? Math.max(usualMillis, YIELD_MILLIS) : usualMillis;
+    }
 
     /** Divides the rate of the native writers by this factor. */
     public void setSlowdown(int factor) {

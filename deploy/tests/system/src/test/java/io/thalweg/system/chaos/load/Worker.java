@@ -38,7 +38,7 @@ final class Worker {
 
     private void run(LongSupplier pauseMillis, Step step, Runnable last) {
         try {
-            while (!ending.await(pauseMillis.getAsLong(), TimeUnit.MILLISECONDS)) {
+            while (!ending.await(recorder.pauseMillis(pauseMillis.getAsLong()), TimeUnit.MILLISECONDS)) {
                 step.run();
             }
         } catch (InterruptedException e) {
