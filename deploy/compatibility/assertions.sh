@@ -6,7 +6,7 @@ timeout_seconds=180
 
 say() { printf '%s\n' "$*"; }
 
-passed() { say "$release: $*"; }
+passed() { say "$release, $SECONDS s: $*"; }
 
 fail() {
   printf 'compatibility: %s\n' "${release:+$release: }$1" "${@:2}" >&2

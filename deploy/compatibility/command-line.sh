@@ -3,7 +3,7 @@
 
 # The released command line is a program written for the released client. It keeps its own gRPC, Netty and protobuf, as an
 # application does.
-old_on_new_client() { THALWEG_CLASSPATH=$mixed_classpath old "$@"; }
+old_on_new_client() { server=mixed THALWEG_CLASSPATH=$mixed_classpath old "$@"; }
 
 mix_classpath() {
   local jar
@@ -52,12 +52,12 @@ check_on_released_client() { check_commands old; }
 
 check_on_new_client() {
   mix_classpath
-  quietly archiving "$work/mixed.jsa" old_on_new_client topic describe load
-  THALWEG_JAVA_OPTS="-XX:SharedArchiveFile=$work/mixed.jsa -Xlog:disable" check_commands old_on_new_client
+  start_command_server mixed "$released" "$mixed_classpath"
+  own_process=yes quietly old_on_new_client topic describe load
+  check_commands old_on_new_client
 }
 
 check_command_line() {
-  local own_process=yes
   together check_on_released_client check_on_new_client
   passed "the released command line works with this build's brokers, and on this build's client library"
 }

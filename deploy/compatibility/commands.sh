@@ -1,15 +1,17 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
 # Runs the command line of the release (old), and that of this build (new).
-# A check needs hundreds of commands, and each start of a JVM costs 1.5 s of CPU time. Commands that only write or read
-# sample data therefore share one JVM per build. Brokers, the load and the commands of command-line.sh are processes.
+# A check needs hundreds of commands, and each start of a JVM costs 1.5 s of CPU time, so commands share one JVM per
+# class path. Brokers and the load are processes.
 
 # If set, the release's commands run as processes, through its launcher.
 own_process=
+# If set, the name of the JVM that runs the commands, in place of their build's.
+server=
 
-start_command_server() { # BUILD HOME
+start_command_server() { # NAME HOME [CLASS_PATH]
   mkfifo "$work/$1.calls"
   "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable -Dfile.encoding=UTF-8 \
-    -XX:SharedArchiveFile="$2/$lib/../classes.jsa" -cp "$2/$lib/*" "$home/deploy/compatibility/CommandServer.java" \
+    -XX:SharedArchiveFile="$2/$lib/../classes.jsa" -cp "${3:-$2/$lib/*}" "$home/deploy/compatibility/CommandServer.java" \
     <>"$work/$1.calls" >"$work/$1.log" 2>&1 &
   say $! >"$scratch/$1.server"
 }
@@ -24,13 +26,11 @@ stop_command_servers() {
 }
 
 # Prints the output when the command has ended.
-call_server() { # BUILD COMMAND...
+call_server() { # NAME COMMAND...
   local call status
   call=$(mktemp -d "$work/call.XXXXXX")
   printf '%s\0' "$THALWEG_BOOTSTRAP" "${profile:-none}" "${@:2}" >"$call/words"
   case "$2 ${3:-}" in produce\ * | 'schema register') cat ;; esac >"$call/in"
-  # Brokers receive a change of the metadata one after another, and the checks assume the pace of a shell script.
-  [[ $THALWEG_BOOTSTRAP != *,* ]] || sleep 0.5
   mkfifo "$call/status"
   {
     say "$call" 1<>"$work/$1.calls"
@@ -41,11 +41,13 @@ call_server() { # BUILD COMMAND...
   cat "$call/out"
   cat "$call/err" >&2
   rm -r "$call"
+  # Brokers receive a change of the metadata one after another, and the checks assume the pace of a shell script.
+  [[ $THALWEG_BOOTSTRAP != *,* || ${3:-} =~ ^(describe|get|health|list|status|verify|voters)$ ]] || sleep 0.5
   return "$status"
 }
 
 launch() { # BUILD HOME COMMAND...
-  local launcher=$2/deploy/bin/thalweg runner=(call_server "$1")
+  local launcher=$2/deploy/bin/thalweg runner=(call_server "${server:-$1}")
   [ "$1" = new ] || [ -z "$own_process" ] || runner=("$launcher")
   case "$3 ${4:-}" in
     # These brokers do not run long enough to benefit from the optimizing compiler.

@@ -2,7 +2,8 @@
 # Upgrades three brokers of the release one at a time, while clients of the release write and read.
 
 # Prints numbered records, 100 per second, until the file "enough" exists. Also writes them to a file.
-# Prints nothing while the file "paused" exists.
+# Prints nothing while the file "paused" exists. While "starting" exists, prints the records of each second at once, because
+# many small batches would leave a starting broker little CPU time on a slow machine.
 numbers() { # FILE
   local i=0
   while [ ! -e "$work/enough" ] && [ -d "$work" ]; do
@@ -11,7 +12,7 @@ numbers() { # FILE
       i=$((i + 1))
       printf 'k%d=%d\n' $((i % 13)) "$i"
     done
-    sleep 0.1
+    if [ ! -e "$work/starting" ]; then sleep 0.1; elif ((i % 100 == 0)); then sleep 1; fi
   done | tee "$1"
 }
 
@@ -49,7 +50,9 @@ replace_broker() { # FROM TO ID stop|kill
   quietly "$1" local "$4" "$3"
   # A cluster of 0.1.0 has no Kafka port yet.
   since 0.2.0 || local -x THALWEG_LISTENER_KAFKA_BIND=127.0.0.1:0
+  touch "$work/starting"
   quietly "$2" local start "$3"
+  rm "$work/starting"
   await "the cluster is healthy with the $2 build on broker $3" is_healthy
 }
 
