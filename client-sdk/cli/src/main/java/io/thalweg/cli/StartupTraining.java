@@ -122,6 +122,8 @@ final class StartupTraining {
                 LOOPBACK + ":" + port(id, 1),
                 "listener.raft.bind",
                 LOOPBACK + ":" + port(id, 2),
+                "listener.kafka.bind",
+                LOOPBACK + ":0",
                 "http.bind",
                 LOOPBACK + ":0");
         return BrokerNode.start(ServerSettings.of(settings), fault -> {});
