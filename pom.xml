@@ -56,7 +56,9 @@
     -->
     <thalweg.lint>-Xlint:all,-processing,-serial,-classfile</thalweg.lint>
     <thalweg.doclint>none</thalweg.doclint>
-    <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode ${thalweg.errorprone.choice} ${thalweg.nullaway}</thalweg.errorprone.checks>
+    <!-- A regular expression for the paths that Error Prone leaves out. -->
+    <thalweg.errorprone.excluded>none</thalweg.errorprone.excluded>
+    <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:${thalweg.errorprone.excluded} ${thalweg.errorprone.choice} ${thalweg.nullaway}</thalweg.errorprone.checks>
     <!--
       Every Error Prone warning is an error as well, but for:
         StringSplitter           its fix needs Guava

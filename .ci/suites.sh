@@ -41,7 +41,21 @@ integration() { # MODULES PATTERNS [MAVEN_OPTION...]
     failsafe:integration-test failsafe:verify
 }
 
-unit() { suite "-Dthalweg.test.unit=$1" surefire:test@default-test; } # TAGS
+# Reads paths, and prints the class names of the Java files among them.
+class_names() { sed -n 's|.*/\(.*\)\.java$|\1|p' | sort -u; }
+
+# Starts a JVM only in the modules whose unit tests use the annotation.
+unit() { # TAGS ANNOTATION
+  local patterns
+  patterns=$(git grep -l --untracked "^ *$2" -- '*/src/test/java/*.java' ':!*IT.java' |
+    sed 's|.*/src/test/java/\(io/thalweg/[^/]*\)/.*|\1/**/*Test|' | sort -u | paste -sd, -)
+  suite "-Dthalweg.test.unit=$1" "-Dtest=$patterns" surefire:test@default-test
+}
+
+quickstart() { # CPUS...
+  local cpus
+  for cpus; do THALWEG_JAVA_OPTS=-XX:ActiveProcessorCount=$cpus deploy/quickstart.sh; done
+}
 
 # Prints patterns for the *IT classes below a package that the other patterns do not select.
 rest_of() { # PACKAGE PATTERNS...
