@@ -55,6 +55,7 @@ final class DiskWatch implements DiskSpace {
                     noAppends
                             ? "Only {} bytes are free for data.dir: rejecting appends and transferring partition"
                                     + " leadership to other brokers. Free or add disk space, or shorten retention"
+                                    + " (with tiering, check `thalweg cluster tiering status` instead)"
                             : "{} bytes are free for data.dir: accepting appends again",
                     free);
         }

@@ -124,7 +124,8 @@ final class ClusterCheck {
         }
         if (condition.getDiskFull()) {
             problems.add("broker " + id + " rejects writes: its disk has " + condition.getFreeBytes() / MIB
-                    + " MiB of free space left for data.dir; free or add disk space, or shorten retention");
+                    + " MiB of free space left for data.dir; free or add disk space, or shorten retention"
+                    + " (with tiering, check `thalweg cluster tiering status` instead)");
         }
         if (condition.getStarved()) {
             found.warnings().add("broker " + id + " " + Starvation.WARNING);

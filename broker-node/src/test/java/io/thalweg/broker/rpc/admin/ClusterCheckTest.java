@@ -124,7 +124,8 @@ final class ClusterCheckTest implements ReplicaAsker {
                 .satisfies(problems -> assertThat(problems.get(0))
                         .isEqualTo(
                                 "broker 1 rejects writes: its disk has 190 MiB of free space left for data.dir; free or"
-                                        + " add disk space, or shorten retention"))
+                                        + " add disk space, or shorten retention"
+                                        + " (with tiering, check `thalweg cluster tiering status` instead)"))
                 .satisfies(problems -> assertThat(problems.get(1)).startsWith("broker 3 rejects writes"));
     }
 

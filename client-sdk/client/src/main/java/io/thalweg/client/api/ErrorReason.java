@@ -40,7 +40,9 @@ public enum ErrorReason {
     ANOTHER_BROKER_STOPS(Kind.RETRIABLE, "retry; brokers stop one after the other"),
     FEATURE_LEVEL_UNSUPPORTED(Kind.REJECTED, "upgrade the brokers that do not support the level"),
     REASSIGNMENT_IN_PROGRESS(Kind.REJECTED, "wait for the reassignment to complete, or cancel it"),
-    DISK_FULL(Kind.RETRIABLE, "free disk space on the broker, or lower retention"),
+    DISK_FULL(
+            Kind.RETRIABLE,
+            "free disk space on the broker, or lower retention (with tiering, check the uploads instead)"),
     LEASE_EXPIRED(
             Kind.RETRIABLE,
             "retry, or use acks all; the leader cannot reach the metadata voters: restore them or the network"),
