@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * was replaced in the credentials file therefore needs no restart.
  */
 final class BucketStore implements TierStore {
+    private static final int SIMILAR_KEYS = 16;
 
     private final Supplier<ObjectStore> opener;
     private final Function<Operation, Counters> counters;
@@ -48,9 +49,27 @@ final class BucketStore implements TierStore {
         return request(Operation.GET, store -> found(store, key, store.get(key, position, length)));
     }
 
+    @Override
+    public long size(String key) {
+        return request(Operation.LIST, store -> {
+            // A prefix must be a directory, so the listing starts just before the key.
+            String directory = key.substring(0, key.lastIndexOf('/') + 1);
+            Long size = store.list(directory, key.substring(0, key.length() - 1), SIMILAR_KEYS)
+                    .get(key);
+            if (size == null) {
+                throw missing(store, key);
+            }
+            return size;
+        });
+    }
+
+    private static TierFailure missing(ObjectStore store, String key) {
+        return new TierFailure(TierFailure.Kind.MISSING, "the object " + key + " is missing from " + store);
+    }
+
     private byte[] found(ObjectStore store, String key, byte @Nullable [] content) {
         if (content == null) {
-            throw new TierFailure(TierFailure.Kind.MISSING, "the object " + key + " is missing from " + store);
+            throw missing(store, key);
         }
         counters.apply(Operation.GET).bytes().add(content.length);
         return content;
@@ -89,6 +108,7 @@ final class BucketStore implements TierStore {
             counted.failures().increment();
             TierFailure.Kind kind = switch (e.kind()) {
                 case DENIED, INVALID_CONFIG -> TierFailure.Kind.DENIED;
+                case ARCHIVED -> TierFailure.Kind.ARCHIVED;
                 case UNREACHABLE, FAILED -> TierFailure.Kind.UNAVAILABLE;
             };
             if (kind == TierFailure.Kind.DENIED) {

@@ -35,6 +35,7 @@ final class FollowerSet {
     /** Followers that gave up because their disk is nearly full, at the epoch in which they said so. */
     private final Map<BrokerId, BrokerEpoch> outOfSpace = new HashMap<>(FEW);
 
+    private final TailRequest tail = new TailRequest();
     private final AckMemory memory;
     private final FollowAttempts attempts;
     private final LaneChoice lanes;
@@ -54,6 +55,10 @@ final class FollowerSet {
     /** Handles a message of this leader epoch. */
     void take(PeerStream stream, FollowerMessage message) {
         message.dispatch(new Take(stream));
+    }
+
+    long requestedStart() {
+        return tail.offset();
     }
 
     void gone(PeerStream stream) {
@@ -284,7 +289,10 @@ final class FollowerSet {
                 return;
             }
             memory.followed(stream, message);
-            TierAlignment.beforeHandshake(context, message);
+            if (tail.delays(context, message)) {
+                send(stream, LeaderMessage.Reset.of(context.leaderEpoch(), ResetCause.WAIT_FOR_IMAGE));
+                return;
+            }
             LeaderMessage answer = onItsLane(new FollowHandshake(context, beginning).answer(message));
             if (!context.rules().keeps(ReplicationRules.Rule.WATERMARKS_ONLY_MATCHED)) {
                 ReplicaLog log = context.log();

@@ -74,6 +74,11 @@ final class LeaderState implements ReplicaState {
     }
 
     @Override
+    public long requestedStart() {
+        return followers.requestedStart();
+    }
+
+    @Override
     public boolean servesLatest() {
         return established && !handOff.proposed();
     }

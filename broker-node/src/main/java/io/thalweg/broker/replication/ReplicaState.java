@@ -103,6 +103,10 @@ sealed interface ReplicaState permits IdleState, FollowingState, MatchedState, L
         return false;
     }
 
+    default long requestedStart() {
+        return 0;
+    }
+
     default ReplicaPositions positions() {
         ReplicaLog log = context().log();
         return new ReplicaPositions(
@@ -114,7 +118,8 @@ sealed interface ReplicaState permits IdleState, FollowingState, MatchedState, L
                 log.logEnd(),
                 log.durableEnd(),
                 servesLatest(),
-                readable());
+                readable(),
+                requestedStart());
     }
 
     /** Tells the runtime what the replica is now. */

@@ -1,7 +1,6 @@
 package io.thalweg.broker.replication;
 
 import io.thalweg.broker.record.EpochOffset;
-import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.view.TierEnd;
 import java.util.List;
 import java.util.OptionalLong;
@@ -52,15 +51,5 @@ final class TierAlignment {
 
     private static boolean precedesRecovery(ReplicaContext context) {
         return context.log().reachedEpoch() < context.view().recoveryEpoch();
-    }
-
-    /** Releases the uploaded records if a follower would otherwise have to copy the whole log. */
-    static void beforeHandshake(ReplicaContext context, FollowerMessage.Follow follow) {
-        ReplicaLog log = context.log();
-        TierEnd end = context.view().tierEnd();
-        boolean copiesAll = follow.logEnd() == 0 || follow.logEnd() < log.logStart();
-        if (copiesAll && end.retained() && log.startAt(end.offset())) {
-            log.persist(context.outbox());
-        }
     }
 }

@@ -22,7 +22,7 @@ import java.util.zip.CRC32C;
  * </pre>
  *
  * <p>Each checksum is stored with the reference to its part, so an intact object under the wrong key is detected too.
- * The trailer is read only if the directory of the next segment is lost.
+ * The trailer is read before a release, and if a later segment's directory is lost.
  */
 final class SegmentCodec {
 
@@ -30,6 +30,7 @@ final class SegmentCodec {
     private static final int MAGIC = 0x54575301;
 
     static final int ENTRY_BYTES = 14 * Long.BYTES + 7 * Integer.BYTES + 1;
+    static final int TRAILER_BYTES = ENTRY_BYTES + Integer.BYTES;
     private static final int BLOCK_ENTRY_BYTES = 4 * Long.BYTES + 4 * Integer.BYTES;
 
     private SegmentCodec() {}
@@ -63,7 +64,7 @@ final class SegmentCodec {
 
     /** Everything that follows the blocks. */
     static byte[] footer(byte[] index, byte[] directory, TierSegment segment) {
-        ByteBuffer out = ByteBuffer.allocate(index.length + directory.length + ENTRY_BYTES + Integer.BYTES);
+        ByteBuffer out = ByteBuffer.allocate(index.length + directory.length + TRAILER_BYTES);
         return putEntry(out.put(index).put(directory), segment).putInt(MAGIC).array();
     }
 
@@ -99,10 +100,22 @@ final class SegmentCodec {
         TierSegment newest = endsPage
                 ? directory.pages().get(directory.pages().size() - 1).last()
                 : directory.segments().get(directory.segments().size() - 1);
-        TierSegment.Layout layout = newest.layout();
-        int position = layout.dataBytes() + layout.indexBytes() + layout.directoryBytes();
-        int crc = crc(putEntry(ByteBuffer.allocate(ENTRY_BYTES), newest).flip());
-        return new TierSegment.Link(newest.baseOffset(), newest.version(), newest.nonce(), position, crc, endsPage);
+        return new TierSegment.Link(
+                newest.baseOffset(),
+                newest.version(),
+                newest.nonce(),
+                trailerPosition(newest),
+                entryCrc(newest),
+                endsPage);
+    }
+
+    static int trailerPosition(TierSegment segment) {
+        TierSegment.Layout layout = segment.layout();
+        return layout.dataBytes() + layout.indexBytes() + layout.directoryBytes();
+    }
+
+    static int entryCrc(TierSegment segment) {
+        return crc(putEntry(ByteBuffer.allocate(ENTRY_BYTES), segment).flip());
     }
 
     static int crc(ByteBuffer bytes) {

@@ -7,7 +7,6 @@ import java.util.Set;
 
 /** Reads each part with one ranged request, and verifies it. Blocks, and throws {@link TierFailure}. Thread-safe. */
 public final class SegmentReader implements TierParts {
-
     private final TierStore store;
     private final TierKeys keys;
     private final PartitionUid uid;
@@ -77,6 +76,16 @@ public final class SegmentReader implements TierParts {
         return read(segment, "a block", block.position(), block.length(), block.crc());
     }
 
+    /** Fails unless the object exists, is not truncated, and is this segment. */
+    void verifyTrailer(TierSegment segment) {
+        read(
+                segment,
+                "the trailer",
+                SegmentCodec.trailerPosition(segment),
+                SegmentCodec.ENTRY_BYTES,
+                SegmentCodec.entryCrc(segment));
+    }
+
     private ByteBuffer read(TierSegment segment, String part, int position, int length, int crc) {
         ByteBuffer bytes;
         try {
@@ -85,20 +94,22 @@ public final class SegmentReader implements TierParts {
             if (!failure.isDamage()) {
                 throw failure;
             }
-            String problem = failure.kind() == TierFailure.Kind.MISSING ? "is missing" : "is truncated";
-            throw new TierFailure(failure.kind(), describe(segment, problem), failure);
+            String problem = switch (failure.kind()) {
+                case MISSING -> "is missing";
+                case ARCHIVED -> "is in an archive storage class";
+                default -> "is truncated";
+            };
+            throw new DamagedSegment(failure.kind(), describe(segment, problem), segment.nextOffset(), failure);
         }
         if (bytes.remaining() != length || SegmentCodec.crc(bytes) != crc) {
             String problem = "is corrupt: " + part + " at byte " + position + " fails its checksum";
-            throw new TierFailure(TierFailure.Kind.CORRUPT, describe(segment, problem));
+            throw new DamagedSegment(TierFailure.Kind.CORRUPT, describe(segment, problem), segment.nextOffset(), null);
         }
         return bytes;
     }
 
     private String describe(TierSegment segment, String problem) {
         return "The object " + keys.segment(uid, segment) + " with offsets " + segment.baseOffset() + " to "
-                + (segment.nextOffset() - 1) + " " + problem + ". Restore the object, move the consumers past it,"
-                + " or trim the partition to offset "
-                + segment.nextOffset() + ", which deletes all earlier records.";
+                + (segment.nextOffset() - 1) + " " + problem + ".";
     }
 }

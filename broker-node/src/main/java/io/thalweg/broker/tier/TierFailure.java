@@ -3,7 +3,7 @@ package io.thalweg.broker.tier;
 import org.jspecify.annotations.Nullable;
 
 /** A request to the bucket failed, or returned wrong bytes. It says nothing about the local log. */
-public final class TierFailure extends RuntimeException {
+public sealed class TierFailure extends RuntimeException permits DamagedSegment {
 
     private static final long serialVersionUID = 1L;
 
@@ -22,9 +22,9 @@ public final class TierFailure extends RuntimeException {
         return kind;
     }
 
-    /** Whether the bucket has responded, but the object is missing or corrupt. */
+    /** Whether the bucket has responded, but the object is missing, corrupt or archived. */
     public boolean isDamage() {
-        return kind == Kind.MISSING || kind == Kind.CORRUPT;
+        return kind == Kind.MISSING || kind == Kind.CORRUPT || kind == Kind.ARCHIVED;
     }
 
     /** The cause of a failure. */
@@ -33,6 +33,8 @@ public final class TierFailure extends RuntimeException {
         MISSING,
         /** The object is too short, or fails a checksum. */
         CORRUPT,
+        /** The object is in a storage class from which it cannot be read. */
+        ARCHIVED,
         /** The credentials are missing or wrong, or lack a permission. */
         DENIED,
         /** Any other failure, such as a timeout. */

@@ -26,6 +26,7 @@ public final class TierReplay {
     private final Partition partition;
     private final TierLog log;
     private final BatchSeed seed;
+    private @Nullable ListedSegments listed;
     private @Nullable TierSegment segment;
     private List<TierBlock> blocks = List.of();
 
@@ -83,7 +84,7 @@ public final class TierReplay {
         return new Chunk(plain(visible), wanted.get(wanted.size() - 1).nextOffset());
     }
 
-    /** Where reading can continue after damage: at the end of the segment, or of what a lost directory listed. */
+    /** Where reading can continue after damage: at the next segment that can be found. */
     public long offsetAfterDamage(long offset) {
         long next = endOffset();
         try {
@@ -99,17 +100,35 @@ public final class TierReplay {
             if (!e.isDamage()) {
                 throw e;
             }
-            return next;
+            return listed == null ? next : Math.min(next, listed.baseOffsetAfter(offset));
         }
     }
 
     private TierSegment open(long offset) {
         if (segment == null || offset < segment.baseOffset() || offset >= segment.nextOffset()) {
-            TierSegment found = log.segmentAt(offset);
+            TierSegment found = find(offset);
             blocks = log.parts().index(found).blocks();
             segment = found;
         }
         return segment;
+    }
+
+    private TierSegment find(long offset) {
+        try {
+            return log.segmentAt(offset);
+        } catch (TierFailure failure) {
+            if (!failure.isDamage() || partition.recoveryEpoch() > 0) {
+                throw failure;
+            }
+            if (listed == null) {
+                listed = new ListedSegments(store, keys, partition);
+            }
+            TierSegment found = listed.at(offset);
+            if (found == null) {
+                throw failure;
+            }
+            return found;
+        }
     }
 
     private RecordBatch gapFor(RecordBatch batch) {

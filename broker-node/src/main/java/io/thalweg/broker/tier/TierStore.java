@@ -23,6 +23,11 @@ public interface TierStore {
     /** Reads a whole object. */
     byte[] get(String key);
 
+    /** Returns the length of an object. */
+    default long size(String key) {
+        return get(key).length;
+    }
+
     /** Reads a range. If the object ends earlier, the result is shorter or the call fails as corrupt. */
     byte[] get(String key, long position, int length);
 

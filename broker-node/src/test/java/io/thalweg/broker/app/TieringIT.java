@@ -16,6 +16,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Tiering;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.DeleteTopicRequest;
+import io.thalweg.proto.v1.DescribePartitionsRequest;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.RecoverPartitionRequest;
@@ -159,6 +160,20 @@ final class TieringIT {
     }
 
     @Test
+    void shouldUploadLostSegmentsAgainInsteadOfDeletingTheLastCopy() throws IOException {
+        client().createTopic("lossy", 1, 3, Map.of());
+        cluster.awaitPreferredLeaders("lossy");
+        produce("lossy", 0, 70);
+        soon(() -> assertThat(partition("lossy").tier().endOffset()).isEqualTo(64));
+        Files.move(prefix("lossy"), bucket.resolveSibling("lost"));
+
+        alter("lossy", "local.retention.ms", 0);
+
+        awaitOnlyInBucket("lossy", 70);
+        assertValues("lossy", 0, 70);
+    }
+
+    @Test
     void shouldKeepRecordsOnDiskWhileUploadsFail() throws IOException {
         create("blocked");
         Path obstacle = prefix("blocked");
@@ -216,6 +231,16 @@ final class TieringIT {
     /** Waits for the tier end, and until the leader cannot serve the offset before it without the bucket. */
     private void awaitOnlyInBucket(String topic, long end) throws IOException {
         soon(() -> assertThat(partition(topic).tier().endOffset()).isEqualTo(end));
+        var request = DescribePartitionsRequest.newBuilder()
+                .setTopicId(client().metadata(topic).getTopics(0).getTopicId())
+                .build();
+        soon(() -> assertThat(leader(topic)
+                        .admin()
+                        .describePartitions(request)
+                        .getPositions(0)
+                        .getTiers()
+                        .getLocalStart())
+                .isEqualTo(end));
         Path hidden = Files.move(prefix(topic), bucket.resolveSibling("hidden"));
         soon(() -> assertThatThrownBy(() -> leader(topic).fetch(topic, 0, end - 1))
                 .isInstanceOfSatisfying(

@@ -10,6 +10,7 @@ import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
+import io.thalweg.broker.replication.message.ResetCause;
 import io.thalweg.broker.replication.view.TierEnd;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.List;
@@ -25,6 +26,7 @@ final class TierAlignmentTest {
 
     private final ReplicaFixture fixture = new ReplicaFixture();
     private final long[] chains = new long[6];
+    private int attempts;
 
     @BeforeEach
     void commitRecords() {
@@ -92,6 +94,11 @@ final class TierAlignmentTest {
 
     @Test
     void shouldSendOnlyTheTailAndTheProducersToAnEmptyFollower() {
+        assertThat(follow(0)).containsExactly(LeaderMessage.Reset.of(new LeaderEpoch(30), ResetCause.WAIT_FOR_IMAGE));
+        assertKeepsItsLogAs(ReplicaRole.LEADER);
+
+        fixture.replica.onLogStart(fixture.replica.positions().requestedStart());
+
         assertThat(follow(0)).first().isInstanceOfSatisfying(LeaderMessage.Reset.class, reset -> {
             assertThat(reset.epochAtStart()).isEqualTo(new EpochOffset(30, 3, chains[3]));
             assertThat(reset.producerRows().rows()).hasSize(1);
@@ -99,17 +106,28 @@ final class TierAlignmentTest {
     }
 
     @Test
+    void shouldSendTheWholeLogIfTheBucketDoesNotConfirmIt() {
+        follow(0);
+
+        fixture.time(30_000);
+
+        assertThat(follow(0)).isNotEmpty().doesNotHaveAnyElementsOfTypes(LeaderMessage.Reset.class);
+        assertKeepsItsLogAs(ReplicaRole.LEADER);
+    }
+
+    @Test
     void shouldReleaseNothingForAFollowerThatOnlyLags() {
         follow(1);
 
+        assertThat(fixture.replica.positions().requestedStart()).isZero();
         assertKeepsItsLogAs(ReplicaRole.LEADER);
     }
 
     private List<LeaderMessage> follow(int end) {
         fixture.tier(new TierEnd(3, chains[3], true));
         fixture.view(1, 30);
-        var follow =
-                new FollowerMessage.Follow(new LeaderEpoch(30), 0, end, end, end, end == 0 ? 0 : 30, chains[end], 0, 1);
+        var follow = new FollowerMessage.Follow(
+                new LeaderEpoch(30), 0, end, end, end, end == 0 ? 0 : 30, chains[end], 0, ++attempts);
         return only(ReplicaAction.SendToFollower.class, fixture.replica.onFollowerMessage(stream(2, Lane.BULK), follow))
                 .stream()
                 .map(ReplicaAction.SendToFollower::message)

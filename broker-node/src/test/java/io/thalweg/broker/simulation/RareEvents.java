@@ -92,6 +92,7 @@ final class RareEvents {
         TIER_READ_FAILED,
         SEVERAL_PAGES,
         SEGMENT_REPLACED,
+        LOST_SEGMENT_UPLOADED,
         TIER_EMPTIED,
         TIERED_TOPIC_DELETED,
         LOG_RESTARTED_AT_TIER_END,

@@ -5,8 +5,10 @@ import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
 import java.util.Arrays;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /** A bucket with outages, requests that take effect after they have failed, stale listings and damaged responses. */
@@ -20,6 +22,7 @@ final class SimBucket {
     private final MemoryTierStore stored = new MemoryTierStore();
     private final Map<String, byte[]> everSent = new HashMap<>();
     private final Map<String, List<String>> listings = new HashMap<>();
+    private final Set<String> lost = new HashSet<>();
     private long downUntil;
     private boolean healed;
     private int countedRequests;
@@ -41,6 +44,11 @@ final class SimBucket {
 
     int countedRequests() {
         return countedRequests;
+    }
+
+    /** Hides an object from all later reads of the brokers. */
+    void lose(String key) {
+        lost.add(key);
     }
 
     void heal() {
@@ -101,6 +109,9 @@ final class SimBucket {
         @Override
         public byte[] get(String key, long position, int length) {
             begin("GET", key);
+            if (lost.contains(key)) {
+                throw new TierFailure(TierFailure.Kind.MISSING, key + " is lost");
+            }
             byte[] content = stored.get(key, position, length);
             if (content.length == 0 || !fails()) {
                 return content;

@@ -234,6 +234,11 @@ final class SimTierNode {
         }
 
         @Override
+        public long requestedStart() {
+            return positions.requestedStart();
+        }
+
+        @Override
         public void release(long offset) {
             broker.post(life, () -> {
                 if (replica.core.positions().leaderEpoch().equals(positions.leaderEpoch())) {

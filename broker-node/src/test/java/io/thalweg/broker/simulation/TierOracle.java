@@ -36,6 +36,7 @@ import java.util.Set;
  *   <li>T5: a fault of the bucket gives readers a retriable error, and never faults a replica.
  *   <li>T6: the newest catalog restores each log without gaps or aborted records.
  *   <li>T7: at rest, the bucket holds only referenced objects, and only sweeps make requests.
+ *   <li>T8: no replica releases records whose segment the bucket has lost.
  * </ul>
  */
 final class TierOracle {
@@ -46,6 +47,9 @@ final class TierOracle {
 
     /** The roots that were restored since the last deletion in their partition. */
     private final Map<PartitionUid, TierRoot> restored = new HashMap<>();
+
+    /** The referenced segment that the bucket has lost, for some partitions. */
+    private final Map<PartitionUid, TierSegment> lost = new HashMap<>();
 
     TierOracle(Simulation simulation, SimTiering tiering) {
         this.simulation = simulation;
@@ -69,6 +73,14 @@ final class TierOracle {
                             || model(replica.uid).mayStartAt(stored.logStart(), tiering.time()),
                     "T1",
                     () -> replica + " drops the records below " + stored.logStart() + " of " + partition);
+            TierSegment missing = lost.get(replica.uid);
+            require(
+                    missing == null
+                            || stored.logStart() <= missing.baseOffset()
+                            || model(replica.uid)
+                                    .mayStartAt(Math.min(stored.logStart(), missing.nextOffset()), tiering.time()),
+                    "T8",
+                    () -> replica + " drops the last copy of " + missing);
         } else if (action instanceof ReplicaAction.ChangeRole role
                 && role.role().leads()
                 && role.leaderEpoch().equals(partition.leaderEpoch())) {
@@ -111,6 +123,7 @@ final class TierOracle {
             if (partition.trimmedTo() < root.endOffset()) {
                 checkSegments(partition);
             }
+            loseSomeNewSegments(old.tier(), partition);
             TierSegment first = root.first();
             simulation
                     .rare()
@@ -122,6 +135,24 @@ final class TierOracle {
                             first != null
                                     && first.version() > old.tier().version()
                                     && first.nextOffset() <= old.tier().endOffset());
+        }
+    }
+
+    /** Loses only what can be uploaded again: one segment at a time, and none if a recovery may discard the log. */
+    private void loseSomeNewSegments(TierRoot old, Partition partition) {
+        PartitionUid uid = partition.uid();
+        TierSegment missing = lost.get(uid);
+        if (missing != null && !requireNonNull(referenced.get(uid)).contains(SimTiering.KEYS.segment(uid, missing))) {
+            lost.remove(uid);
+            simulation.rare().seen(Kind.LOST_SEGMENT_UPLOADED, missing.nextOffset() > partition.trimmedTo());
+        }
+        TierSegment last = partition.tier().last();
+        if (last != null
+                && last.baseOffset() >= old.endOffset()
+                && last.nonce() % 30 == 0
+                && !simulation.plan().recovering()
+                && lost.putIfAbsent(uid, last) == null) {
+            tiering.bucket().lose(SimTiering.KEYS.segment(uid, last));
         }
     }
 

@@ -28,6 +28,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.junit.jupiter.api.AfterAll;
@@ -235,6 +236,30 @@ final class TierRestoreIT {
         assertThat(verified.json().get("bytes").asLong())
                 .isGreaterThan(verified.json().get("newBytes").asLong())
                 .isGreaterThan(cataloged(tierId, "orders").tier().bytes());
+    }
+
+    @Test
+    void shouldSkipOnlyTheNewestTwoSegmentsIfTheyAreLost(@TempDir Path aside) throws IOException {
+        Partition partition = cataloged(tierId, "orders");
+        var keys = new TierKeys(tierId);
+        List<TierSegment> all =
+                new TierLog(partition.tier(), new SegmentReader(store, keys, partition.uid())).segmentsFrom(0);
+        assertThat(all).hasSizeGreaterThan(3);
+        List<TierSegment> lost = all.subList(all.size() - 2, all.size());
+        List<Path> files = lost.stream()
+                .map(segment -> bucket.resolve(keys.segment(partition.uid(), segment)))
+                .toList();
+        for (Path file : files) {
+            Files.move(file, aside.resolve(file.getFileName()));
+        }
+        try {
+            fresh.run("backup restore --without-groups --topic orders --prefix listed- --skip-damaged", bucket)
+                    .ended(0, "offsets " + lost.get(0).baseOffset() + " to ");
+        } finally {
+            for (Path file : files) {
+                Files.move(aside.resolve(file.getFileName()), file);
+            }
+        }
     }
 
     @Test

@@ -18,6 +18,8 @@ public final class ObjectStoreException extends RuntimeException {
         INVALID_CONFIG,
         /** The server did not respond. */
         UNREACHABLE,
+        /** The object is in a storage class from which it cannot be read. */
+        ARCHIVED,
         FAILED
     }
 

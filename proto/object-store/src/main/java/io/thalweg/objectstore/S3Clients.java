@@ -35,7 +35,7 @@ import software.amazon.awssdk.services.s3.model.S3Exception;
 final class S3Clients {
 
     private static final List<String> PROFILE_PROPERTIES = List.of("aws.configFile", "aws.sharedCredentialsFile");
-    private static final Set<Integer> TRANSIENT_STATUSES = Set.of(500, 502, 503, 504);
+    private static final Set<Integer> TRANSIENT_STATUSES = Set.of(408, 500, 502, 503, 504);
     private static final Set<String> TRANSIENT_CODES = Set.of("RequestTimeout", "InternalError");
     private static final Duration FIRST_DELAY = Duration.ofMillis(100);
     private static final Duration THROTTLED_DELAY = Duration.ofMillis(500);

@@ -40,6 +40,12 @@ final class S3Store implements ObjectStore {
     private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int SERVER_ERROR = 500;
 
+    /** AWS sends these with the status 400. */
+    private static final Set<String> TOKEN_CODES = Set.of("ExpiredToken", "InvalidToken", "TokenRefreshRequired");
+
+    /** Sent with the status 403, although the credentials are accepted. */
+    private static final String ARCHIVED_CODE = "InvalidObjectState";
+
     private final Map<String, S3Client> clientsByRegion = new HashMap<>();
     private final AwsCredentialsProvider credentials;
     private final RequestLimits limits;
@@ -251,13 +257,13 @@ final class S3Store implements ObjectStore {
         if (failure instanceof S3Exception response) {
             int status = response.statusCode();
             return new ObjectStoreException(
-                    status == FORBIDDEN ? Kind.DENIED : Kind.FAILED,
+                    kind(response),
                     (action + "HTTP " + status + " " + code(response)).strip(),
                     S3Regions.ofError(response)
                             .filter(named -> status < BAD_REQUEST || !named.equals(region))
                             .map(named ->
                                     "the bucket is in the region " + named + "; specify that region and its endpoint")
-                            .orElse(remedy(status)));
+                            .orElse(remedy(response)));
         }
         for (Throwable cause = failure; cause != null; cause = cause.getCause()) {
             if (cause instanceof IOException) {
@@ -274,7 +280,21 @@ final class S3Store implements ObjectStore {
                 Kind.FAILED, action + failure.getMessage(), "check the endpoint, region and bucket name");
     }
 
-    private static String remedy(int status) {
+    private static Kind kind(S3Exception response) {
+        if (code(response).equals(ARCHIVED_CODE)) {
+            return Kind.ARCHIVED;
+        }
+        return response.statusCode() == FORBIDDEN || TOKEN_CODES.contains(code(response)) ? Kind.DENIED : Kind.FAILED;
+    }
+
+    private static String remedy(S3Exception response) {
+        if (kind(response) == Kind.ARCHIVED) {
+            return "restore the object from its archive storage class, and remove the lifecycle rule that moved it";
+        }
+        if (TOKEN_CODES.contains(code(response))) {
+            return "renew the session token in the credentials";
+        }
+        int status = response.statusCode();
         if (status == FORBIDDEN) {
             return "check the credentials, their permissions on the bucket, and this machine's clock";
         }

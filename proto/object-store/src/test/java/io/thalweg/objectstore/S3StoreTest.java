@@ -27,6 +27,7 @@ import java.util.concurrent.locks.LockSupport;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -225,6 +226,32 @@ final class S3StoreTest {
         store.put("a", "abc".getBytes(UTF_8));
 
         assertThat(bodies).containsExactly("abc", "abc", "abc");
+    }
+
+    @Test
+    void shouldRetryATimeoutWithoutAnErrorCode() {
+        S3Store store = storeAt(exchange -> respond(exchange, requests.get() == 1 ? 408 : 200, ""));
+
+        store.put("a", "abc".getBytes(UTF_8));
+
+        assertThat(bodies).containsExactly("abc", "abc");
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "400,ExpiredToken,DENIED,session token",
+        "400,InvalidToken,DENIED,session token",
+        "400,TokenRefreshRequired,DENIED,session token",
+        "400,InvalidArgument,FAILED,bucket exists",
+        "403,InvalidObjectState,ARCHIVED,storage class"
+    })
+    void shouldClassifyAnErrorByItsCode(int status, String code, Kind kind, String remedy) {
+        S3Store store = storeAt(exchange -> respond(exchange, status, "<Error><Code>" + code + "</Code></Error>"));
+
+        assertThatThrownBy(() -> store.get("a")).isInstanceOfSatisfying(ObjectStoreException.class, failure -> {
+            assertThat(failure.kind()).isEqualTo(kind);
+            assertThat(failure.remedy()).contains(remedy);
+        });
     }
 
     @Test

@@ -12,6 +12,7 @@ import org.jspecify.annotations.Nullable;
  * @param servesLatest whether "latest" may be answered: an established leader that has not
  *     proposed to hand off its leadership; it needs a lease too
  * @param readable whether consumers may be served up to the high watermark: a leader, or a matched follower
+ * @param requestedStart a leader asks for the release of the uploaded records below this offset, for a new follower
  */
 public record ReplicaPositions(
         ReplicaRole role,
@@ -22,4 +23,5 @@ public record ReplicaPositions(
         long logEnd,
         long durableEnd,
         boolean servesLatest,
-        boolean readable) {}
+        boolean readable,
+        long requestedStart) {}

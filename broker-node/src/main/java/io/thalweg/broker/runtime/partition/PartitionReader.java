@@ -111,6 +111,11 @@ public final class PartitionReader {
                 && leased();
     }
 
+    /** The offset below which replication has asked for a release of the uploaded records. */
+    public long requestedStart() {
+        return source.get().positions().requestedStart();
+    }
+
     private record Request(long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {}
 
     private Outcome<CommittedBatches> read(Published before, Request request, IntFunction<ByteBuffer> memory) {

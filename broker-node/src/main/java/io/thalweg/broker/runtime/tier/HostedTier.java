@@ -85,6 +85,11 @@ public final class HostedTier {
         }
 
         @Override
+        public long requestedStart() {
+            return partition.reader().requestedStart();
+        }
+
+        @Override
         public void release(long offset) {
             partition.shortener().release(leaderEpoch, offset);
         }

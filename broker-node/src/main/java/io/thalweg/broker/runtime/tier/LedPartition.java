@@ -20,6 +20,9 @@ public interface LedPartition {
     /** Whether the disk of any running replica is under pressure. */
     boolean diskPressure();
 
+    /** The uploaded records below this offset should be released, so that a follower need not copy them. */
+    long requestedStart();
+
     /** Deletes the local batches below a batch boundary, on all replicas. Has no effect in a later epoch. */
     void release(long offset);
 

@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.tier;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.runtime.link.Proposed;
+import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.SourceChangedException;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.metadata.command.CommandReply;
@@ -25,7 +26,7 @@ final class RootChange {
     private static final Logger LOG = LoggerFactory.getLogger(RootChange.class);
 
     /** Requests have shorter deadlines, but a directory on a hung mount has none. */
-    private static final long HUNG_MILLIS = 120_000;
+    static final long HUNG_MILLIS = 120_000;
 
     private final TierSettings settings;
     private final Consumer<PartitionUid> onAbandoned;
@@ -43,6 +44,7 @@ final class RootChange {
     private long failingSinceMillis;
     private long retryMillis = Long.MIN_VALUE;
     private String error = "";
+    private @Nullable DamagedSegment damage;
 
     RootChange(TierSettings settings, Consumer<PartitionUid> onAbandoned) {
         this.settings = settings;
@@ -51,7 +53,17 @@ final class RootChange {
 
     /** Whether a job or a proposal may begin. */
     boolean isReady(long nowMillis) {
-        return job == null && proposal == null && nowMillis >= retryMillis;
+        return !isInProgress() && nowMillis >= retryMillis;
+    }
+
+    boolean isInProgress() {
+        return job != null || proposal != null;
+    }
+
+    /** The last failure, if it was a damaged segment. */
+    @Nullable
+    DamagedSegment damage() {
+        return failures > 0 ? damage : null;
     }
 
     /** The proposal whose outcome is not known yet. */
@@ -127,12 +139,14 @@ final class RootChange {
             LOG.error("Tiering of partition {} failed and will be retried.", led.id(), failure);
         }
         failed(String.valueOf(failure.getMessage()), nowMillis);
+        damage = failure instanceof DamagedSegment segment ? segment : null;
     }
 
     private void failed(String message, long nowMillis) {
         failingSinceMillis = failures == 0 ? nowMillis : failingSinceMillis;
         retryMillis = nowMillis + settings.backoffMillis(++failures);
         error = message;
+        damage = null;
     }
 
     /** Ends the change if the image shows its outcome. */
@@ -181,7 +195,7 @@ final class RootChange {
         if (failures > 0) {
             return Math.max(1, nowMillis - failingSinceMillis);
         }
-        boolean hung = (job != null || proposal != null) && nowMillis - startedMillis > HUNG_MILLIS;
+        boolean hung = isInProgress() && nowMillis - startedMillis > HUNG_MILLIS;
         return hung ? nowMillis - startedMillis : 0;
     }
 

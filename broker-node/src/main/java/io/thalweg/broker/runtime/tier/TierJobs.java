@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.tier.BatchSource;
+import io.thalweg.broker.tier.SegmentCheck;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentUpload;
 import io.thalweg.broker.tier.SegmentWriter;
@@ -9,6 +10,7 @@ import io.thalweg.broker.tier.SourceChangedException;
 import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierRepair;
 import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.model.Partition;
@@ -23,20 +25,29 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * Runs the work that prepares a partition's next root on the executor, and bounds it. While the bucket is unavailable,
+ * Runs the work of a partition that uses the bucket on the executor, and bounds it. While the bucket is unavailable,
  * only one job runs at a time, with pauses. For the thread of the {@link TierPass}.
  */
 final class TierJobs {
+    private static final Logger LOG = LoggerFactory.getLogger(TierJobs.class);
 
     /** Enough small jobs to keep the executor busy until the next pass. */
     private static final int MAX_JOBS = 256;
+
+    private static final int MAX_CHECKED_SEGMENTS = 64;
+
+    /** A repair can take hours, and must leave threads for the other jobs. */
+    private static final int MAX_REPAIRS = 2;
 
     private final TierSettings settings;
     private final TierPorts ports;
     private final Set<TierRule> brokenRules;
     private final List<Job> running = new ArrayList<>();
+    private final List<CompletableFuture<?>> repairs = new ArrayList<>();
     private long runningBytes;
     private int failedPasses;
     private long resumeMillis;
@@ -44,7 +55,7 @@ final class TierJobs {
     /** A job that was queued before this count rose is canceled instead of started. */
     private final AtomicInteger outages = new AtomicInteger();
 
-    private record Job(CompletableFuture<TierProposal> result, long bytes) {}
+    private record Job(CompletableFuture<?> result, long bytes) {}
 
     /**
      * The batches of one upload.
@@ -67,6 +78,7 @@ final class TierJobs {
 
     /** Frees the capacity of the finished jobs. */
     void poll(long nowMillis) {
+        repairs.removeIf(CompletableFuture::isDone);
         boolean outage = false;
         for (Job job : List.copyOf(running)) {
             if (job.result().isDone()) {
@@ -99,7 +111,8 @@ final class TierJobs {
         List<CompletableFuture<Void>> puts = new ArrayList<>();
         Consumer<SegmentUpload> send = upload -> puts.add(
                 CompletableFuture.runAsync(() -> upload.send(ports.store(), keys, partition.uid()), ports.executor()));
-        CompletableFuture<TierProposal> scanned = submit(() -> scan(keys, partition, log, bounded, send));
+        CompletableFuture<TierProposal> scanned =
+                submit(() -> scan(keys, partition, partition.tier(), log, bounded, send));
         return track(
                 scanned.handle((proposal, failure) -> puts.toArray(CompletableFuture<?>[]::new))
                         .thenCompose(CompletableFuture::allOf)
@@ -120,10 +133,47 @@ final class TierJobs {
                 result, erase ? Math.min(expiry.root().bytes(), settings.sizes().segmentBytes()) : 0);
     }
 
+    /** Checks that the segments between two offsets are in the bucket. */
+    CompletableFuture<SegmentCheck> check(TierKeys keys, Partition partition, long from, long to) {
+        SegmentReader reader = new SegmentReader(ports.store(), keys, partition.uid());
+        return track(submit(() -> SegmentCheck.of(partition.tier(), reader, from, to, MAX_CHECKED_SEGMENTS)), 0);
+    }
+
+    boolean mayRepair() {
+        return repairs.size() < MAX_REPAIRS;
+    }
+
+    /** Uploads the local log again, from the first lost segment to the tier end. Is canceled if none is lost. */
+    CompletableFuture<TierProposal> repair(TierKeys keys, Partition partition, LogicalLog log, TierRepair repair) {
+        CompletableFuture<TierProposal> result = submit(() -> {
+            TierRoot intact = repair.intactPart(new SegmentReader(ports.store(), keys, partition.uid()));
+            if (intact == null) {
+                throw new CancellationException();
+            }
+            var range = new Range(
+                    repair.logStart(), intact.endOffset(), repair.root().endOffset(), Long.MAX_VALUE);
+            LOG.warn(
+                    "The bucket has lost a segment under {}: uploading the offsets {} to {} again from the disk."
+                            + " Check the bucket's lifecycle rules, and run `thalweg backup verify` for older records",
+                    keys.partition(partition.uid()),
+                    range.from(),
+                    range.end() - 1);
+            return scan(
+                    keys, partition, intact, log, range, upload -> upload.send(ports.store(), keys, partition.uid()));
+        });
+        repairs.add(result);
+        return result;
+    }
+
     private TierProposal scan(
-            TierKeys keys, Partition partition, LogicalLog log, Range range, Consumer<SegmentUpload> send) {
+            TierKeys keys,
+            Partition partition,
+            TierRoot root,
+            LogicalLog log,
+            Range range,
+            Consumer<SegmentUpload> send) {
         SegmentWriter writer = new SegmentWriter(
-                partition.tier(),
+                root,
                 new SegmentReader(ports.store(), keys, partition.uid()),
                 range.logStart(),
                 settings.sizes(),
@@ -141,7 +191,7 @@ final class TierJobs {
         return new TierProposal(partition.uid(), partition.leaderEpoch(), writer.root(chain), range.logStart());
     }
 
-    private CompletableFuture<TierProposal> submit(Supplier<TierProposal> task) {
+    private <T> CompletableFuture<T> submit(Supplier<T> task) {
         int outagesBefore = outages.get();
         return CompletableFuture.supplyAsync(
                 () -> {
@@ -153,7 +203,7 @@ final class TierJobs {
                 ports.executor());
     }
 
-    private CompletableFuture<TierProposal> track(CompletableFuture<TierProposal> result, long bytes) {
+    private <T> CompletableFuture<T> track(CompletableFuture<T> result, long bytes) {
         running.add(new Job(result, bytes));
         runningBytes += bytes;
         return result;

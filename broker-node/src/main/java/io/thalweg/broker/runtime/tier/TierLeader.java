@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.tier;
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.ExpirySchedule;
 import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.tier.TierKeys;
@@ -13,13 +14,15 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Decides what one partition uploads, expires and releases, in one leader epoch. For the thread of the pass. */
+/** Decides what one partition uploads, expires and repairs, in one leader epoch. For the thread of the pass. */
 final class TierLeader {
 
     private final long leaderEpoch;
@@ -29,9 +32,12 @@ final class TierLeader {
     private final RootChange change;
     private final UploadBacklog backlog;
     private final ExpirySchedule expiries;
+    private final LocalRelease release;
     private boolean uploads;
     private long tierEnd;
-    private long nextReleaseMillis = Long.MIN_VALUE;
+    private long localStart;
+    private boolean repairing;
+    private long nextRepairMillis = Long.MIN_VALUE;
 
     /** The records below this offset have expired by the topic's retention, as found in the local log. */
     private long expiredTo;
@@ -52,13 +58,6 @@ final class TierLeader {
         }
     }
 
-    /**
-     * A job that waits for capacity.
-     *
-     * @param bytes the backlog that the job reduces; {@link Long#MAX_VALUE} for an expiry without erasure
-     */
-    record DueJob(RootChange change, long bytes, Supplier<CompletableFuture<TierProposal>> start) {}
-
     TierLeader(long leaderEpoch, TierSettings settings, TierJobs jobs, RootChange change, Set<TierRule> brokenRules) {
         this.leaderEpoch = leaderEpoch;
         this.settings = settings;
@@ -66,6 +65,7 @@ final class TierLeader {
         this.change = change;
         this.brokenRules = brokenRules;
         this.backlog = new UploadBacklog(settings);
+        this.release = new LocalRelease(settings, jobs);
         this.expiries = new ExpirySchedule(settings.eraseAfter());
     }
 
@@ -108,13 +108,29 @@ final class TierLeader {
         tailExpiredTo = 0;
     }
 
-    /** Advances the change in progress, releases local batches, and returns the next job if one is due. */
-    @Nullable
-    DueJob step(ClusterImage image, TierKeys keys, Partition partition, LedPartition led, PassTime time) {
-        DueJob due = advance(image, keys, partition, led, time);
-        // Last, because the backlog is measured from the stored start.
-        release(led, Objects.requireNonNull(image.topic(partition.id().topic())).config(), time);
-        return due;
+    /** Advances the change in progress, releases local batches, and returns the jobs that are due. */
+    List<DueJob> step(ClusterImage image, TierKeys keys, Partition partition, LedPartition led, PassTime time) {
+        long now = time.monotonicMillis();
+        DueJob next = advance(image, keys, partition, led, time);
+        TierProposal open = change.proposal();
+        if (open != null && brokenRules.contains(TierRule.RELEASE_ONLY_BELOW_COMMITTED_TIER_END)) {
+            led.release(open.root().endOffset());
+        }
+        // Only now, because the backlog is measured from the stored start.
+        release.poll(led, now);
+        localStart = release.localStart(led);
+        if (repairing && !change.isInProgress()) {
+            repairing = false;
+            nextRepairMillis = now + settings.repairMillis();
+        }
+        DueJob repair = change.isReady(now) ? dueRepair(keys, partition, led, now) : null;
+        if (repair != null) {
+            return List.of(repair);
+        }
+        TopicConfig config =
+                Objects.requireNonNull(image.topic(partition.id().topic())).config();
+        DueJob check = repairing ? null : release.dueCheck(keys, partition, led, config, time);
+        return Stream.concat(Stream.ofNullable(next), Stream.ofNullable(check)).toList();
     }
 
     private @Nullable DueJob advance(
@@ -132,7 +148,6 @@ final class TierLeader {
         }
         if (tierEnd != root.endOffset()) {
             tierEnd = root.endOffset();
-            nextReleaseMillis = now;
             backlog.uploaded();
         }
         uploads = image.uploadsToTier(topic)
@@ -186,7 +201,7 @@ final class TierLeader {
             return null;
         }
         var range = new TierJobs.Range(logStart(partition, log.layout()), backlog.from(), end, bytes);
-        return new DueJob(change, backlog.bytes(), () -> {
+        return dueChange(backlog.bytes(), time.monotonicMillis(), () -> {
             lastExpiry = null;
             return jobs.upload(keys, partition, log, range);
         });
@@ -198,38 +213,57 @@ final class TierLeader {
             return null;
         }
         boolean erase = work == ExpirySchedule.Work.ERASE;
-        return new DueJob(change, erase ? settings.sizes().segmentBytes() : Long.MAX_VALUE, () -> {
+        return dueChange(erase ? settings.sizes().segmentBytes() : Long.MAX_VALUE, nowMillis, () -> {
             lastExpiry = new StartedExpiry(work, expiry, nowMillis, jobs.expire(keys, partition, expiry, erase));
             return lastExpiry.job();
         });
     }
 
-    /** The layout has the tier end that readers see, which the image may be ahead of. */
-    private void release(LedPartition led, TopicConfig config, PassTime time) {
-        LogicalLog log = led.log();
-        long end = log.layout().tierEnd();
-        TierProposal open = change.proposal();
-        if (open != null && brokenRules.contains(TierRule.RELEASE_ONLY_BELOW_COMMITTED_TIER_END)) {
-            led.release(open.root().endOffset());
+    private @Nullable DueJob dueRepair(TierKeys keys, Partition partition, LedPartition led, long nowMillis) {
+        long logStart = logStart(partition, led.log().layout());
+        boolean possible = Math.max(logStart, localStart) < tierEnd && led.log().stableEnd() >= tierEnd;
+        if (damageOfLocalRecords() == null || !possible || nowMillis < nextRepairMillis || !jobs.mayRepair()) {
+            return null;
         }
-        if (end <= log.layout().storedStart()) {
-            return;
-        }
-        if (led.diskPressure()) {
-            led.release(end);
-        } else if (time.monotonicMillis() >= nextReleaseMillis) {
-            nextReleaseMillis = time.monotonicMillis() + settings.releaseMillis();
-            RetentionLimits limits = time.limits(
-                    lower(config.tier().localRetentionMillis(), config.retentionMillis()),
-                    lower(config.tier().localRetentionBytes(), config.retentionBytes()));
-            long start = Math.min(end, log.store().retentionStart(log.id(), limits, end));
-            if (start > log.layout().storedStart()) {
-                led.release(start);
+        return new DueJob(change.failures(), backlog.bytes(), () -> {
+            // Other partitions may have started repairs in this pass.
+            if (jobs.mayRepair()) {
+                repairing = true;
+                lastExpiry = null;
+                change.start(
+                        jobs.repair(keys, partition, led.log(), release.beginRepair(partition.tier(), logStart, led)),
+                        nowMillis);
+                // The replaced segments become garbage.
+                change.abandon();
             }
-        }
+        });
     }
 
-    private static long lower(long limit, long other) {
-        return limit < 0 || other < 0 ? Math.max(limit, other) : Math.min(limit, other);
+    private @Nullable DamagedSegment damageOfLocalRecords() {
+        DamagedSegment ofChange = change.damage();
+        return ofChange != null && ofChange.nextOffset() > localStart ? ofChange : release.damage();
+    }
+
+    private DueJob dueChange(long bytes, long nowMillis, Supplier<CompletableFuture<TierProposal>> job) {
+        return new DueJob(change.failures(), bytes, () -> change.start(job.get(), nowMillis));
+    }
+
+    long failingMillis(long nowMillis) {
+        return Math.max(change.failingMillis(nowMillis), release.failingMillis(nowMillis));
+    }
+
+    /** A reader's remedy for a lost segment would delete the records that a repair can save. */
+    String error(long nowMillis) {
+        if (repairing) {
+            return "The leader is uploading lost segments again, and newer records wait for that.";
+        }
+        DamagedSegment damage = damageOfLocalRecords();
+        // The reason why a repair has failed comes first.
+        if (damage == null || (change.failures() > 0 && change.damage() == null)) {
+            return change.failingMillis(nowMillis) > 0 ? change.error() : release.error();
+        }
+        return damage.problem() + " The disks have the records from offset " + localStart
+                + ", and the leader uploads those again. If this error persists, restore the object, or trim the"
+                + " partition to that offset, which deletes all earlier records.";
     }
 }

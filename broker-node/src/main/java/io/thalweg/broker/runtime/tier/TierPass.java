@@ -22,7 +22,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -35,7 +34,7 @@ import org.slf4j.LoggerFactory;
  * <ol>
  *   <li>A job uploads segments with unique keys.
  *   <li>The metadata commits a root that references them, if the leader epoch and the previous root are unchanged.
- *   <li>Once readers see that root, the local retention may delete the local copy.
+ *   <li>Once readers see that root, the local retention may delete the local copy of a segment that still exists.
  * </ol>
  *
  * <p>A pass never waits: it polls the jobs and proposals of earlier passes. For one thread, which must also be the
@@ -47,9 +46,8 @@ public final class TierPass {
     private static final int MAX_COMMAND_ITEMS = 1_000;
 
     /** A partition that keeps failing must not be the only one that tests the bucket. */
-    private static final Comparator<TierLeader.DueJob> ORDER = Comparator.<TierLeader.DueJob>comparingInt(
-                    job -> job.change().failures())
-            .thenComparingLong(job -> -job.bytes());
+    private static final Comparator<DueJob> ORDER =
+            Comparator.comparingInt(DueJob::failures).thenComparingLong(job -> -job.bytes());
 
     private final BrokerId self;
     private final TierSettings settings;
@@ -81,7 +79,7 @@ public final class TierPass {
         leaders.entrySet().removeIf(entry -> !entry.getValue().isCurrent(image.partition(entry.getKey())));
         Set<PartitionUid> requested = Set.copyOf(commitRequests);
         commitRequests.removeAll(requested);
-        List<TierLeader.DueJob> due = new ArrayList<>();
+        List<DueJob> due = new ArrayList<>();
         for (LedPartition led : partitions) {
             Partition partition = image.partition(led.id());
             if (partition == null || partition.leaderEpoch().value() != led.leaderEpoch()) {
@@ -92,16 +90,15 @@ public final class TierPass {
                 leader.change().abandon();
             }
             try {
-                Optional.ofNullable(leader.step(image, keys, partition, led, time))
-                        .ifPresent(due::add);
+                due.addAll(leader.step(image, keys, partition, led, time));
             } catch (RuntimeException failure) {
                 leader.change().failed(led, failure, now);
             }
         }
         due.sort(ORDER);
-        for (TierLeader.DueJob job : due) {
+        for (DueJob job : due) {
             if (jobs.hasCapacity(now)) {
-                job.change().start(job.start().get(), now);
+                job.start().run();
             }
         }
         propose(image);
@@ -171,12 +168,12 @@ public final class TierPass {
         String error = "";
         for (Map.Entry<PartitionId, TierLeader> entry : leaders.entrySet()) {
             backlogBytes += entry.getValue().backlogBytes();
-            RootChange change = entry.getValue().change();
-            if (change.failingMillis(nowMillis) > failingMillis) {
-                failingMillis = change.failingMillis(nowMillis);
+            TierLeader leader = entry.getValue();
+            if (leader.failingMillis(nowMillis) > failingMillis) {
+                failingMillis = leader.failingMillis(nowMillis);
                 Topic topic = Objects.requireNonNull(image.topic(entry.getKey().topic()));
                 // AdminRights hides the name in this form from callers who may not see the topic.
-                error = "partition " + topic.name() + "/" + entry.getKey().index() + ": " + change.error();
+                error = "partition " + topic.name() + "/" + entry.getKey().index() + ": " + leader.error(nowMillis);
             }
         }
         if (failingMillis > 0 && figures.failingMillis() == 0) {

@@ -50,6 +50,11 @@ public record TierSettings(
         return 20 * passMillis;
     }
 
+    /** The minimum time between two attempts to replace a partition's lost segments. */
+    long repairMillis() {
+        return 120 * passMillis;
+    }
+
     /** How often the local retention is applied. */
     long releaseMillis() {
         return 20 * passMillis;

@@ -418,7 +418,7 @@ final class PartitionReaderTest {
 
     private static Published published(ReplicaRole role, long epoch, long logStart, long highWatermark) {
         ReplicaPositions positions =
-                new ReplicaPositions(role, OTHER, new LeaderEpoch(epoch), logStart, highWatermark, 4, 4, true, true);
+                new ReplicaPositions(role, OTHER, new LeaderEpoch(epoch), logStart, highWatermark, 4, 4, true, true, 0);
         return new Published(
                 LOG,
                 positions,

@@ -112,6 +112,7 @@ final class TierDeletionTest {
     void shouldUploadWhileAnErasureKeepsFailing() {
         Node node = new Node(Map.of(), Duration.ofDays(2));
         node.log.append(20);
+        node.log.requestedStart = 20;
         node.settle(0);
         node.broker.bucket.objects().pollFirstEntry();
         node.log.trim(3);
@@ -119,7 +120,7 @@ final class TierDeletionTest {
         node.settle(0);
 
         assertThat(node.log.root().endOffset()).isEqualTo(40);
-        assertThat(node.broker.pass.figures().lastError()).contains("is missing");
+        assertThat(node.broker.pass.figures().lastError()).contains("is missing", "to offset 10,");
     }
 
     @Test

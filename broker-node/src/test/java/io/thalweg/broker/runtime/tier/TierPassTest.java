@@ -30,7 +30,7 @@ final class TierPassTest {
         assertThat(broker.pass.figures()).isEqualTo(new UploadFigures(5L * BATCH_BYTES, 0, ""));
 
         broker.nowMillis += 6 * HOUR;
-        broker.run(3);
+        broker.run(4);
 
         assertThat(log.root().endChain()).isEqualTo(log.chain());
         assertThat(log.storedStart).isEqualTo(105);
@@ -52,12 +52,12 @@ final class TierPassTest {
     }
 
     @Test
-    void shouldKeepTheLocalRetentionBytes() {
+    void shouldKeepTheLocalRetentionBytesInWholeSegments() {
         broker.alter(Map.of("local.retention.bytes", "" + 12 * BATCH_BYTES));
         log.append(35);
         broker.run(60);
 
-        assertThat(log.storedStart).isEqualTo(23);
+        assertThat(log.storedStart).isEqualTo(20);
     }
 
     @Test
@@ -69,7 +69,7 @@ final class TierPassTest {
         assertThat(broker.pass.figures().backlogBytes()).isZero();
 
         broker.pressure = true;
-        broker.run(5);
+        broker.run(6);
 
         assertThat(log.storedStart).isEqualTo(25);
     }
@@ -97,7 +97,7 @@ final class TierPassTest {
         assertThat(log.storedStart).isZero();
 
         log.seesRoot = true;
-        broker.run(1);
+        broker.run(2);
 
         assertThat(log.storedStart).isEqualTo(14);
     }
@@ -114,7 +114,7 @@ final class TierPassTest {
         assertThat(broker.pass.figures().lastError()).contains("partition orders/0: ", "metadata leader");
 
         broker.link = broker.metadata.linkOf(1);
-        broker.run(2);
+        broker.run(3);
 
         assertThat(log.storedStart).isEqualTo(10);
         assertThat(broker.puts()).isOne();

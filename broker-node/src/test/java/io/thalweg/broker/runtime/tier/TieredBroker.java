@@ -138,6 +138,7 @@ final class TieredBroker {
     /** One partition, all of whose batches are committed. */
     final class Led implements LedPartition {
         long storedStart;
+        long requestedStart;
         long durableEnd = Long.MAX_VALUE;
 
         /** Whether the partition's loop has seen the root. */
@@ -207,6 +208,11 @@ final class TieredBroker {
         @Override
         public boolean diskPressure() {
             return pressure;
+        }
+
+        @Override
+        public long requestedStart() {
+            return requestedStart;
         }
 
         @Override

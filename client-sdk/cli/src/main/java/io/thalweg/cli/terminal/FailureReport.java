@@ -56,7 +56,7 @@ public record FailureReport(
 
     private static FailureReport ofStore(ObjectStoreException failure) {
         ExitCode exitCode = switch (failure.kind()) {
-            case DENIED, INVALID_CONFIG -> ExitCode.REFUSED;
+            case DENIED, INVALID_CONFIG, ARCHIVED -> ExitCode.REFUSED;
             case UNREACHABLE -> ExitCode.UNREACHABLE;
             case FAILED -> ExitCode.FAILED;
         };

@@ -85,7 +85,7 @@ final class TieringSoakIT {
                 }
                 topic.verify();
                 report(topic.count() + " records verified, "
-                        + cluster.segments().size() + " segments");
+                        + cluster.segments().size() + " segments, at least " + (minFreeBytes >> 20) + " MiB free");
             }
             cluster.awaitNoSegments();
             assertThat(cluster.brokers.alarms()).isEmpty();

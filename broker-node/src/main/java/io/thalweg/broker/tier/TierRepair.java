@@ -1,0 +1,51 @@
+package io.thalweg.broker.tier;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds where a root with a lost segment must be uploaded again. Each segment lists its predecessors, so all later
+ * segments are replaced too.
+ *
+ * @param logStart below the tier end
+ * @param localStart the local log has every batch from here to the tier end
+ * @param released the root's segment that ends at {@code localStart}, if known; the lost objects may be needed to find
+ *     it
+ */
+public record TierRepair(
+        TierRoot root,
+        long logStart,
+        long localStart,
+        @Nullable TierSegment released) {
+    /**
+     * Returns the root without the segments to replace, or null if none of the local records is missing from the
+     * bucket. Blocks.
+     *
+     * @throws TierFailure if the bucket is unavailable, or the local log lacks some of the lost records
+     */
+    public @Nullable TierRoot intactPart(SegmentReader reader) {
+        SegmentCheck check =
+                SegmentCheck.of(root, reader, Math.max(logStart, localStart), root.endOffset(), Integer.MAX_VALUE);
+        TierFailure damage = check.damage();
+        if (damage == null) {
+            return null;
+        }
+        TierSegment last = check.lastIntact();
+        if (last == null && localStart <= logStart) {
+            return new TierRoot(root.version(), logStart, 0, null, null);
+        }
+        if (last == null) {
+            last = released != null ? released : new TierLog(root, reader).segmentAt(localStart - 1);
+            if (last.nextOffset() != localStart) {
+                throw damage;
+            }
+        }
+        // An erasure may have replaced the released segment.
+        TierSegment first = requireNonNull(root.first());
+        return new TierRoot(
+                root.version(), last.nextOffset(), 0, first, last.nextOffset() == first.nextOffset() ? first : last);
+    }
+}
