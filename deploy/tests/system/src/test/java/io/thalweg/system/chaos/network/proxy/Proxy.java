@@ -5,9 +5,11 @@ import java.io.UncheckedIOException;
 import java.net.InetSocketAddress;
 import java.nio.channels.SocketChannel;
 import java.util.ArrayList;
+import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.concurrent.ConcurrentLinkedDeque;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.TimeUnit;
@@ -29,6 +31,9 @@ public final class Proxy implements AutoCloseable {
     private final Walls walls;
     private final ExecutorService search;
     private final EventLoop loop;
+
+    /** Newest first. Otherwise, once a backlog exceeds the callers' timeouts, their retries would sustain it. */
+    private final Deque<Runnable> searches = new ConcurrentLinkedDeque<>();
     // Of the loop's thread:
     private final List<Door> doors = new ArrayList<>();
     private final Set<SocketChannel> unknown = new HashSet<>();
@@ -71,10 +76,11 @@ public final class Proxy implements AutoCloseable {
     /** Nothing of a connection is passed on before it is known who has made it. */
     private void arrive(Door door, SocketChannel channel) {
         unknown.add(channel);
-        search.execute(() -> {
+        searches.push(() -> {
             int place = place(channel);
             loop.execute(() -> admit(door, channel, place));
         });
+        search.execute(() -> searches.pop().run());
     }
 
     private int place(SocketChannel channel) {

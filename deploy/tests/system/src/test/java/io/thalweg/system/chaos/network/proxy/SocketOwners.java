@@ -73,10 +73,12 @@ public final class SocketOwners implements Sources {
     }
 
     private static OptionalLong inode(int local, int remote) {
+        String localPort = port(local);
         return TABLES.stream()
                 .flatMapToLong(table -> {
                     try {
                         return Files.readAllLines(table).stream()
+                                .filter(row -> row.contains(localPort))
                                 .map(row -> row.strip().split("\\s+"))
                                 .filter(row -> isConnection(row, local, remote))
                                 .mapToLong(row -> Long.parseLong(row[INODE]));
