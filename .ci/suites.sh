@@ -1,7 +1,5 @@
-# shellcheck shell=bash disable=SC2154  # The caller sets level, and stages.sh sets stage.
+# shellcheck shell=bash disable=SC2154  # The caller sets level and profiles, and stages.sh sets stage.
 # Runs tests on the result of an earlier build, so that several Maven processes can work in one checkout.
-
-profiles=dist,benchmark,examples
 
 build() { mvn -B -ntp package -DskipTests "-P$profiles"; }
 

@@ -27,6 +27,7 @@ import tools.jackson.databind.json.JsonMapper;
 
 /** What {@code mvn -Pdist package} leaves, unpacked far from the checkout. */
 @Timeout(600)
+@ReleaseOnly("only a release builds the packages")
 final class PackagesIT {
     private static final String IMAGE = "\"$(ls -t \"$TARGET\"/thalweg-*-image.tar | head -n 1)\"";
     private static final String AMD64 = "amd64|x86_64|linux64";
@@ -72,7 +73,6 @@ final class PackagesIT {
     }
 
     @Test
-    @ReleaseOnly("starts three brokers to train the archive, as every build does")
     void shouldUseTheClassArchiveThatIsMadeWhereItIsInstalled() throws Exception {
         // Java 17 archives no classes of jars that have a space in their path.
         bash("cp -R 'some where' moved");
@@ -146,7 +146,6 @@ final class PackagesIT {
     }
 
     @Test
-    @ReleaseOnly("starts six JVMs without a class archive; the other tests check the content of the image")
     void shouldRunABrokerWithNothingButTheFilesOfTheImage() throws Exception {
         JsonNode config = inImage("config.json").get("config");
         String isolated = "unshare --net --pid --fork --mount-proc";

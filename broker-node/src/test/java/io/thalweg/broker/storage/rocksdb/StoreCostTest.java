@@ -3,6 +3,7 @@ package io.thalweg.broker.storage.rocksdb;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.LogId;
+import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.harness.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -180,6 +181,7 @@ class StoreCostTest {
 
     /** A busy, a quiet and an idle log, with daily erasure and a restart every week. */
     @Test
+    @ReleaseOnly("measures a cost, in up to two minutes of CPU time")
     void shouldCostTheSameAfterAMonth() {
         long passMillis = Duration.ofMinutes(5).toMillis();
         try (VirtualBroker broker = new VirtualBroker(directory, 64 * MEBIBYTE, Duration.ofDays(1), false)) {

@@ -32,6 +32,10 @@ final class JavaClientsIT {
         return List.of(Jars.version("kafka-old-clients.versions").split(","));
     }
 
+    static List<String> otherOldVersions() {
+        return oldVersions().stream().skip(1).toList();
+    }
+
     @Test
     void shouldServeTheOldestClient() {
         String oldest = oldVersions().get(0);
@@ -40,7 +44,8 @@ final class JavaClientsIT {
     }
 
     @ParameterizedTest
-    @MethodSource("oldVersions")
+    @MethodSource("otherOldVersions")
+    @ReleaseOnly("the oldest and the newest client make the same round trip")
     void shouldServeOldClients(String version) {
         RoundTrip.check(cluster, "java-" + version, RoundTrip.EVERY_CODEC, () -> client(version));
     }
@@ -56,6 +61,7 @@ final class JavaClientsIT {
     }
 
     @Test
+    @ReleaseOnly("takes most of a minute to check the rejection of an unsupported client")
     void shouldTellAClientFromBeforeRecordBatchesThatItIsTooOld() {
         cluster.createTopic("too-old", 1);
 
@@ -77,7 +83,7 @@ final class JavaClientsIT {
     @Test
     @ReleaseOnly("the oldest and the newest client cover both transaction versions")
     void shouldRunTransactionsOfTheOtherClients() {
-        oldVersions().stream().skip(1).forEach(this::assertTransactions);
+        otherOldVersions().forEach(this::assertTransactions);
     }
 
     private void assertTransactions(String version) {

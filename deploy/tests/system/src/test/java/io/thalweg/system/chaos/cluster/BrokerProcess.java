@@ -28,6 +28,7 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerProcess {
     private static final Duration LONGEST_STOP = Duration.ofSeconds(40);
     private static final Duration USUAL_START = Duration.ofSeconds(4);
+    private static final String INHERITED_OPTIONS = System.getenv().getOrDefault("THALWEG_JAVA_OPTS", "");
     private static final int ASK_MILLIS = 1_000;
     private static final int HANG_MILLIS = 30_000;
 
@@ -137,6 +138,8 @@ public final class BrokerProcess {
                     builder.environment().put(name, value);
                 }
             });
+            builder.environment()
+                    .merge("THALWEG_JAVA_OPTS", INHERITED_OPTIONS, (own, inherited) -> inherited + " " + own);
             startedNanos = System.nanoTime();
             process = builder.start();
             if (quota != null) {
@@ -151,7 +154,9 @@ public final class BrokerProcess {
     /** Whether it has not reached the metadata leader in the time that a start usually takes. From any thread. */
     boolean isStartingSlowly() {
         Process current = process;
-        if (current == null
+        // Less load gives no CPU time to a broker with a quota.
+        if (quota != null
+                || current == null
                 || current.equals(joined)
                 || !current.isAlive()
                 || System.nanoTime() - startedNanos < USUAL_START.toNanos()) {
