@@ -28,6 +28,7 @@ import org.junit.jupiter.api.Timeout;
  * Brokers with a quarter of a CPU each serve the chaos load and bursts of new clients, and restart in turn. The
  * properties {@code starved.*} change the conditions.
  */
+@ReleaseOnly("takes over 20 minutes; SickBrokerIT starves a cluster for one burst")
 final class StarvedClusterIT {
     private static final int PERCENT = Integer.getInteger("starved.percent", 25);
     private static final Duration TIME = Duration.ofMinutes(Integer.getInteger("starved.minutes", 20));
@@ -41,7 +42,6 @@ final class StarvedClusterIT {
 
     @Test
     @Timeout(value = 1, unit = TimeUnit.HOURS)
-    @ReleaseOnly("takes over 20 minutes; SickBrokerIT starves a cluster for one burst")
     void shouldNeitherFenceNorDemoteARunningBroker() throws Exception {
         assumeTrue(BrokerSet.canLimitCpu(), "CPU quotas need root on Linux");
         Path folder = Files.createTempDirectory("thalweg-starved-");
