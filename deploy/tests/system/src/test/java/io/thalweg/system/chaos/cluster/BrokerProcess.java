@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 /** One broker as a process of its own. Used by one thread, except where a method says otherwise. */
 public final class BrokerProcess {
     private static final Duration LONGEST_STOP = Duration.ofSeconds(40);
-    private static final Duration USUAL_START = Duration.ofSeconds(4);
+    private static final Duration MAX_FAST_START = Duration.ofSeconds(4);
     private static final String INHERITED_OPTIONS = System.getenv().getOrDefault("THALWEG_JAVA_OPTS", "");
     private static final int ASK_MILLIS = 1_000;
     private static final int HANG_MILLIS = 30_000;
@@ -159,7 +159,7 @@ public final class BrokerProcess {
                 || current == null
                 || current.equals(joined)
                 || !current.isAlive()
-                || System.nanoTime() - startedNanos < USUAL_START.toNanos()) {
+                || System.nanoTime() - startedNanos < MAX_FAST_START.toNanos()) {
             return false;
         }
         if (said().contains("session with the metadata leader")) {
