@@ -31,6 +31,22 @@ require_stages() { # NAME...
   done
 }
 
+# Prints the directory of a stage's cgroup, below that of this process. Fails without access to cgroup v1.
+cgroup_of() { # NAME
+  local parent
+  parent=/sys/fs/cgroup/cpu$(awk -F: '$2 ~ /(^|,)cpu(,|$)/ { print $3 }' "/proc/$$/cgroup" 2>/dev/null || true)
+  [ -w "$parent/cpu.shares" ] && echo "$parent/thalweg-ci-$$-$1"
+}
+
+# Gives this subshell the CPU share of a stage's load. Otherwise a stage with many threads starves the one beside it.
+reserve_cpu() { # NAME
+  local cgroup load=${load_of[$1]/idle/3}
+  [ "$load" != alone ] && cgroup=$(cgroup_of "$1") && mkdir -p "$cgroup" &&
+    echo $((10 * load)) >"$cgroup/cpu.shares" && echo "$BASHPID" >"$cgroup/cgroup.procs"
+}
+
+release_cpu() { rmdir "$(cgroup_of "$1")" 2>/dev/null || true; } # NAME
+
 start_stage() { # NAME
   local prefix=() TIMEFORMAT='%0R %0U %0S'
   [ "${load_of[$1]}" != idle ] || prefix+=(nice -n 19)
@@ -41,7 +57,11 @@ start_stage() { # NAME
   rm -f "$logs/$1.passed"
   # Job control gives the stage a process group, and keeps it from ignoring SIGINT.
   set -m
-  (set +e && time "${prefix[@]}" bash "$script" --stage "$1" </dev/null >"$logs/$1.log" 2>&1) 2>"$logs/$1.time" &
+  (
+    set +e
+    reserve_cpu "$1"
+    time "${prefix[@]}" bash "$script" --stage "$1" </dev/null >"$logs/$1.log" 2>&1
+  ) 2>"$logs/$1.time" &
   pid_of[$1]=$!
   set +m
 }
@@ -55,6 +75,7 @@ finish_stage() { # NAME
     status_of[$1]=FAILED
   fi
   unset "pid_of[$1]"
+  release_cpu "$1"
   echo "==> $1: ${status_of[$1]} at $SECONDS s"
 }
 
@@ -96,6 +117,8 @@ stop_stages() {
     echo "==> $name: interrupted; the end of $logs/$name.log:"
     tail -n 10 "$logs/$name.log"
   done
+  # A cgroup can be removed only after its processes have ended.
+  for name in "${!pid_of[@]}"; do sleep 1 && release_cpu "$name"; done
 }
 
 report_stages() { # NAME...
