@@ -1,5 +1,7 @@
 package io.thalweg.cli.local;
 
+import java.util.function.BooleanSupplier;
+import java.lang.management.ManagementFactory;
 import java.io.IOException;
 import java.net.HttpURLConnection;
 import java.net.URI;
@@ -14,12 +16,18 @@ final class Readiness {
     private static final int REQUEST_LIMIT_MILLIS = 1_000;
     private static final long POLL_MILLIS = 25;
     private static final int LOG_LINES = 8;
+    private static final int BUSY_FACTOR = 5;
 
     private Readiness() {}
 
     static void await(LocalLayout layout, LocalBroker broker, Duration limit) {
+        await(layout, broker, limit, Readiness::cpusBusy);
+    }
+
+    /** A start needs several seconds of CPU time, so the limit is longer while the CPUs are busy. */
+    static void await(LocalLayout layout, LocalBroker broker, Duration limit, BooleanSupplier busy) {
         ProcessHandle process = broker.requireProcess();
-        long deadline = System.nanoTime() + limit.toNanos();
+        long start = System.nanoTime();
         while (!ready(broker)) {
             // Waiting for the exit is the pause between two questions, and notices a death at once.
             if (BrokerLauncher.awaitExit(process, Duration.ofMillis(POLL_MILLIS))) {
@@ -27,13 +35,19 @@ final class Readiness {
                         "broker " + broker.id() + " exited during startup:\n" + tail(layout.logFile(broker.id())),
                         "see the full log in " + layout.logFile(broker.id()));
             }
-            if (System.nanoTime() > deadline) {
+            Duration waited = Duration.ofNanos(System.nanoTime() - start);
+            if (waited.compareTo(limit) > 0 && (!busy.getAsBoolean() || waited.dividedBy(limit) >= BUSY_FACTOR)) {
                 throw LocalFailure.failed(
-                        "broker " + broker.id() + " was not ready within " + limit.toSeconds() + " s:\n"
+                        "broker " + broker.id() + " was not ready within " + waited.toSeconds() + " s:\n"
                                 + tail(layout.logFile(broker.id())),
                         "see the full log in " + layout.logFile(broker.id()));
             }
         }
+    }
+
+    private static boolean cpusBusy() {
+        var system = ManagementFactory.getOperatingSystemMXBean();
+        return system.getSystemLoadAverage() > system.getAvailableProcessors();
     }
 
     private static boolean ready(LocalBroker broker) {
