@@ -1,5 +1,6 @@
 package io.thalweg.metadata.rpc;
 
+import io.thalweg.metadata.model.Broker;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -106,10 +107,7 @@ public final class MetadataService extends MetadataServiceImplBase {
             response.onError(StatusMapper.invalid(undecodable.problem()));
             return;
         }
-        Command change = command;
-        while (change instanceof Command.Attempt attempt) {
-            change = attempt.command();
-        }
+        Command change = unwrapped(command);
         if (change instanceof Command.RemoveBroker removal
                 && quorum.voters().ofBroker(removal.broker().id().value()) != null) {
             refuse(removal, response);
@@ -117,11 +115,15 @@ public final class MetadataService extends MetadataServiceImplBase {
         }
         quorum.submit(command).thenAccept(outcome -> {
             if (outcome instanceof ProposalOutcome.Applied applied) {
-                answer(request, applied, response);
+                answer(request, change, applied, response);
             } else {
                 response.onError(StatusMapper.toException(outcome, otherLeader()));
             }
         });
+    }
+
+    private static Command unwrapped(Command command) {
+        return command instanceof Command.Attempt attempt ? unwrapped(attempt.command()) : command;
     }
 
     /** Who votes is not in the image, so the apply can't judge it. */
@@ -138,7 +140,7 @@ public final class MetadataService extends MetadataServiceImplBase {
     }
 
     private void answer(
-            ProposeRequest request, ProposalOutcome.Applied applied, StreamObserver<ProposeResponse> response) {
+            ProposeRequest request, Command change, ProposalOutcome.Applied applied, StreamObserver<ProposeResponse> response) {
         Runnable answer = () -> {
             response.onNext(ProposeResponse.newBuilder()
                     .setIndex(applied.index())
@@ -147,20 +149,28 @@ public final class MetadataService extends MetadataServiceImplBase {
             response.onCompleted();
         };
         if (request.getWaitUntilServed() && applied.reply().accepted()) {
-            loop.whenServed(applied.index(), leaders(applied), answer);
+            loop.whenServed(applied.index(), leaders(change, applied), answer);
         } else {
             answer.run();
         }
     }
 
-    /** Brokers that now lead a partition which the command touched, itself or by the settings of its topic. */
-    private Set<BrokerId> leaders(ProposalOutcome.Applied applied) {
+    /**
+     * Brokers that now lead a partition which the command touched, itself or by the settings of its topic. For a
+     * barrier, all brokers.
+     */
+    private Set<BrokerId> leaders(Command change, ProposalOutcome.Applied applied) {
         ClusterImage image = quorum.applied().image();
-        Stream<PartitionUid> ofAltered = applied.changes().altered().stream()
+        if (change instanceof Command.Barrier) {
+            return image.brokers().stream().map(Broker::id).collect(Collectors.toSet());
+        }
+        // A duplicate creation touches nothing, but its proposer also waits for the topic.
+        Stream<TopicId> topics = change instanceof Command.CreateTopic creation ? Stream.of(creation.topic()) : applied.changes().altered().stream();
+        Stream<PartitionUid> ofTopics = topics
                 .map((TopicId id) -> image.topic(id))
                 .filter(Objects::nonNull)
                 .flatMap(topic -> topic.partitions().stream());
-        return Stream.concat(applied.changes().partitions().stream(), ofAltered)
+        return Stream.concat(applied.changes().partitions().stream(), ofTopics)
                 .map(image::partition)
                 .filter(Objects::nonNull)
                 .map(Partition::leader)

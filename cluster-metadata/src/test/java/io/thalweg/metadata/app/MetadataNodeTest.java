@@ -1,5 +1,7 @@
 package io.thalweg.metadata.app;
 
+import org.junit.jupiter.params.provider.ValueSource;
+import org.junit.jupiter.params.ParameterizedTest;
 import static io.thalweg.metadata.app.MetadataCluster.LIMIT;
 import static io.thalweg.metadata.app.SessionProbe.active;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -10,6 +12,7 @@ import com.google.protobuf.ByteString;
 import io.thalweg.harness.Slow;
 import io.thalweg.metadata.FreePorts;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.proto.v1.Barrier;
 import io.thalweg.proto.v1.Barrier;
 import io.thalweg.proto.v1.Command;
 import io.thalweg.proto.v1.CreateTopic;
@@ -92,13 +95,19 @@ final class MetadataNodeTest {
         }
     }
 
-    @Test
-    void shouldAnswerAProposalWhenTheLeadersServe() throws Exception {
+    @ParameterizedTest
+    @ValueSource(strings = {"creation", "duplicate", "barrier"})
+    void shouldAnswerAProposalWhenTheLeadersServe(String kind) throws Exception {
         try (MetadataCluster cluster = MetadataCluster.started(directory, 1);
                 SessionProbe broker = new SessionProbe(cluster, 11).open(cluster.leader())) {
             broker.awaitActive();
-            ProposeRequest request =
-                    topic("served", 11).toBuilder().setWaitUntilServed(true).build();
+            ProposeRequest creation = topic("served", 11);
+            if (!kind.equals("creation")) {
+                SessionProbe.propose(cluster, 1, creation);
+            }
+            ProposeRequest request = ProposeRequest.newBuilder()
+                    .setCommand(kind.equals("barrier") ? Command.newBuilder().setBarrier(Barrier.getDefaultInstance()).build() : creation.getCommand())
+                    .setWaitUntilServed(true).build();
 
             var answer = CompletableFuture.supplyAsync(
                     () -> SessionProbe.propose(cluster, 1, request), task -> new Thread(task, "proposer").start());

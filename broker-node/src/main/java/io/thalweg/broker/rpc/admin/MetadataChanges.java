@@ -46,6 +46,12 @@ public final class MetadataChanges {
         return view;
     }
 
+    /** The id of the client's call, which all its attempts share, or null if the client sent none. */
+    @Nullable
+    UUID call() {
+        return mark == null ? null : mark.call();
+    }
+
     /**
      * Proposes a command, whatever the apply says to it. A rejection other than {@code TIMED_OUT}, of the command or of
      * an item, means that no copy of it takes effect.

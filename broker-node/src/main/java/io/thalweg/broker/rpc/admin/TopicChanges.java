@@ -1,5 +1,9 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TopicId;
+import java.util.Objects;
+import java.util.UUID;
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.PartitionLookup;
@@ -53,6 +57,11 @@ final class TopicChanges {
 
     CompletableFuture<CreateTopicResponse> create(CreateTopicRequest request) {
         return images.next().thenCompose(image -> {
+            UUID call = proposals.call();
+            Topic existing = image.topic(request.getName());
+            if (call != null && existing != null && CallTopicIds.createdBy(call, existing.id())) {
+                return confirmCreation(image, existing);
+            }
             TopicPlanning.Plan plan;
             try {
                 plan = planning.plan(image, request);
@@ -65,7 +74,7 @@ final class TopicChanges {
 
     private CompletableFuture<CreateTopicResponse> create(
             ClusterImage image, CreateTopicRequest request, TopicPlanning.Plan plan) {
-        Command.CreateTopic command = plan.command();
+        Command.CreateTopic command = withIdOfCall(plan.command());
         CreateTopicResponse.Builder response = CreateTopicResponse.newBuilder()
                 .setPartitions(command.replicas().size())
                 .setReplicas(command.replicas().get(0).size())
@@ -79,6 +88,24 @@ final class TopicChanges {
         return proposals
                 .accepted(command, true)
                 .thenApply(index -> response.setMetadataIndex(index).build());
+    }
+
+    private Command.CreateTopic withIdOfCall(Command.CreateTopic planned) {
+        UUID call = proposals.call();
+        TopicId id = call == null ? planned.topic() : CallTopicIds.of(call, planned.topic());
+        return new Command.CreateTopic(id, planned.name(), planned.internal(), planned.config(), planned.replicas());
+    }
+
+    /** Responds to a retry. The creation is not proposed again, because it could undo a concurrent deletion. */
+    private CompletableFuture<CreateTopicResponse> confirmCreation(ClusterImage image, Topic topic) {
+        Partition first = Objects.requireNonNull(image.partition(topic.partitions().get(0)));
+        return proposals.accepted(new Command.Barrier(), true).thenApply(index -> CreateTopicResponse.newBuilder()
+                .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
+                .setPartitions(topic.partitions().size())
+                .setReplicas(first.replicas().size())
+                .putAllConfig(ImageAnswers.settings(topic))
+                .setMetadataIndex(index)
+                .build());
     }
 
     CompletableFuture<AlterTopicResponse> alter(AlterTopicRequest request) {

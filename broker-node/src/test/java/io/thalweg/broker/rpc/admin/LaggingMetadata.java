@@ -133,7 +133,7 @@ public final class LaggingMetadata implements MetadataLink {
 
     Command.CreateTopic creation(String name) {
         List<BrokerId> replicas = List.of(new BrokerId(1), new BrokerId(2), new BrokerId(3));
-        TopicId id = new TopicId(new UUID(name.hashCode(), image.index()));
+        TopicId id = new TopicId(new UUID(image.index(), name.hashCode()));
         return new Command.CreateTopic(id, name, false, Map.of(), List.of(replicas));
     }
 }

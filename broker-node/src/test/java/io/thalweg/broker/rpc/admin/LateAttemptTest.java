@@ -67,6 +67,25 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
         assertThat(late.failure).hasMessageContaining("retried");
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {1, FeatureLevel.CALL_ATTEMPTS})
+    void shouldConfirmACreationOnlyToItsOwnRetry(int level) {
+        metadata = new LaggingMetadata(3, level);
+        CreateTopicResponse lost = call(1, 1, broker()::createTopic, CREATE).heard.get(0);
+
+        var retry = call(1, 2, broker()::createTopic, CREATE);
+
+        assertThat(retry.heard).containsExactly(lost.toBuilder().setMetadataIndex(metadata.image().index()).build());
+        assertThat(call(2, 2, broker()::createTopic, CREATE).failure).hasMessageContaining("exists");
+    }
+
+    @Test
+    void shouldNotReuseATopicIdForARepeatedCallId() {
+        UUID call = new UUID(0, 1);
+
+        assertThat(CallTopicIds.of(call, new TopicId(new UUID(1, 0)))).isNotEqualTo(CallTopicIds.of(call, new TopicId(new UUID(2, 0))));
+    }
+
     @Test
     void shouldNotDeleteARecreatedTopic() {
         metadata.elsewhere(metadata.creation("t"));
