@@ -1,6 +1,5 @@
 package io.thalweg.metadata.rpc;
 
-import io.thalweg.metadata.model.Broker;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
@@ -11,6 +10,7 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply.Rejected;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
@@ -140,7 +140,10 @@ public final class MetadataService extends MetadataServiceImplBase {
     }
 
     private void answer(
-            ProposeRequest request, Command change, ProposalOutcome.Applied applied, StreamObserver<ProposeResponse> response) {
+            ProposeRequest request,
+            Command change,
+            ProposalOutcome.Applied applied,
+            StreamObserver<ProposeResponse> response) {
         Runnable answer = () -> {
             response.onNext(ProposeResponse.newBuilder()
                     .setIndex(applied.index())
@@ -165,9 +168,10 @@ public final class MetadataService extends MetadataServiceImplBase {
             return image.brokers().stream().map(Broker::id).collect(Collectors.toSet());
         }
         // A duplicate creation touches nothing, but its proposer also waits for the topic.
-        Stream<TopicId> topics = change instanceof Command.CreateTopic creation ? Stream.of(creation.topic()) : applied.changes().altered().stream();
-        Stream<PartitionUid> ofTopics = topics
-                .map((TopicId id) -> image.topic(id))
+        Stream<TopicId> topics = change instanceof Command.CreateTopic creation
+                ? Stream.of(creation.topic())
+                : applied.changes().altered().stream();
+        Stream<PartitionUid> ofTopics = topics.map((TopicId id) -> image.topic(id))
                 .filter(Objects::nonNull)
                 .flatMap(topic -> topic.partitions().stream());
         return Stream.concat(applied.changes().partitions().stream(), ofTopics)

@@ -1,7 +1,5 @@
 package io.thalweg.metadata.app;
 
-import org.junit.jupiter.params.provider.ValueSource;
-import org.junit.jupiter.params.ParameterizedTest;
 import static io.thalweg.metadata.app.MetadataCluster.LIMIT;
 import static io.thalweg.metadata.app.SessionProbe.active;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -12,7 +10,6 @@ import com.google.protobuf.ByteString;
 import io.thalweg.harness.Slow;
 import io.thalweg.metadata.FreePorts;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.proto.v1.Barrier;
 import io.thalweg.proto.v1.Barrier;
 import io.thalweg.proto.v1.Command;
 import io.thalweg.proto.v1.CreateTopic;
@@ -28,6 +25,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 @Slow
 final class MetadataNodeTest {
@@ -106,8 +105,14 @@ final class MetadataNodeTest {
                 SessionProbe.propose(cluster, 1, creation);
             }
             ProposeRequest request = ProposeRequest.newBuilder()
-                    .setCommand(kind.equals("barrier") ? Command.newBuilder().setBarrier(Barrier.getDefaultInstance()).build() : creation.getCommand())
-                    .setWaitUntilServed(true).build();
+                    .setCommand(
+                            kind.equals("barrier")
+                                    ? Command.newBuilder()
+                                            .setBarrier(Barrier.getDefaultInstance())
+                                            .build()
+                                    : creation.getCommand())
+                    .setWaitUntilServed(true)
+                    .build();
 
             var answer = CompletableFuture.supplyAsync(
                     () -> SessionProbe.propose(cluster, 1, request), task -> new Thread(task, "proposer").start());

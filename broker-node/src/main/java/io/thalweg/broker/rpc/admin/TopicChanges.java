@@ -1,9 +1,5 @@
 package io.thalweg.broker.rpc.admin;
 
-import io.thalweg.metadata.model.Partition;
-import io.thalweg.metadata.model.TopicId;
-import java.util.Objects;
-import java.util.UUID;
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.PartitionLookup;
@@ -13,7 +9,9 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.planning.AlterationPlan;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
@@ -25,6 +23,8 @@ import io.thalweg.proto.v1.DescribeTopicRequest;
 import io.thalweg.proto.v1.DescribeTopicResponse;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -57,9 +57,8 @@ final class TopicChanges {
 
     CompletableFuture<CreateTopicResponse> create(CreateTopicRequest request) {
         return images.next().thenCompose(image -> {
-            UUID call = proposals.call();
             Topic existing = image.topic(request.getName());
-            if (call != null && existing != null && CallTopicIds.createdBy(call, existing.id())) {
+            if (existing != null && !request.getValidateOnly() && isAsCreatedByThisCall(existing)) {
                 return confirmCreation(image, existing);
             }
             TopicPlanning.Plan plan;
@@ -90,6 +89,12 @@ final class TopicChanges {
                 .thenApply(index -> response.setMetadataIndex(index).build());
     }
 
+    /** The permission to create a topic does not include that to read its later settings. */
+    private boolean isAsCreatedByThisCall(Topic topic) {
+        UUID call = proposals.call();
+        return call != null && topic.version() == topic.createdIndex() && CallTopicIds.createdBy(call, topic.id());
+    }
+
     private Command.CreateTopic withIdOfCall(Command.CreateTopic planned) {
         UUID call = proposals.call();
         TopicId id = call == null ? planned.topic() : CallTopicIds.of(call, planned.topic());
@@ -98,14 +103,17 @@ final class TopicChanges {
 
     /** Responds to a retry. The creation is not proposed again, because it could undo a concurrent deletion. */
     private CompletableFuture<CreateTopicResponse> confirmCreation(ClusterImage image, Topic topic) {
-        Partition first = Objects.requireNonNull(image.partition(topic.partitions().get(0)));
-        return proposals.accepted(new Command.Barrier(), true).thenApply(index -> CreateTopicResponse.newBuilder()
-                .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
-                .setPartitions(topic.partitions().size())
-                .setReplicas(first.replicas().size())
-                .putAllConfig(ImageAnswers.settings(topic))
-                .setMetadataIndex(index)
-                .build());
+        Partition first =
+                Objects.requireNonNull(image.partition(topic.partitions().get(0)));
+        return proposals
+                .accepted(new Command.Barrier(), true)
+                .thenApply(index -> CreateTopicResponse.newBuilder()
+                        .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
+                        .setPartitions(topic.partitions().size())
+                        .setReplicas(first.replicas().size())
+                        .putAllConfig(ImageAnswers.settings(topic))
+                        .setMetadataIndex(index)
+                        .build());
     }
 
     CompletableFuture<AlterTopicResponse> alter(AlterTopicRequest request) {

@@ -36,6 +36,7 @@ import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
@@ -71,19 +72,29 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
     @ValueSource(ints = {1, FeatureLevel.CALL_ATTEMPTS})
     void shouldConfirmACreationOnlyToItsOwnRetry(int level) {
         metadata = new LaggingMetadata(3, level);
-        CreateTopicResponse lost = call(1, 1, broker()::createTopic, CREATE).heard.get(0);
+        CreateTopicResponse lost =
+                call(1, 1, broker()::createTopic, CREATE).heard.get(0);
 
         var retry = call(1, 2, broker()::createTopic, CREATE);
 
-        assertThat(retry.heard).containsExactly(lost.toBuilder().setMetadataIndex(metadata.image().index()).build());
+        assertThat(retry.heard)
+                .containsExactly(lost.toBuilder()
+                        .setMetadataIndex(metadata.image().index())
+                        .build());
         assertThat(call(2, 2, broker()::createTopic, CREATE).failure).hasMessageContaining("exists");
+
+        Topic topic = metadata.topic("t");
+        metadata.elsewhere(new Command.AlterTopic(
+                topic.id(), topic.version(), Map.of("retention.ms", "60000"), Set.of(), 1, List.of()));
+        assertThat(call(1, 3, broker()::createTopic, CREATE).failure).hasMessageContaining("exists");
     }
 
     @Test
     void shouldNotReuseATopicIdForARepeatedCallId() {
         UUID call = new UUID(0, 1);
 
-        assertThat(CallTopicIds.of(call, new TopicId(new UUID(1, 0)))).isNotEqualTo(CallTopicIds.of(call, new TopicId(new UUID(2, 0))));
+        assertThat(CallTopicIds.of(call, new TopicId(new UUID(1, 0))))
+                .isNotEqualTo(CallTopicIds.of(call, new TopicId(new UUID(2, 0))));
     }
 
     @Test
