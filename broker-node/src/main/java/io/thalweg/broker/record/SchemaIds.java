@@ -1,6 +1,9 @@
 package io.thalweg.broker.record;
 
+import static java.nio.charset.StandardCharsets.UTF_8;
+
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.function.IntPredicate;
 import org.jspecify.annotations.Nullable;
 
@@ -11,6 +14,8 @@ public final class SchemaIds {
     public static final int NONE = -1;
 
     private static final int PREFIX_BYTES = 1 + Integer.BYTES;
+    private static final List<ByteBuffer> GUID_HEADERS =
+            List.of(UTF_8.encode("__key_schema_id"), UTF_8.encode("__value_schema_id"));
 
     /**
      * A key or value that is not accepted.
@@ -55,7 +60,7 @@ public final class SchemaIds {
     }
 
     /**
-     * Returns whether a key or value starts with a matching id.
+     * Returns whether a key or value starts with a matching id, or a header names a schema by its GUID.
      *
      * @throws MalformedBatchException if the records cannot be read
      */
@@ -64,9 +69,18 @@ public final class SchemaIds {
             while (walk.next()) {
                 int keyId = read(walk.bytes(), walk.keyAt(), walk.keyLength());
                 int valueId = read(walk.bytes(), walk.valueAt(), walk.valueLength());
-                if ((keyId != NONE && ids.test(keyId)) || (valueId != NONE && ids.test(valueId))) {
+                if ((keyId != NONE && ids.test(keyId)) || (valueId != NONE && ids.test(valueId)) || hasGuid(walk)) {
                     return true;
                 }
+            }
+        }
+        return false;
+    }
+
+    private static boolean hasGuid(RecordWalk walk) {
+        for (HeaderWalk header = walk.walkHeaders(); header.next(); ) {
+            if (GUID_HEADERS.contains(walk.bytes().slice(header.nameAt(), header.nameLength()))) {
+                return true;
             }
         }
         return false;

@@ -209,7 +209,7 @@ final class SchemaCopyIT {
             awaitRecords(kind, 1);
             assertCopied(subject, subject);
             for (int count = 2; count <= 3; count++) {
-                send(kind, register(subject, kind, "field" + count).id());
+                send(kind, register(subject, kind, "field" + count).id(), count == 3);
                 awaitRecords(kind, count);
                 assertCopied(subject, subject);
             }
@@ -435,10 +435,15 @@ final class SchemaCopyIT {
     }
 
     private void send(String topic, int id) {
+        send(topic, id, false);
+    }
+
+    private void send(String topic, int id, boolean inHeader) {
+        byte[] data = ByteBuffer.allocate(6).putInt(1, id).array();
+        var record = ProducerRecord.of(topic, "key", inHeader ? new byte[1] : data);
         try (var producer =
                 source.client().producer(Serdes.string(), Serdes.bytes()).build()) {
-            producer.send(ProducerRecord.of(
-                            topic, "key", ByteBuffer.allocate(6).putInt(1, id).array()))
+            producer.send(inHeader ? record.header("__value_schema_id", "guid" + id) : record)
                     .join();
         }
     }

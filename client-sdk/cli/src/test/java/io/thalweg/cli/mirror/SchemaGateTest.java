@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.PlainRecord;
+import io.thalweg.broker.record.RecordHeader;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.copy.StoredBatch;
@@ -52,6 +54,20 @@ final class SchemaGateTest implements SchemaGate.Registry {
         assertThat(gate.admit(log.subList(0, 2))).isEmpty();
         syncs++;
         assertThat(gate.admit(log)).isEqualTo(log.subList(0, 2));
+    }
+
+    @Test
+    void shouldWaitForASyncAtAGuidInAHeader() {
+        var header = new RecordHeader("__value_schema_id", ByteBuffer.allocate(17), false);
+        var batch = new BatchBuilder(new BatchSeed(1, 1, 0))
+                .add(new PlainRecord(null, null, List.of(header), 0))
+                .build();
+        List<StoredBatch> log = List.of(new StoredBatch(0, 1, 1, 0, 0, false, -1, batch.bytes()));
+        var gate = new SchemaGate(this, () -> sourceEnd);
+
+        assertThat(gate.admit(log)).isEmpty();
+        syncs++;
+        assertThat(gate.admit(log)).isEqualTo(log);
     }
 
     private static StoredBatch batch(Codec codec, long offset, int keyId, int valueId) {

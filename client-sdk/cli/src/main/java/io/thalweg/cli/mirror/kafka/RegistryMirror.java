@@ -4,6 +4,7 @@ import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.TargetSchemas;
 import java.nio.ByteBuffer;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -31,6 +32,11 @@ final class RegistryMirror {
 
     private static final int MAX_REMEMBERED = 100_000;
 
+    private static final Set<String> GUID_HEADERS = Set.of("__key_schema_id", "__value_schema_id");
+
+    /** A version byte and the GUID. Message indexes may follow. */
+    private static final int GUID_BYTES = 17;
+
     /** The keys or the values of a topic. */
     private record Field(String topic, boolean isKey) {}
 
@@ -40,6 +46,7 @@ final class RegistryMirror {
     private final TargetSchemas target;
     private final Set<Use> lookedUp = new HashSet<>();
     private final Map<Field, Integer> misses = new HashMap<>();
+    private final Set<ByteBuffer> seenGuids = new HashSet<>();
     private int highestId;
     private long nextPollNanos;
 
@@ -71,19 +78,27 @@ final class RegistryMirror {
     /** Copies the new schemas of these records, and reserves the ids whose schemas are excluded or deleted. */
     void cover(Collection<KafkaReader.Chunk> chunks) {
         Set<Use> uses = new HashSet<>();
+        Set<ByteBuffer> guids = new HashSet<>();
         for (KafkaReader.Chunk chunk : chunks) {
             for (var record : chunk.records()) {
                 addUse(record.topic(), true, record.key(), uses);
                 addUse(record.topic(), false, record.value(), uses);
+                for (var header : record.headers()) {
+                    if (GUID_HEADERS.contains(header.key()) && header.value() != null) {
+                        guids.add(ByteBuffer.wrap(Arrays.copyOf(header.value(), GUID_BYTES)));
+                    }
+                }
             }
         }
-        if (lookedUp.size() >= MAX_REMEMBERED) {
+        if (lookedUp.size() + seenGuids.size() >= MAX_REMEMBERED) {
+            seenGuids.clear();
             lookedUp.clear();
             misses.clear();
         }
         List<Use> found = uses.stream().filter(this::lookUp).toList();
-        if (!found.isEmpty()) {
+        if (!found.isEmpty() || !seenGuids.containsAll(guids)) {
             copy();
+            seenGuids.addAll(guids);
             int highestFound = highestOf(found);
             if (highestFound > highestId) {
                 source.forgetVersions();
