@@ -30,6 +30,7 @@ public final class SchemaChecker {
 
     private final Deadline deadline;
     private final Consumer<SchemaFormat> beforeParsing;
+    private long parsedChars;
 
     public SchemaChecker(Deadline deadline) {
         this(deadline, format -> {});
@@ -61,6 +62,8 @@ public final class SchemaChecker {
         }
         Map<String, String> references = new LinkedHashMap<>();
         collect(source, nearestReferences(source), references, 0);
+        parsedChars += text.length()
+                + references.values().stream().mapToLong(String::length).sum();
         ParsedSchema parsed = switch (source.format()) {
             case AVRO -> AvroSchema.parse(text, references, deadline);
             case PROTOBUF -> ProtobufSchema.parse(text, references, deadline);
@@ -69,6 +72,11 @@ public final class SchemaChecker {
         // The reprinted text is stored, and must be accepted when it is parsed again.
         checkSize(parsed.text(), "The schema, in the form in which it is stored,");
         return parsed;
+    }
+
+    /** The size of all that this task has parsed, including references. */
+    public long parsedChars() {
+        return parsedChars;
     }
 
     /** Returns the first reasons why {@code reader} cannot read all data of {@code writer}; empty if it can. */

@@ -96,6 +96,8 @@ final class AvroSchemaTest {
         assertThat(problems(AVRO, millis.replace("millis", "micros"), millis)).contains("millis as timestamp-micros");
         assertThat(problems(AVRO, decimal.replace('2', '3'), decimal)).contains("scale 2", "scale 3");
         assertThat(problems(AVRO, decimal.replace('8', '7'), decimal)).contains("precision 7");
+        assertThat(problems(AVRO, decimal.replace("2", "'4'"), decimal)).contains("scale 4");
+        assertThat(problems(AVRO, decimal.replace('8', '1'), decimal)).contains("invalid");
         assertThat(problems(AVRO, decimal.replace('8', '9'), decimal)).isEqualTo("ok");
         assertThat(problems(AVRO, millis, "'long'")).isEqualTo("ok");
     }

@@ -51,6 +51,13 @@ final class JsonSchemaTest {
             'items':{'type':'integer'}      | 'items':{'type':'number'}           | $[]: the reader's type
             'items':[{},{'maximum':1}]      | 'items':[{}]                        | $[1]: the reader has 'maximum'
             'allOf':[{'minimum':1}]         | 'allOf':[{'minimum':0}]             | 'minimum' 1
+            'multipleOf':0.5                | 'multipleOf':0.25                   | 'multipleOf'
+            'not':{'enum':[1,2]}            | 'not':{'const':1}                   | 'not'
+            'contains':{},'minContains':2   | 'contains':{}                       | 'minContains'
+            'contains':{},'maxContains':1   | 'contains':{},'maxContains':2       | 'maxContains'
+            'dependencies':{'a':['b','c']}  | 'dependencies':{'a':['c']}          | 'dependencies'
+            'propertyNames':{'maxLength':1} | 'propertyNames':{'maxLength':2}     | 'propertyNames'
+            'examples':'a','maximum':1      | 'items':{'examples':{}}             | 'maximum'
             'pattern':'a+'                  | 'description':'any'                 | 'pattern'
             'not':{'const':1},'maximum':1   | 'not':{'const':1,'title':'x'}       | 'maximum'
             """)
@@ -168,6 +175,7 @@ final class JsonSchemaTest {
                 'enum':[1,'a',null] 'minimum':1 'exclusiveMinimum':1 'maximum':1 'minLength':1 'maxItems':1 'not':@
                 'required':['a'] 'properties':{'a':@} 'properties':{'a':@,'b':@} 'additionalProperties':@ 'items':@
                 'patternProperties':{'^a':@} 'items':[@] 'additionalItems':@ 'anyOf':[@,@] 'allOf':[@,@] 'contains':@
+                'multipleOf':2 'multipleOf':0.5 'propertyNames':@ 'dependentSchemas':{'a':@} 'contains':@,'minContains':2
                 'unevaluatedProperties':@ 'uniqueItems':true 'if':@,'then':@ 'items':{'$ref':'#'}""".split("\\s"));
         if (depth == 0 || (depth == 1 && random.nextInt(4) == 0)) {
             return String.valueOf(random.nextBoolean());

@@ -88,6 +88,20 @@ final class RestCall {
         return id;
     }
 
+    String guid() {
+        return Objects.requireNonNull(variables.get("GUID"));
+    }
+
+    /** Older clients fail on a member that they do not know. */
+    boolean acceptsNewMembers() {
+        return Boolean.parseBoolean(request.header().apply("confluent-accept-unknown-properties"));
+    }
+
+    /** Whether the client's message indexes count a descriptor's map entries. JavaScript's library hides them. */
+    boolean countsMapEntries() {
+        return !request.header().apply("user-agent").startsWith("axios/");
+    }
+
     /** Clients request all contexts with {@code :*:}, and the default context, the only one here, with {@code :.:}. */
     String subjectPrefix() {
         return parameter("subjectPrefix").replaceFirst("^:[*.]:", "");

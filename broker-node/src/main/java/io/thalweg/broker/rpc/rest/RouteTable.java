@@ -40,7 +40,8 @@ final class RouteTable {
         add("GET", "/", call -> CompletableFuture.completedFuture(Map.of()));
         add("GET", "/schemas", ListRoutes::schemas);
         add("GET", "/schemas/types", call -> CompletableFuture.completedFuture(List.of("AVRO", "JSON", "PROTOBUF")));
-        add("GET", "/schemas/ids/ID", call -> SchemaRoutes.byId(call).thenApply(SchemaRoutes::json));
+        add("GET", "/schemas/ids/ID", call -> SchemaRoutes.described(call, SchemaRoutes.byId(call)));
+        add("GET", "/schemas/guids/GUID", call -> SchemaRoutes.described(call, SchemaRoutes.byGuid(call)));
         add("GET", "/schemas/ids/ID/schema", call -> SchemaRoutes.byId(call).thenApply(SchemaRoutes::text));
         add("GET", "/schemas/ids/ID/subjects", ListRoutes::subjectsOfId);
         add("GET", "/schemas/ids/ID/versions", ListRoutes::versionsOfId);
@@ -49,7 +50,7 @@ final class RouteTable {
         add("DELETE", "/subjects/SUBJECT", SchemaRoutes::delete);
         add("GET", "/subjects/SUBJECT/versions", ListRoutes::versions);
         add("POST", "/subjects/SUBJECT/versions", SchemaRoutes::register);
-        add("GET", version, call -> SchemaRoutes.byVersion(call).thenApply(SchemaRoutes::json));
+        add("GET", version, call -> SchemaRoutes.described(call, SchemaRoutes.byVersion(call)));
         add("DELETE", version, call -> SchemaRoutes.delete(call).thenApply(versions -> versions.get(0)));
         add("GET", version + "/schema", call -> SchemaRoutes.byVersion(call).thenApply(SchemaRoutes::text));
         add("GET", version + "/referencedby", ListRoutes::referencedBy);

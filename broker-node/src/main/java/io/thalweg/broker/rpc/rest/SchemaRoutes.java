@@ -1,6 +1,8 @@
 package io.thalweg.broker.rpc.rest;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.broker.rpc.schema.SchemaGuids;
+import io.thalweg.broker.schema.protobuf.SerializedForm;
 import io.thalweg.proto.v1.CheckSchemaRequest;
 import io.thalweg.proto.v1.DeleteSchemasRequest;
 import io.thalweg.proto.v1.FindSchemaRequest;
@@ -25,6 +27,10 @@ final class SchemaRoutes {
         return get(call, GetSchemaRequest.newBuilder().setId(call.id()));
     }
 
+    static CompletableFuture<SchemaVersion> byGuid(RestCall call) {
+        return get(call, GetSchemaRequest.newBuilder().setGuid(call.guid()));
+    }
+
     static CompletableFuture<SchemaVersion> byVersion(RestCall call) {
         return get(
                 call, GetSchemaRequest.newBuilder().setSubject(call.subject()).setVersion(call.version()));
@@ -37,30 +43,27 @@ final class SchemaRoutes {
     }
 
     static CompletableFuture<?> find(RestCall call) {
-        SchemaDefinition schema = definition(call.body());
         var request = FindSchemaRequest.newBuilder()
                 .setSubject(call.subject())
-                .setSchema(schema)
-                // Clients reprint a Protobuf file in their own order, for example with the oneofs last.
-                .setNormalize(call.flag("normalize") || schema.getType().equalsIgnoreCase("PROTOBUF"))
+                .setSchema(definition(call, call.body()))
+                .setNormalize(call.flag("normalize"))
                 .setIncludeDeleted(call.flag("deleted"))
                 .setSerialized(call.serialized());
-        return call.send(SchemaServiceGrpc.getFindSchemaMethod(), request.build())
-                .thenApply(SchemaRoutes::json);
+        return described(call, call.send(SchemaServiceGrpc.getFindSchemaMethod(), request.build()));
     }
 
     static CompletableFuture<?> register(RestCall call) {
         RestJson body = call.body();
         var request = RegisterSchemaRequest.newBuilder()
                 .setSubject(call.subject())
-                .setSchema(definition(body))
+                .setSchema(definition(call, body))
                 .setNormalize(call.flag("normalize"))
                 .setVersion(Math.max(0, body.number("version")));
         if (body.number("id") >= 0) {
             request.setId(body.number("id"));
         }
         return call.send(SchemaServiceGrpc.getRegisterSchemaMethod(), request.build())
-                .thenApply(version -> Map.of("id", version.getId()));
+                .thenApply(version -> withGuid(call, version, Map.of("id", version.getId())));
     }
 
     static CompletableFuture<?> check(RestCall call) {
@@ -68,7 +71,7 @@ final class SchemaRoutes {
         var request = CheckSchemaRequest.newBuilder()
                 .setSubject(call.subject())
                 .setVersion(call.version())
-                .setSchema(definition(call.body()))
+                .setSchema(definition(call, call.body()))
                 .setNormalize(call.flag("normalize"));
         return call.send(SchemaServiceGrpc.getCheckSchemaMethod(), request.build())
                 .thenApply(response -> {
@@ -89,7 +92,7 @@ final class SchemaRoutes {
                 .thenApply(response -> List.copyOf(response.getVersionsList()));
     }
 
-    private static SchemaDefinition definition(RestJson body) {
+    private static SchemaDefinition definition(RestCall call, RestJson body) {
         body.requireEmpty(RestException.INVALID_SCHEMA, "metadata", "ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
         if (body.text("schema").isEmpty()) {
             throw new RestException(
@@ -98,6 +101,9 @@ final class SchemaRoutes {
         }
         var schema =
                 SchemaDefinition.newBuilder().setType(body.text("schemaType")).setText(body.text("schema"));
+        if (schema.getType().equalsIgnoreCase("PROTOBUF") && call.countsMapEntries()) {
+            schema.setText(SerializedForm.countingEntries(schema.getText()));
+        }
         for (RestJson reference : body.objects("references")) {
             schema.addReferencesBuilder()
                     .setName(reference.text("name"))
@@ -109,6 +115,22 @@ final class SchemaRoutes {
 
     static ByteString text(SchemaVersion version) {
         return version.getSchema().getTextBytes();
+    }
+
+    static CompletableFuture<?> described(RestCall call, CompletableFuture<SchemaVersion> response) {
+        return response.thenApply(version -> withGuid(call, version, json(version)));
+    }
+
+    private static Map<String, Object> withGuid(RestCall call, SchemaVersion version, Map<String, Object> members) {
+        Map<String, Object> json = new LinkedHashMap<>(members);
+        if (call.acceptsNewMembers()) {
+            json.put(
+                    "guid",
+                    version.getGuid().isEmpty()
+                            ? SchemaGuids.of(version.getSchema()).toString()
+                            : version.getGuid());
+        }
+        return json;
     }
 
     /** Omits members with default values, which clients from before Protobuf support do not know. */

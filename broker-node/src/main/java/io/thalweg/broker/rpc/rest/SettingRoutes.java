@@ -48,6 +48,9 @@ enum SettingRoutes {
         RestJson body = call.body();
         body.requireEmpty(invalidCode, "alias", "normalize", "validateFields", "compatibilityGroup");
         body.requireEmpty(invalidCode, "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
+        if (!body.text("compatibilityPolicy").equalsIgnoreCase("STRICT")) {
+            body.requireEmpty(invalidCode, "compatibilityPolicy");
+        }
         String value = body.text(putMember).toUpperCase(Locale.ROOT);
         if (value.isBlank()) {
             throw new RestException(invalidCode, "The request needs the member '" + putMember + "'.");

@@ -26,10 +26,10 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -104,7 +104,7 @@ final class Candidate {
 
     /** The form in which the schema is registered. */
     StoredSchema stored(boolean normalize) {
-        String normalized = parsed().normalized();
+        String normalized = (normalize ? parsed().forNormalizingWriter() : parsed()).normalized();
         String printed = normalize ? normalized : parsed().text();
         return stored(printed, printed, normalized);
     }
@@ -116,8 +116,7 @@ final class Candidate {
     /** An import keeps the text, unless that is a descriptor in base64 or starts with a byte-order mark. */
     StoredSchema imported() {
         String printed = parsed().text();
-        boolean descriptor = type == SchemaType.PROTOBUF && !text.contains(";") && !text.contains("{");
-        return stored(descriptor || text.startsWith("\uFEFF") ? printed : text, printed, parsed().normalized());
+        return stored(isDescriptor() || text.startsWith("\uFEFF") ? printed : text, printed, parsed().normalized());
     }
 
     /** The form of an imported schema that cannot be parsed. */
@@ -130,18 +129,42 @@ final class Candidate {
         return type == other.type() && links.equals(other.references()) && text.equals(other.text());
     }
 
-    /** Returns the newest version that equals this schema, and prefers one that does so without normalization. */
-    Optional<SubjectVersion> find(String subject, boolean normalize, boolean includeDeleted) {
-        UUID hash = hash(parsed().text());
-        Optional<SubjectVersion> found = image.find(subject, hash);
-        if (found.isPresent() || !(normalize || includeDeleted)) {
-            return found;
+    SchemaType type() {
+        return type;
+    }
+
+    String text() {
+        return text;
+    }
+
+    List<SchemaLink> links() {
+        return links;
+    }
+
+    boolean hasReferencesOf(StoredSchema other) {
+        return Set.copyOf(links).equals(Set.copyOf(other.references()));
+    }
+
+    /** Returns the version that a registration would reuse. */
+    Optional<SubjectVersion> find(String subject, boolean normalize) {
+        return new EqualVersions(image, checker, this, subject, false).find(normalize);
+    }
+
+    /**
+     * Like {@link #find}, but tolerates other message indexes in two cases. Deserializers, which include deleted
+     * versions, write no index. A descriptor must find the file that it was compiled from.
+     */
+    Optional<SubjectVersion> lookUp(String subject, boolean normalize, boolean includeDeleted) {
+        var versions = new EqualVersions(image, checker, this, subject, includeDeleted);
+        if (type == SchemaType.PROTOBUF
+                && (includeDeleted ? normalize || isDescriptor() : !normalize && isDescriptor())) {
+            return versions.find(false).or(() -> versions.find(true));
         }
-        UUID wanted = normalize ? hash(parsed().normalized()) : hash;
-        Function<StoredSchema, UUID> compared = normalize ? StoredSchema::normalizedHash : StoredSchema::hash;
-        return image.newestFirst(subject, includeDeleted)
-                .filter(each -> compared.apply(image.schema(each)).equals(wanted))
-                .findFirst();
+        return versions.find(normalize);
+    }
+
+    private boolean isDescriptor() {
+        return type == SchemaType.PROTOBUF && !text.contains(";") && !text.contains("{");
     }
 
     /** Returns the problems with the newest version that has any, among those that the level covers. */
@@ -174,14 +197,33 @@ final class Candidate {
         return problems;
     }
 
+    static SchemaSource source(SchemaImage image, int id) {
+        StoredSchema schema = requireNonNull(image.schema(id));
+        return new Source(image, schema.type(), schema::text, schema.references());
+    }
+
     /** Parses a registered schema. */
     static ParsedSchema parse(SchemaImage image, SchemaChecker checker, int id) {
         try {
-            return checker.parse(Source.of(image, id));
+            return checker.parse(source(image, id));
         } catch (SchemaException e) {
             throw e.kind() == SchemaException.Kind.INVALID
                     ? invalid("The registered schema " + id + " cannot be parsed: " + e.getMessage())
                     : e;
+        }
+    }
+
+    /** Returns why the schema is invalid, or null if it is valid. */
+    @Nullable
+    SchemaException parseError() {
+        try {
+            parsed();
+            return null;
+        } catch (SchemaException e) {
+            if (e.kind() != SchemaException.Kind.INVALID) {
+                throw e;
+            }
+            return e;
         }
     }
 
@@ -193,7 +235,7 @@ final class Candidate {
     }
 
     /** The hash is stored, so its input must never change. The order of the references does not count. */
-    private UUID hash(String printed) {
+    UUID hash(String printed) {
         StringBuilder input = new StringBuilder(type.name());
         Consumer<String> field =
                 value -> input.append(':').append(value.length()).append(':').append(value);
@@ -208,10 +250,6 @@ final class Candidate {
 
     private record Source(SchemaImage image, SchemaType type, Supplier<String> content, List<SchemaLink> links)
             implements SchemaSource {
-        static Source of(SchemaImage image, int id) {
-            StoredSchema schema = requireNonNull(image.schema(id));
-            return new Source(image, schema.type(), schema::text, schema.references());
-        }
 
         @Override
         public SchemaFormat format() {
@@ -226,7 +264,7 @@ final class Candidate {
         @Override
         public Map<String, SchemaSource> references() {
             Map<String, SchemaSource> references = new LinkedHashMap<>();
-            links.forEach(link -> references.put(link.name(), of(image, link.id())));
+            links.forEach(link -> references.put(link.name(), source(image, link.id())));
             return references;
         }
     }

@@ -6,10 +6,12 @@ import com.google.protobuf.MessageLite;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.admin.MetadataChanges;
+import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.schema.SchemaPool;
 import io.thalweg.broker.security.audit.AuditEvent;
 import io.thalweg.broker.security.audit.AuditLog;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.image.SchemaImage;
 import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.schema.Subject;
@@ -46,6 +48,7 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
     private final SchemaCalls calls;
     private final SchemaPool pool;
     private final AuditLog audit;
+    private final SchemaGuids guids = new SchemaGuids();
 
     /** @param readers runs the work that parses nothing, so that it does not wait for slow checks in the pool */
     public SchemaEndpoint(MetadataChanges changes, SchemaPool pool, Executor readers, AuditLog audit) {
@@ -59,10 +62,11 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
         calls.serve(request, client, caller -> {
             SchemaCalls.Step<GetSchemaResponse> read = image -> {
                 SchemaReads reads = new SchemaReads(caller, image);
-                GetSchemaResponse texts = reads.get(request);
-                return request.getSerialized() && SchemaReads.isProtobuf(texts.getVersion())
-                        ? pool.submit(checker -> reads.serialized(texts, checker))
-                        : completedFuture(texts);
+                return request.hasId() || request.getGuid().isEmpty()
+                        ? get(reads, request)
+                        : pool.submit(checker -> reads.idOf(request.getGuid(), guids))
+                                .thenCompose(id ->
+                                        get(reads, request.toBuilder().setId(id).build()));
             };
             // The schema of an id never changes, so a known id needs no fresh image.
             return calls.on(
@@ -73,10 +77,26 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
         });
     }
 
+    private CompletableFuture<GetSchemaResponse> get(SchemaReads reads, GetSchemaRequest request) {
+        GetSchemaResponse texts = reads.get(request);
+        return request.getSerialized() && SchemaReads.isProtobuf(texts.getVersion())
+                ? pool.submit(checker -> reads.serialized(texts, checker))
+                : completedFuture(texts);
+    }
+
+    /** Keeps unauthorized callers out of the pool. The task checks again, for the version that it finds. */
+    private void requireAnyVersion(Caller caller, Operation operation, String subject) {
+        SchemaImage image = calls.local();
+        var access = new SubjectAccess(caller, image);
+        if (!access.may(operation, subject)) {
+            access.requireUnlessReferenced(operation, subject, image.versions(subject));
+        }
+    }
+
     @Override
     public void findSchema(FindSchemaRequest request, StreamObserver<SchemaVersion> client) {
         calls.serve(request, client, caller -> {
-            SubjectAccess.require(caller, Operation.DESCRIBE, request.getSubject());
+            requireAnyVersion(caller, Operation.DESCRIBE, request.getSubject());
             SchemaCalls.Step<SchemaVersion> read =
                     image -> pool.submit(checker -> new SchemaReads(caller, image).find(request, checker));
             return calls.fresh(read, read);
@@ -125,7 +145,7 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
     @Override
     public void registerSchema(RegisterSchemaRequest request, StreamObserver<SchemaVersion> client) {
         calls.serve(request, client, caller -> {
-            SubjectAccess.require(caller, Operation.WRITE, request.getSubject());
+            requireAnyVersion(caller, Operation.WRITE, request.getSubject());
             String resource = "subject:" + request.getSubject();
             return calls.<SchemaVersion>changeIfNeeded(
                             image -> pool.submit(checker -> new SchemaPlans(caller, image).register(request, checker)))

@@ -6,6 +6,7 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.schema.SchemaChecker;
+import io.thalweg.broker.schema.format.SchemaException;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.apply.SchemaRejections;
 import io.thalweg.metadata.codec.SchemaExport;
@@ -29,9 +30,13 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Checks a request against one image, and returns the change to propose. The state machine has the other rules. */
 final class SchemaPlans {
+
+    private static final Logger LOG = LoggerFactory.getLogger(SchemaPlans.class);
     /**
      * @param change null if the request is already fulfilled
      * @param response reads the response from an image that contains the change
@@ -49,11 +54,12 @@ final class SchemaPlans {
     Plan<SchemaVersion> register(RegisterSchemaRequest request, SchemaChecker checker) {
         String name = request.getSubject();
         SchemaRequests.checkSubject(name);
-        Candidate candidate = new Candidate(new SubjectAccess(caller, image), checker, request.getSchema());
-        Optional<SubjectVersion> existing = candidate
-                .find(name, request.getNormalize(), false)
+        var access = new SubjectAccess(caller, image);
+        Candidate candidate = new Candidate(access, checker, request.getSchema());
+        Optional<SubjectVersion> existing = existing(request, candidate)
                 .filter(each -> !request.hasId() || each.id() == request.getId())
                 .filter(each -> request.getVersion() <= 0 || each.number() == request.getVersion());
+        access.requireUnlessReferenced(Operation.WRITE, name, existing.stream());
         if (existing.isPresent()) {
             return new Plan<>(null, after -> SchemaExport.version(image, existing.get(), true));
         }
@@ -84,6 +90,12 @@ final class SchemaPlans {
                 after -> added(after, after.find(name, schema.hash()).orElse(null)));
     }
 
+    private static Optional<SubjectVersion> existing(RegisterSchemaRequest request, Candidate candidate) {
+        return request.hasId() && candidate.parseError() != null
+                ? Optional.empty()
+                : candidate.find(request.getSubject(), request.getNormalize());
+    }
+
     private Plan<SchemaVersion> registerWithId(RegisterSchemaRequest request, Candidate candidate) {
         String name = request.getSubject();
         SubjectAccess.require(caller, Right.cluster(Operation.ALTER));
@@ -100,11 +112,35 @@ final class SchemaPlans {
                         .map(SubjectVersion::number)
                         .findFirst()
                         .orElse(image.subject(name).highestVersion() + 1);
-        StoredSchema schema = request.getNormalize() ? candidate.stored(true) : candidate.imported();
+        SubjectVersion present = image.version(name, number);
+        if (present != null && present.deleted()) {
+            throw rejected(
+                    SchemaError.NOT_PERMITTED,
+                    "Cannot import " + present.describe()
+                            + ", which is soft-deleted. Import it as a new version, or delete it permanently first.");
+        }
+        StoredSchema schema = imported(request, candidate);
         return new Plan<>(
                 new SchemaChange.Import(
                         Map.of(id, schema), List.of(new SubjectVersion(name, number, id, false, 0)), List.of(), 0),
                 after -> added(after, after.version(name, number)));
+    }
+
+    /** Other registries accept some schemas that our libraries reject. Their records must remain readable. */
+    private StoredSchema imported(RegisterSchemaRequest request, Candidate candidate) {
+        StoredSchema known = image.schema(request.getId());
+        if (known != null && candidate.isVerbatim(known)) {
+            return known;
+        }
+        SchemaException error = candidate.parseError();
+        if (error != null) {
+            LOG.warn(
+                    "Importing schema {}, but cannot check other schemas against it: {}",
+                    request.getId(),
+                    String.valueOf(error.getMessage()).replaceAll("\\p{Cntrl}", " "));
+            return candidate.unparsed();
+        }
+        return request.getNormalize() ? candidate.stored(true) : candidate.imported();
     }
 
     private static SchemaVersion added(SchemaImage after, @Nullable SubjectVersion version) {

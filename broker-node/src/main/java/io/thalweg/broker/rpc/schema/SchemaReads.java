@@ -10,6 +10,7 @@ import io.thalweg.metadata.codec.SchemaExport;
 import io.thalweg.metadata.command.SchemaError;
 import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.image.SchemaImage;
+import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.schema.SchemaConfig;
 import io.thalweg.metadata.model.schema.SchemaLink;
 import io.thalweg.metadata.model.schema.SchemaType;
@@ -34,7 +35,9 @@ import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -73,6 +76,18 @@ final class SchemaReads {
         return response.build();
     }
 
+    int idOf(String guid, SchemaGuids guids) {
+        List<Integer> ids;
+        try {
+            ids = guids.ids(image, UUID.fromString(guid));
+        } catch (IllegalArgumentException malformed) {
+            ids = List.of();
+        }
+        return Stream.concat(ids.stream().filter(access::mayRead), ids.stream())
+                .findFirst()
+                .orElseThrow(() -> rejected(SchemaError.SCHEMA_NOT_FOUND, "No schema has this GUID."));
+    }
+
     private void addDependencies(SubjectVersion version, Set<Long> seen, GetSchemaResponse.Builder response) {
         for (SchemaLink link : image.schema(version).references()) {
             SubjectVersion target = requireNonNull(image.version(link.subject(), link.version()));
@@ -104,7 +119,8 @@ final class SchemaReads {
     private SchemaVersion serialized(SchemaVersion version, SchemaChecker checker) {
         SchemaVersion.Builder result = version.toBuilder();
         if (isProtobuf(version)) {
-            result.getSchemaBuilder()
+            result.setGuid(SchemaGuids.of(version.getSchema()).toString())
+                    .getSchemaBuilder()
                     .setText(Candidate.parse(image, checker, version.getId()).serialized());
         }
         return result.build();
@@ -113,9 +129,10 @@ final class SchemaReads {
     SchemaVersion find(FindSchemaRequest request, SchemaChecker checker) {
         String subject = request.getSubject();
         SchemaRequests.latest(image, subject, request.getIncludeDeleted());
-        SchemaVersion found = new Candidate(access, checker, request.getSchema())
-                .find(subject, request.getNormalize(), request.getIncludeDeleted())
-                .map(this::message)
+        Optional<SubjectVersion> equal = new Candidate(access, checker, request.getSchema())
+                .lookUp(subject, request.getNormalize(), request.getIncludeDeleted());
+        access.requireUnlessReferenced(Operation.DESCRIBE, subject, equal.stream());
+        SchemaVersion found = equal.map(this::message)
                 .orElseThrow(
                         () -> rejected(SchemaError.SCHEMA_NOT_FOUND, "Schema not found in subject '" + subject + "'."));
         return request.getSerialized() ? serialized(found, checker) : found;
@@ -126,8 +143,7 @@ final class SchemaReads {
         var requested = SchemaRequests.config(request.getCompatibility(), "").compatibility();
         var level = Objects.requireNonNullElse(requested, image.compatibility(subject));
         Candidate candidate = new Candidate(access, checker, request.getSchema());
-        boolean registered =
-                candidate.find(subject, request.getNormalize(), false).isPresent();
+        boolean registered = candidate.find(subject, request.getNormalize()).isPresent();
         List<String> problems;
         if (request.getVersion() == 0) {
             problems = registered ? List.of() : candidate.problems(subject, level);

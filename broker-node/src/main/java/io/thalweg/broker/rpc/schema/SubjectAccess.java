@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletionException;
 import java.util.function.Predicate;
+import java.util.stream.Stream;
 
 /**
  * What one caller may read in one image. A subject is authorized as its topic. A version is also readable if a readable
@@ -32,7 +33,16 @@ final class SubjectAccess {
     }
 
     static void require(Caller caller, Operation operation, String subject) {
-        require(caller, Right.topic(operation, topic(subject)));
+        String topic = topic(subject);
+        try {
+            caller.require(Right.topic(operation, topic));
+        } catch (RejectedException e) {
+            Failure denial = e.failure();
+            String hint = topic.indexOf('/') > 0
+                    ? " For this subject, allow the topic prefix '" + topic.substring(0, topic.indexOf('/')) + "'."
+                    : "";
+            throw SchemaRequests.rejected(new Failure(denial.reason(), denial.message() + hint, denial.details()));
+        }
     }
 
     static void require(Caller caller, Right right) {
@@ -50,6 +60,10 @@ final class SubjectAccess {
 
     SchemaImage image() {
         return image;
+    }
+
+    boolean may(Operation operation, String subject) {
+        return caller.may(Right.topic(operation, topic(subject)));
     }
 
     boolean sees(String subject) {
@@ -72,9 +86,13 @@ final class SubjectAccess {
 
     /** Does not reveal to an unauthorized caller whether the version exists. */
     void requireVersion(String subject, int number) {
-        SubjectVersion version = image.version(subject, number);
-        if (version == null || image.referrers(version).noneMatch(this::mayRead)) {
-            require(caller, Operation.DESCRIBE, subject);
+        requireUnlessReferenced(Operation.DESCRIBE, subject, Stream.ofNullable(image.version(subject, number)));
+    }
+
+    /** For a call that only returns one of the versions, as when a serializer asks for those of its imports. */
+    void requireUnlessReferenced(Operation operation, String subject, Stream<SubjectVersion> versions) {
+        if (versions.flatMap(image::referrers).noneMatch(this::mayRead)) {
+            require(caller, operation, subject);
         }
     }
 

@@ -10,6 +10,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -183,7 +184,21 @@ final class AvroComparison {
         if (read != null && written != null && !keepsMeaning(read, written)) {
             report("the reader would misread the writer's %s as %s; add a new field instead"
                     .formatted(describe(written), describe(read)));
+        } else if (isDecimal(reader) && isDecimal(writer) && !scale(reader).equals(scale(writer))) {
+            // Avro ignores an invalid decimal, but other libraries still apply its scale.
+            report("the reader's decimal has the scale %s, but the writer's has %s; add a new field instead"
+                    .formatted(scale(reader), scale(writer)));
+        } else if (isDecimal(reader) && read == null && written instanceof LogicalTypes.Decimal) {
+            report("the reader's decimal is invalid: its precision and scale must be numbers, and fit its size");
         }
+    }
+
+    private static boolean isDecimal(Schema schema) {
+        return "decimal".equals(schema.getProp(LogicalType.LOGICAL_TYPE_PROP));
+    }
+
+    private static String scale(Schema decimal) {
+        return Objects.toString(decimal.getObjectProp("scale"), "0");
     }
 
     private static boolean keepsMeaning(LogicalType reader, LogicalType writer) {

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.function.Supplier;
+import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.ParseContext;
 import org.apache.avro.Schema;
 import org.apache.avro.util.SchemaResolver;
@@ -38,12 +39,15 @@ public final class AvroSchema implements ParsedSchema {
 
     private final Schema schema;
     private final String text;
-    private final Supplier<String> normalized;
+    private final Supplier<String> normalizer;
+    private final Deadline deadline;
+    private @Nullable String normalized;
 
-    private AvroSchema(Schema schema, String text, Supplier<String> normalized) {
+    private AvroSchema(Schema schema, String text, Supplier<String> normalizer, Deadline deadline) {
         this.schema = schema;
         this.text = text;
-        this.normalized = normalized;
+        this.normalizer = normalizer;
+        this.deadline = deadline;
     }
 
     /** Parses a schema, given the texts of all direct and indirect references, dependencies first. */
@@ -63,7 +67,8 @@ public final class AvroSchema implements ParsedSchema {
             return new AvroSchema(
                     schema,
                     printed,
-                    () -> parse(JsonText.sorted(tree), references, deadline).text());
+                    () -> parse(JsonText.sorted(tree), references, deadline).text(),
+                    deadline);
         } catch (SchemaException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -116,7 +121,19 @@ public final class AvroSchema implements ParsedSchema {
 
     @Override
     public String normalized() {
-        return normalized.get();
+        if (normalized == null) {
+            normalized = normalizer.get();
+        }
+        return normalized;
+    }
+
+    @Override
+    public ParsedSchema inlined() {
+        try {
+            return parse(schema.toString(), Map.of(), deadline);
+        } catch (AvroRuntimeException e) {
+            throw SchemaException.tooDeep();
+        }
     }
 
     @Override

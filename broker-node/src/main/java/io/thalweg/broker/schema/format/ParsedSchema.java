@@ -23,6 +23,21 @@ public interface ParsedSchema {
     /** Like {@link #text}, but also independent of any order that has no meaning, such as that of attributes. */
     String normalized();
 
+    /** Whether 0.4.0 may have stored the hash of another {@link #normalized} text for this schema. */
+    default boolean hadOtherNormalForm() {
+        return false;
+    }
+
+    /** Returns the schema that a serializer means if it normalizes. Its message indexes then skip map entries. */
+    default ParsedSchema forNormalizingWriter() {
+        return this;
+    }
+
+    /** Returns the schema with its referenced types inline, if the format allows that. */
+    default ParsedSchema inlined() {
+        return this;
+    }
+
     /** Returns the text for {@code format=serialized}, which differs only for Protobuf: a descriptor in base64. */
     default String serialized() {
         return text();

@@ -31,7 +31,7 @@ import tools.jackson.databind.node.BooleanNode;
  */
 final class JsonComparison {
 
-    /** A reader may drop these constraints, but neither add nor change them. */
+    /** A reader may drop these constraints, but not add them. {@link #isLooser} has the allowed changes. */
     private static final List<String> OPAQUE = List.of(("contains contentEncoding contentMediaType dependencies"
                     + " dependentRequired dependentSchemas else format if maxContains minContains multipleOf not"
                     + " pattern propertyNames then uniqueItems")
@@ -141,7 +141,9 @@ final class JsonComparison {
                 case "minContains" -> reader.has("contains");
                 default -> reader.has(keyword);
             };
-            if (constrains && !equality().ofKeyword(keyword, reader, writer)) {
+            if (constrains
+                    && !equality().ofKeyword(keyword, reader, writer)
+                    && !isLooser(keyword, reader.path(keyword), writer.path(keyword), path)) {
                 return problem(
                         path, "the reader adds or changes '" + keyword + "', which may reject the writer's values");
             }
@@ -151,6 +153,33 @@ final class JsonComparison {
                 .findFirst()
                 .flatMap(keyword ->
                         problem(path, "a change to a composed schema with '" + keyword + "' cannot be checked"));
+    }
+
+    private boolean isLooser(String keyword, JsonNode read, JsonNode written, String path) {
+        return switch (keyword) {
+            case "multipleOf" ->
+                read.isNumber()
+                        && written.isNumber()
+                        && ValueRules.divides(read.decimalValue(), written.decimalValue());
+            case "minContains" -> read.asDouble(1) <= written.asDouble(1);
+            case "maxContains" -> written.isNumber() && read.asDouble(0) >= written.asDouble(0);
+            case "not" -> ValueRules.isSimpleSubset(read, written);
+            case "propertyNames" ->
+                !written.isMissingNode()
+                        && compare(read, written, Set.of("string"), path).isEmpty();
+            case "dependencies", "dependentRequired", "dependentSchemas" ->
+                read.propertyNames().stream()
+                        .allMatch(name ->
+                                written.has(name) && isLooserDependency(read.get(name), written.get(name), path));
+            default -> false;
+        };
+    }
+
+    private boolean isLooserDependency(JsonNode read, JsonNode written, String path) {
+        return read.isArray() == written.isArray()
+                && (read.isArray()
+                        ? new HashSet<>(written.values()).containsAll(read.values())
+                        : compare(read, written, path).isEmpty());
     }
 
     private Optional<Incompatibility> compareUnion(

@@ -25,6 +25,7 @@ import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.node.ObjectNode;
 
 /**
  * Validates a JSON Schema against the meta-schema of its draft. The library receives the user's schema only as data, so
@@ -70,11 +71,30 @@ final class MetaSchemas {
                         super.evaluationPathAddLast(keyword);
                     }
                 };
-        var errors = metaSchema.validate(context, document, OutputFormat.DEFAULT);
+        JsonNode checked = document.deepCopy();
+        removeHarmlessFlaws(checked);
+        var errors = metaSchema.validate(context, checked, OutputFormat.DEFAULT);
         if (!errors.isEmpty()) {
             throw SchemaException.invalid("Invalid JSON Schema at #%s: %s (according to %s)"
                     .formatted(
                             errors.get(0).getInstanceLocation(), errors.get(0).getMessage(), draft));
+        }
+    }
+
+    /** Other registries accept these flaws, and they constrain no value. */
+    private static void removeHarmlessFlaws(JsonNode schema) {
+        if (schema instanceof ObjectNode object) {
+            object.remove("examples");
+            if (object.path("required").isArray() && object.path("required").isEmpty()) {
+                object.remove("required");
+            }
+            object.forEachEntry((keyword, value) -> {
+                if (Keywords.WITH_SCHEMAS.contains(keyword)) {
+                    Keywords.oneOrMany(value).forEach(MetaSchemas::removeHarmlessFlaws);
+                } else if (Keywords.WITH_NAMED_SCHEMAS.contains(keyword) || Keywords.DEFINITIONS.contains(keyword)) {
+                    value.forEach(MetaSchemas::removeHarmlessFlaws);
+                }
+            });
         }
     }
 

@@ -26,7 +26,23 @@ final class ValueRules {
             new Limit("object", "maxProperties", Optional.empty()),
             new Limit("object", "minProperties", Optional.empty()));
 
+    private static final int MAX_SCALE_DIFFERENCE = 100;
+
     private ValueRules() {}
+
+    static boolean divides(BigDecimal divisor, BigDecimal value) {
+        return divisor.signum() > 0
+                && Math.abs((long) divisor.scale() - value.scale()) <= MAX_SCALE_DIFFERENCE
+                && value.remainder(divisor).signum() == 0;
+    }
+
+    /** Whether {@code wide} has only types and values, and these include all that {@code narrow} accepts. */
+    static boolean isSimpleSubset(JsonNode narrow, JsonNode wide) {
+        return wide.isObject()
+                && Set.of("type", "enum", "const").containsAll(Keywords.constraintsOf(wide))
+                && Keywords.REFERENCES.stream().noneMatch(name -> wide.has(name) || narrow.has(name))
+                && problem(wide, narrow, types(narrow)).isEmpty();
+    }
 
     /** Returns the types that a schema's own keywords allow. With "number", the result also contains "integer". */
     static Set<String> types(JsonNode schema) {

@@ -1,6 +1,8 @@
 package io.thalweg.broker.schema.protobuf;
 
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
 import com.google.protobuf.Descriptors.FileDescriptor;
+import java.util.List;
 import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
@@ -49,6 +51,23 @@ final class BuiltInProtos {
             "confluent/types/decimal.proto", "syntax = 'proto3'; import public 'confluent/type/decimal.proto';");
 
     private BuiltInProtos() {}
+
+    /** Returns the files of Google whose types the fields name in full. */
+    static Stream<String> usedBy(List<DescriptorProto> messages) {
+        return messages.stream()
+                .flatMap(message -> Stream.concat(
+                        message.getFieldList().stream().flatMap(field -> defining(field.getTypeName())),
+                        usedBy(message.getNestedTypeList())));
+    }
+
+    private static Stream<String> defining(String type) {
+        String fullName = type.startsWith(".") ? type.substring(1) : type;
+        String name = type.substring(type.lastIndexOf('.') + 1);
+        return GOOGLE.values().stream()
+                .filter(file -> fullName.equals(file.getPackage() + "." + name))
+                .filter(file -> file.findMessageTypeByName(name) != null || file.findEnumTypeByName(name) != null)
+                .map(FileDescriptor::getName);
+    }
 
     private static String metaOptions() {
         return "syntax = 'proto3'; package confluent; import 'google/protobuf/descriptor.proto';"

@@ -72,7 +72,8 @@ final class ProtoLinker {
         // A file can use the custom options that it defines, so it is built once before they are interpreted.
         makeVisible(FileDescriptor.buildFrom(file.build(), imports));
         visit(file, file.getPackage(), this::interpretOptions);
-        return new LinkedFile(FileDescriptor.buildFrom(file.build(), imports), extensions, explicitMapEntries);
+        return new LinkedFile(
+                FileDescriptor.buildFrom(file.build(), imports), extensions, explicitMapEntries::contains);
     }
 
     /** Returns the full name of a symbol, searching from the innermost scope outwards. */

@@ -16,6 +16,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Predicate;
+import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -27,6 +28,9 @@ final class ProtoOptions {
 
     /** Bounds time, because merging many parts of one option has quadratic cost. */
     private static final int MAX_BYTES = 64 * 1024;
+
+    /** protoc resolves relative names of extensions in a value, but the text format does not. */
+    private static final Pattern STRING_OR_EXTENSION = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|\\[([\\w.]++)]:");
 
     private ProtoOptions() {}
 
@@ -78,7 +82,14 @@ final class ProtoOptions {
             }
             path.add(part.getIsExtension() ? "[" + name + "]" : name);
         }
-        return String.join(" {", path) + ": " + option.getAggregateValue() + "}".repeat(path.size() - 1);
+        String value = STRING_OR_EXTENSION
+                .matcher(option.getAggregateValue())
+                .replaceAll(token -> token.group(1) == null || exists.test(token.group(1))
+                        ? "$0"
+                        : "["
+                                + ProtoLinker.resolve(token.group(1), scope, exists)
+                                        .orElse("$1") + "]:");
+        return String.join(" {", path) + ": " + value + "}".repeat(path.size() - 1);
     }
 
     /** Returns each option as {@code name = value}, ordered by field number. */

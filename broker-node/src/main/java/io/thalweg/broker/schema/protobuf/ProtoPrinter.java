@@ -93,7 +93,7 @@ final class ProtoPrinter {
         close();
     }
 
-    /** A map field declares a nested message too, so the nested messages with lower indexes must precede it. */
+    /** Unless normalized, a map keeps its place among the nested messages. That place changes no message index. */
     private void fieldsAndMessages(Descriptor message) {
         Set<FieldDescriptor> maps = mapFields(message);
         Set<Descriptor> entries =
@@ -101,12 +101,11 @@ final class ProtoPrinter {
         Deque<Descriptor> nested = new ArrayDeque<>(message.getNestedTypes());
         nested.removeIf(entries::contains);
         Set<OneofDescriptor> printed = new HashSet<>();
-        List<FieldDescriptor> fields = message.getFields();
-        for (var field : maps.isEmpty() || nested.isEmpty() ? ordered(fields, FieldDescriptor::getNumber) : fields) {
+        for (var field : ordered(message.getFields(), FieldDescriptor::getNumber)) {
             OneofDescriptor oneof = field.getRealContainingOneof();
             if (maps.contains(field)) {
                 Descriptor entry = field.getMessageType();
-                while (!nested.isEmpty() && nested.getFirst().getIndex() < entry.getIndex()) {
+                while (!normalize && !nested.isEmpty() && nested.getFirst().getIndex() < entry.getIndex()) {
                     message(nested.removeFirst());
                 }
                 field("map<" + type(entry.findFieldByNumber(1)) + ", " + type(entry.findFieldByNumber(2)) + ">", field);
@@ -136,8 +135,7 @@ final class ProtoPrinter {
         for (FieldDescriptor field : message.getFields()) {
             if (field.isMapField() && hasStandardEntry(field)) {
                 Descriptor entry = field.getMessageType();
-                if (entry.getIndex() > lastOrdinary
-                        || !linked.explicitMapEntries().contains(entry.getFullName())) {
+                if (entry.getIndex() > lastOrdinary || !linked.declares(entry)) {
                     maps.add(field);
                 }
             }

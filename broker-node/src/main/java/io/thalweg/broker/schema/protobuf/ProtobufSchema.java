@@ -1,19 +1,17 @@
 package io.thalweg.broker.schema.protobuf;
 
 import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
-import com.google.protobuf.InvalidProtocolBufferException;
 import io.thalweg.broker.schema.format.Deadline;
 import io.thalweg.broker.schema.format.Incompatibility;
 import io.thalweg.broker.schema.format.ParsedSchema;
 import io.thalweg.broker.schema.format.SchemaException;
-import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.regex.Pattern;
 
 /**
  * A Protobuf file, given as text or as a {@code FileDescriptorProto} in base64. Both forms have the same
@@ -22,9 +20,6 @@ import java.util.regex.Pattern;
 public final class ProtobufSchema implements ParsedSchema {
 
     private static final String FILE_NAME = "default";
-
-    /** Matches no valid text, because every declaration has a semicolon or a brace. */
-    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=\n]+");
 
     private final LinkedFile file;
     private final Deadline deadline;
@@ -62,7 +57,22 @@ public final class ProtobufSchema implements ParsedSchema {
 
     @Override
     public String serialized() {
-        return Base64.getEncoder().encodeToString(file.descriptor().toProto().toByteArray());
+        return SerializedForm.write(file);
+    }
+
+    @Override
+    public ParsedSchema forNormalizingWriter() {
+        return file.countsEntries() ? new ProtobufSchema(file.withExplicitEntries(false), deadline) : this;
+    }
+
+    @Override
+    public boolean hadOtherNormalForm() {
+        return file.hasMapBesideMessage();
+    }
+
+    /** Whether message indexes count this message of the file. */
+    public boolean declares(Descriptor message) {
+        return file.declares(message);
     }
 
     public FileDescriptor descriptor() {
@@ -80,7 +90,7 @@ public final class ProtobufSchema implements ParsedSchema {
 
         private final Map<String, String> references;
         private final Deadline deadline;
-        private final Map<String, FileDescriptor> loaded = new HashMap<>();
+        private final Map<String, FileDescriptor> loaded = new HashMap<>(BuiltInProtos.GOOGLE);
         private final Set<String> loading = new HashSet<>();
 
         Loader(Map<String, String> references, Deadline deadline) {
@@ -91,20 +101,26 @@ public final class ProtobufSchema implements ParsedSchema {
         LinkedFile load(String name, String source) {
             deadline.check();
             String text = source;
-            if (BASE64.matcher(source.strip()).matches()) {
+            if (SerializedForm.matches(source)) {
                 // A descriptor is accepted only if the text that is stored for it can be parsed.
-                text = ProtoPrinter.print(link(decode(source).setName(name)), false, deadline);
+                FileDescriptorProto given = SerializedForm.read(source);
+                LinkedFile linked = link(given.toBuilder().clearSourceCodeInfo().setName(name));
+                text = ProtoPrinter.print(
+                        linked.withExplicitEntries(SerializedForm.countsEntries(given)), false, deadline);
             }
-            return link(ProtoReader.read(name, text));
-        }
-
-        private static FileDescriptorProto.Builder decode(String base64) {
+            FileDescriptorProto.Builder parsed = ProtoReader.read(name, text);
             try {
-                return FileDescriptorProto.parseFrom(Base64.getMimeDecoder().decode(base64)).toBuilder()
-                        .clearSourceCodeInfo();
-            } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
-                throw SchemaException.invalid(
-                        "The schema is neither Protobuf text nor a FileDescriptorProto in base64: " + e.getMessage());
+                return link(parsed.clone());
+            } catch (SchemaException e) {
+                // Other registries accept Google's types without their imports.
+                List<String> missing = BuiltInProtos.usedBy(parsed.getMessageTypeList())
+                        .distinct()
+                        .filter(path -> !parsed.getDependencyList().contains(path))
+                        .toList();
+                if (missing.isEmpty() || !loaded.keySet().containsAll(parsed.getDependencyList())) {
+                    throw e;
+                }
+                return link(parsed.addAllDependency(missing));
             }
         }
 
@@ -114,7 +130,7 @@ public final class ProtobufSchema implements ParsedSchema {
         }
 
         private FileDescriptor imported(String name) {
-            FileDescriptor known = loaded.getOrDefault(name, BuiltInProtos.GOOGLE.get(name));
+            FileDescriptor known = loaded.get(name);
             if (known != null) {
                 return known;
             }
@@ -126,7 +142,7 @@ public final class ProtobufSchema implements ParsedSchema {
             if (!loading.add(name)) {
                 throw SchemaException.invalid("The file '" + name + "' imports itself, directly or indirectly.");
             }
-            if (loading.size() > MAX_DEPTH || loaded.size() >= MAX_FILES) {
+            if (loading.size() > MAX_DEPTH || loaded.size() - BuiltInProtos.GOOGLE.size() >= MAX_FILES) {
                 throw SchemaException.invalid(
                         "The imports exceed %d levels or %d files. Merge some files.".formatted(MAX_DEPTH, MAX_FILES));
             }

@@ -174,6 +174,8 @@ final class RegistryPortIT {
             PUT /config/none                | {}                             | 42203 | compatibility
             PUT /config/none                | {'compatibility':'SIDEWAYS'}   | 42203 | BACKWARD
             PUT /config/none                | {'normalize':true}             | 42203 | normalize
+            PUT /config/none                | {'compatibilityPolicy':'LENIENT'} | 42203 | compatibilityPolicy
+            GET /schemas/guids/x            | ""                             | 40403 | GUID
             PUT /mode/none                  | {'mode':'OFF'}                 | 42204 | READONLY
             """)
     void shouldGiveEveryErrorACodeAndAMessage(String line, String body, int code, String words) {
@@ -227,7 +229,7 @@ final class RegistryPortIT {
         assertThat(id(other.send("POST /subjects/reordered?normalize=false", reprinted)))
                 .isEqualTo(id);
 
-        assertThat(register("reordered", reprinted)).isNotEqualTo(id);
+        assertThat(register("reordered", reprinted)).isEqualTo(id);
         assertThat(id(other.send("POST /subjects/reordered", written))).isEqualTo(id);
     }
 
@@ -250,6 +252,67 @@ final class RegistryPortIT {
                 "refund", schema(Base64.getEncoder().encodeToString(file.build().toByteArray()), PROTOBUF, references));
         assertThat(other.send("GET /subjects/refund/versions/1").body())
                 .contains("message Refund", references.replace('\'', '"'));
+    }
+
+    @Test
+    void shouldServeTheMessageIndexesThatEachClientWrites() throws IOException {
+        String explicit = schema("""
+                syntax = 'proto3'; message Event { repeated TagsEntry tags = 1;
+                message TagsEntry { option map_entry = true; string key = 1; string value = 2; } message Credit {} }
+                """, PROTOBUF);
+        int counting = register("indexes", explicit);
+        other.send("POST /subjects/indexes?normalize=true", explicit).fails(40403, "");
+        assertThat(id(other.send("POST /subjects/indexes?normalize=true&deleted=true", explicit)))
+                .isEqualTo(counting);
+        int skipping = id(http.send("POST /subjects/indexes/versions?normalize=true", explicit));
+        byte[] compiled =
+                descriptor(counting).toBuilder().clearSourceCodeInfo().build().toByteArray();
+        String serialized = schema(Base64.getEncoder().encodeToString(compiled), PROTOBUF);
+
+        assertThat(text("/schemas/ids/" + counting)).containsSubsequence("message TagsEntry", "message Credit");
+        assertThat(descriptor(counting).getMessageType(0).getNestedType(1).getName())
+                .isEqualTo("Credit");
+        assertThat(text("/schemas/ids/" + skipping)).doesNotContain("TagsEntry");
+        assertThat(descriptor(skipping).getMessageType(0).getNestedType(0).getName())
+                .isEqualTo("Credit");
+        assertThat(register("indexes", serialized)).isEqualTo(counting);
+        assertThat(id(http.with("User-Agent", "axios/1").send("POST /subjects/indexes/versions", serialized)))
+                .isEqualTo(skipping);
+        register("only-skipping", schema(text("/schemas/ids/" + skipping), PROTOBUF));
+        assertThat(id(other.send("POST /subjects/only-skipping", serialized))).isEqualTo(skipping);
+    }
+
+    private FileDescriptorProto descriptor(int id) throws IOException {
+        return FileDescriptorProto.parseFrom(
+                Base64.getDecoder().decode(text("/schemas/ids/" + id + "?format=serialized")));
+    }
+
+    @Test
+    void shouldServeASchemaByTheGuidThatClientsCompute() {
+        String guid = "23036e04-9f40-034a-ca05-8ec586f6077d";
+        String note = avro("Note", "{'name':'text','type':'string'}");
+        other.send("GET /schemas/guids/" + guid).fails(40403, "GUID");
+        int id = register("guid", note);
+
+        http.with("Confluent-Accept-Unknown-Properties", "true")
+                .send("POST /subjects/guid/versions", note)
+                .is("{'id':" + id + ",'guid':'" + guid + "'}");
+        http.send("DELETE /subjects/guid").ok();
+        assertThat(text("/schemas/guids/" + guid)).isEqualTo(text("/schemas/ids/" + id));
+        http.send("DELETE /subjects/guid?permanent=true").ok();
+        other.send("GET /schemas/guids/" + guid).fails(40403, "GUID");
+    }
+
+    @Test
+    void shouldFindAnImportedSchemaThatItCannotParseAndNotImportADeletedVersion() {
+        String imported = schema("{'minLength':-1}", JSON, "'id':8000", "'version':1");
+        http.send("PUT /mode/flawed", "{'mode':'IMPORT'}").ok();
+        register("flawed", imported);
+
+        assertThat(register("flawed", schema("{'minLength':-1}", JSON))).isEqualTo(8000);
+        other.send("POST /subjects/flawed", schema("{'minLength':-2}", JSON)).fails(42201, "minLength");
+        http.send("DELETE /subjects/flawed").ok();
+        http.send("POST /subjects/flawed/versions", imported).fails(42205, "soft-deleted");
     }
 
     @Test

@@ -18,6 +18,8 @@ import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import org.junit.jupiter.api.Test;
@@ -65,8 +67,15 @@ final class ProtobufSchemaTest {
         String stored = parse(resource("schema/protobuf/" + name + ".proto")).text();
 
         assertThat(parse(base64(expected)).text()).isEqualTo(stored);
+        var entriesLast = expected.toBuilder().setName("default");
+        for (DescriptorProto.Builder message : entriesLast.getMessageTypeBuilderList()) {
+            List<DescriptorProto> nested = message.getNestedTypeList().stream()
+                    .sorted(Comparator.comparing(type -> type.getOptions().getMapEntry()))
+                    .toList();
+            message.clearNestedType().addAllNestedType(nested);
+        }
         assertThat(FileDescriptorProto.parseFrom(decode(parse(stored).serialized())))
-                .isEqualTo(expected.toBuilder().setName("default").build());
+                .isEqualTo(entriesLast.build());
     }
 
     /** Older serializers register these files. Google's jars contain both their sources and protoc's output. */
@@ -125,7 +134,7 @@ final class ProtobufSchemaTest {
                         .getMessageType(1)
                         .getNestedTypeList())
                 .extracting(DescriptorProto::getName)
-                .containsExactly("Line", "LinesBySkuEntry", "Note", "History2ndEntry", "Last");
+                .containsExactly("Line", "Note", "Last", "History2ndEntry", "LinesBySkuEntry");
     }
 
     @Test
@@ -158,6 +167,26 @@ final class ProtobufSchemaTest {
                         .getFields())
                 .extracting(field -> field.getNumber() + " " + field.getName())
                 .containsExactly("1 value", "2 precision", "3 scale");
+    }
+
+    @Test
+    void shouldAddMissingImportsOfGooglesTypes() {
+        String message = "message A { map<string, google.protobuf.Duration> a = 1; }";
+
+        assertThat(parse(PROTO3 + message).text())
+                .isEqualTo(parse(PROTO3 + "import 'google/protobuf/duration.proto';" + message)
+                        .text());
+    }
+
+    @Test
+    void shouldAcceptRelativeNamesAndEmptyListsInAnOption() {
+        assertThat(parse("""
+                package p; import 'google/protobuf/descriptor.proto';
+                message O { repeated int32 own = 1; extensions 5 to 9; }
+                extend O { repeated int32 rep = 5; }
+                extend google.protobuf.MessageOptions { optional O o = 5000; }
+                message A { option (o) = {[rep]: [] own: [1]}; }
+                message B { option (o) = {own: [], [rep]: [2]}; }""").text()).contains("(p.o) = {own: 1}", "(p.o) = {[p.rep]: 2}");
     }
 
     @Test

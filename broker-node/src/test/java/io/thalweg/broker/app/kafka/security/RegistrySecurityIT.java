@@ -95,6 +95,32 @@ final class RegistrySecurityIT {
             TestCluster.soon(() -> assertThat(trail.lines())
                     .anyMatch(line -> line.matches("ann done RegisterSchema .*orders-value.*")));
         }
+        assertOnlyReferencedVersionsAreReadable(admin, basic("ann", token));
+    }
+
+    private static void assertOnlyReferencedVersionsAreReadable(RawHttp admin, RawHttp ann) {
+        String shared = "POST /subjects/common%2Fcolor";
+        String color = RawHttp.schema("{'type':'enum','name':'Color','symbols':['A']}");
+        String unreferenced = color.replace("A", "A\\',\\'B");
+        admin.send(shared + "/versions", color).is("{'id':3}");
+        String guid = admin.with("Confluent-Accept-Unknown-Properties", "true")
+                .send(shared + "/versions", unreferenced)
+                .ok()
+                .get("guid")
+                .stringValue();
+        ann.send(shared, color).fails(40301, "prefix 'common'");
+        admin.send(
+                        "POST /subjects/orders-key/versions",
+                        RawHttp.schema(
+                                "['Color']", "'references':[{'name':'Color','subject':'common/color','version':1}]"))
+                .ok();
+
+        for (String request : List.of(shared, shared + "/versions")) {
+            assertThat(ann.send(request, color).ok().get("id").intValue()).isEqualTo(3);
+            ann.send(request, unreferenced).fails(40301, "ann");
+            ann.send(request, unreferenced.replace("B", "B\\',\\'C")).fails(40301, "ann");
+        }
+        ann.send("GET /schemas/guids/" + guid).fails(40301, "ann");
     }
 
     @Test

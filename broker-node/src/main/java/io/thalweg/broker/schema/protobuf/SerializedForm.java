@@ -1,0 +1,86 @@
+package io.thalweg.broker.schema.protobuf;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.DescriptorProtos.DescriptorProto;
+import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
+import com.google.protobuf.DescriptorProtos.SourceCodeInfo;
+import com.google.protobuf.Descriptors.Descriptor;
+import com.google.protobuf.InvalidProtocolBufferException;
+import io.thalweg.broker.schema.format.SchemaException;
+import java.util.Base64;
+import java.util.Comparator;
+import java.util.List;
+import java.util.regex.Pattern;
+
+/**
+ * A Protobuf file as a {@code FileDescriptorProto} in base64. Unlike a text, a descriptor lists every map entry as a
+ * message, so a comment states whether message indexes count those entries.
+ */
+public final class SerializedForm {
+
+    /** Matches no valid text, because every declaration has a semicolon or a brace. */
+    private static final Pattern BASE64 = Pattern.compile("[A-Za-z0-9+/=\r\n]+");
+
+    private static final SourceCodeInfo.Location COUNTS_ENTRIES = SourceCodeInfo.Location.newBuilder()
+            .addAllSpan(List.of(0, 0, 0))
+            .setLeadingComments("Message indexes count map entries.")
+            .build();
+
+    private SerializedForm() {}
+
+    public static boolean matches(String source) {
+        return BASE64.matcher(source.strip()).matches();
+    }
+
+    /** Adds the comment to a descriptor, without parsing it. Returns any other source unchanged. */
+    public static String countingEntries(String source) {
+        if (!matches(source)) {
+            return source;
+        }
+        try {
+            ByteString comment = withComment(FileDescriptorProto.newBuilder()).toByteString();
+            return encode(
+                    ByteString.copyFrom(Base64.getMimeDecoder().decode(source)).concat(comment));
+        } catch (IllegalArgumentException malformed) {
+            return source;
+        }
+    }
+
+    static boolean countsEntries(FileDescriptorProto file) {
+        return file.getSourceCodeInfo().getLocationList().contains(COUNTS_ENTRIES);
+    }
+
+    static FileDescriptorProto read(String base64) {
+        try {
+            return FileDescriptorProto.parseFrom(Base64.getMimeDecoder().decode(base64));
+        } catch (InvalidProtocolBufferException | IllegalArgumentException e) {
+            throw SchemaException.invalid(
+                    "The schema is neither Protobuf text nor a FileDescriptorProto in base64: " + e.getMessage());
+        }
+    }
+
+    /** Puts the entries of {@code map} fields last, so that each message has the same position as in the text. */
+    static String write(LinkedFile file) {
+        FileDescriptorProto.Builder proto =
+                file.descriptor().toProto().toBuilder().clearMessageType();
+        file.descriptor().getMessageTypes().forEach(message -> proto.addMessageType(inTextOrder(message, file)));
+        return encode((file.countsEntries() ? withComment(proto) : proto.build()).toByteString());
+    }
+
+    private static DescriptorProto inTextOrder(Descriptor message, LinkedFile file) {
+        DescriptorProto.Builder proto = message.toProto().toBuilder().clearNestedType();
+        message.getNestedTypes().stream()
+                .sorted(Comparator.comparing(nested -> !file.declares(nested)))
+                .forEachOrdered(nested -> proto.addNestedType(inTextOrder(nested, file)));
+        return proto.build();
+    }
+
+    private static FileDescriptorProto withComment(FileDescriptorProto.Builder file) {
+        return file.setSourceCodeInfo(SourceCodeInfo.newBuilder().addLocation(COUNTS_ENTRIES))
+                .build();
+    }
+
+    private static String encode(ByteString bytes) {
+        return Base64.getEncoder().encodeToString(bytes.toByteArray());
+    }
+}
