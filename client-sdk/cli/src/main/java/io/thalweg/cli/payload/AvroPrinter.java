@@ -29,10 +29,14 @@ final class AvroPrinter {
     private static final int MAX_VALUES_PER_BYTE = 100;
 
     private static final int MAX_DECIMAL_BYTES = 64;
+    private static final int MAX_PLAIN_SCALE = 200;
     private static final int MAX_JSON_BYTES = 64 << 20;
 
-    private final ByteArrayOutputStream text = new ByteArrayOutputStream();
-    private final JsonGenerator out = ExactJson.MAPPER.createGenerator(text);
+    private static final int MAX_DEPTH = 1_000;
+
+    private ByteArrayOutputStream text = new ByteArrayOutputStream();
+    private JsonGenerator out = ExactJson.MAPPER.createGenerator(text);
+    private int depth;
     private final byte[] data;
     private final BinaryDecoder in;
     private long remainingValues;
@@ -44,12 +48,13 @@ final class AvroPrinter {
     }
 
     String print(Schema schema) throws IOException {
-        try (out) {
+        try {
             if (schema.getType() == Schema.Type.BYTES) {
                 bytes(schema, take(data.length));
             } else {
                 value(schema);
             }
+            out.close();
         } catch (AvroRuntimeException | JacksonException | UnsupportedOperationException e) {
             throw new IOException(e.getMessage(), e);
         }
@@ -60,7 +65,7 @@ final class AvroPrinter {
     }
 
     private void value(Schema schema) throws IOException {
-        if (--remainingValues < 0 || text.size() > MAX_JSON_BYTES) {
+        if (--remainingValues < 0 || text.size() > MAX_JSON_BYTES || ++depth > MAX_DEPTH) {
             throw new IOException("the data has too many values");
         }
         switch (schema.getType()) {
@@ -74,7 +79,7 @@ final class AvroPrinter {
             case BYTES -> bytes(schema, take(in.readLong()));
             case FIXED -> bytes(schema, take(schema.getFixedSize()));
             case ENUM -> out.writeString(at(schema.getEnumSymbols(), in.readEnum()));
-            case UNION -> value(at(schema.getTypes(), in.readIndex()));
+            case UNION -> union(schema, at(schema.getTypes(), in.readIndex()));
             case RECORD -> {
                 out.writeStartObject();
                 for (Schema.Field field : schema.getFields()) {
@@ -99,6 +104,37 @@ final class AvroPrinter {
                 out.writeEndObject();
             }
         }
+        depth--;
+    }
+
+    /** Names the branch only if {@link AvroReader} would select another for the plain value. */
+    private void union(Schema union, Schema branch) throws IOException {
+        if (branch.getType() == Schema.Type.NULL || union.getTypes().size() <= (union.isNullable() ? 2 : 1)) {
+            value(branch);
+            return;
+        }
+        byte[] plain = separately(branch);
+        boolean named = !new AvroReader().implies(union, branch, ExactJson.parse(plain));
+        if (named) {
+            out.writeStartObject().writeName(branch.getFullName());
+        }
+        out.writeRawValue(new String(plain, UTF_8));
+        if (named) {
+            out.writeEndObject();
+        }
+    }
+
+    private byte[] separately(Schema schema) throws IOException {
+        ByteArrayOutputStream outerText = text;
+        JsonGenerator outer = out;
+        text = new ByteArrayOutputStream();
+        out = ExactJson.MAPPER.createGenerator(text);
+        value(schema);
+        out.close();
+        byte[] printed = text.toByteArray();
+        text = outerText;
+        out = outer;
+        return printed;
     }
 
     private void integer(Schema schema, long value) {
@@ -125,7 +161,8 @@ final class AvroPrinter {
         } else if (bytes.length > MAX_DECIMAL_BYTES) {
             throw new IOException("a decimal has more than " + MAX_DECIMAL_BYTES + " bytes");
         } else {
-            out.writeNumber(new BigDecimal(new BigInteger(bytes), decimal.getScale()));
+            var value = new BigDecimal(new BigInteger(bytes), decimal.getScale());
+            out.writeNumber(value.scale() <= MAX_PLAIN_SCALE ? value.toPlainString() : value.toString());
         }
     }
 

@@ -5,7 +5,9 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 import java.nio.ByteBuffer;
 import java.nio.charset.CharacterCodingException;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.StreamReadFeature;
+import tools.jackson.core.util.JsonParserDelegate;
 import tools.jackson.databind.DeserializationFeature;
 import tools.jackson.databind.JsonNode;
 import tools.jackson.databind.json.JsonMapper;
@@ -17,12 +19,24 @@ public final class ExactJson {
             .enable(StreamReadFeature.STRICT_DUPLICATE_DETECTION)
             .build();
 
+    /** Makes Jackson read a negative zero as a double, because a {@code BigDecimal} would lose the sign. */
+    private static final class SignedZeros extends JsonParserDelegate {
+        SignedZeros(JsonParser parser) {
+            super(parser);
+        }
+
+        @Override
+        public boolean isNaN() {
+            return getString().equals("-0.0");
+        }
+    }
+
     private ExactJson() {}
 
     /** Throws {@link IllegalArgumentException} unless the bytes are one JSON document. */
     public static JsonNode parse(byte[] json) {
-        try {
-            return MAPPER.readValue(text(json), JsonNode.class);
+        try (JsonParser parser = new SignedZeros(MAPPER.createParser(text(json)))) {
+            return MAPPER.readValue(parser, JsonNode.class);
         } catch (JacksonException e) {
             throw new IllegalArgumentException(
                     "it is not JSON: " + e.getOriginalMessage().replaceFirst("(?s)\\s*\\(start marker.*", ""), e);

@@ -26,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.function.Consumer;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
@@ -42,7 +43,7 @@ public final class PayloadCodec {
 
     /** Converts the data after the id. */
     interface Body {
-        String read(byte[] data) throws IOException;
+        String read(byte[] data, Consumer<String> ambiguities) throws IOException;
 
         void write(JsonNode json, OutputStream out) throws IOException;
 
@@ -59,7 +60,7 @@ public final class PayloadCodec {
         }
 
         @Override
-        public String read(byte[] data) {
+        public String read(byte[] data, Consumer<String> ambiguities) {
             return ExactJson.parse(data).toString();
         }
 
@@ -90,7 +91,7 @@ public final class PayloadCodec {
         id = resolved.id();
         body = switch (type) {
             case AVRO -> new AvroBody(((AvroSchema) parse(resolved)).schema());
-            case PROTOBUF -> new ProtobufBody(((ProtobufSchema) parse(resolved)).descriptor(), message);
+            case PROTOBUF -> new ProtobufBody((ProtobufSchema) parse(resolved), message);
             case JSON -> new JsonBody(resolved);
         };
     }
@@ -129,10 +130,10 @@ public final class PayloadCodec {
         return body.recordNames();
     }
 
-    /** Returns JSON on one line. */
-    String decode(byte[] bytes) {
+    /** Returns JSON on one line, and reports if the data has a second meaning. */
+    String decode(byte[] bytes, Consumer<String> ambiguities) {
         try {
-            return body.read(Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length));
+            return body.read(Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length), ambiguities);
         } catch (IOException e) {
             throw new IllegalArgumentException(Objects.toString(e.getMessage(), "the data ends inside a field"), e);
         }

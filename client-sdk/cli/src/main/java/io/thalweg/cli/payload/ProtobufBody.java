@@ -2,24 +2,37 @@ package io.thalweg.cli.payload;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.BytesValue;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
+import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UninitializedMessageException;
 import com.google.protobuf.util.JsonFormat;
+import io.thalweg.broker.schema.protobuf.ProtobufSchema;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.function.Consumer;
+import java.util.function.Function;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.databind.JsonNode;
 
 /** Protobuf data in its standard JSON form, with the field names of the schema. Message indexes precede the data. */
 final class ProtobufBody implements PayloadCodec.Body {
+    private static final Pattern STRING_OR_NEGATIVE_ZERO = Pattern.compile("\"(?:[^\"\\\\]++|\\\\.)*+\"|-0\\.0(?!\\d)");
+
+    private final ProtobufSchema schema;
     private final FileDescriptor file;
+    private final JsonFormat.TypeRegistry types;
     private final @Nullable Descriptor written;
     private final JsonFormat.Printer printer;
     private final JsonFormat.Parser parser;
@@ -39,8 +52,9 @@ final class ProtobufBody implements PayloadCodec.Body {
         }
     }
 
-    ProtobufBody(FileDescriptor file, @Nullable String message) {
-        this.file = file;
+    ProtobufBody(ProtobufSchema schema, @Nullable String message) {
+        this.schema = schema;
+        file = schema.descriptor();
         written = withNested(file.getMessageTypes())
                 .filter(type -> message == null
                         || type.getFullName().equals(message)
@@ -53,8 +67,10 @@ final class ProtobufBody implements PayloadCodec.Body {
                             .map(Descriptor::getFullName)
                             .toList());
         }
-        var types =
-                JsonFormat.TypeRegistry.newBuilder().add(file.getMessageTypes()).build();
+        types = JsonFormat.TypeRegistry.newBuilder()
+                .add(file.getMessageTypes())
+                .add(BytesValue.getDescriptor())
+                .build();
         parser = JsonFormat.parser().usingTypeRegistry(types);
         printer = JsonFormat.printer()
                 .usingTypeRegistry(types)
@@ -64,11 +80,14 @@ final class ProtobufBody implements PayloadCodec.Body {
     }
 
     private static Stream<Descriptor> withNested(List<Descriptor> types) {
-        return types.stream().flatMap(type -> Stream.concat(Stream.of(type), withNested(nested(type))));
+        return types.stream().flatMap(type -> Stream.concat(Stream.of(type), withNested(withoutEntries(type))));
     }
 
-    /** Indexes count only declared messages, and not the entry types of maps. */
-    private static List<Descriptor> nested(Descriptor type) {
+    private List<Descriptor> declared(Descriptor type) {
+        return type.getNestedTypes().stream().filter(schema::declares).toList();
+    }
+
+    private static List<Descriptor> withoutEntries(Descriptor type) {
         return type.getNestedTypes().stream()
                 .filter(each -> !each.getOptions().getMapEntry())
                 .toList();
@@ -80,16 +99,23 @@ final class ProtobufBody implements PayloadCodec.Body {
     }
 
     @Override
-    public String read(byte[] data) throws IOException {
+    public String read(byte[] data, Consumer<String> ambiguities) throws IOException {
+        DynamicMessage message = parse(data, ambiguities);
+        String json;
+        try {
+            json = printer.print(message);
+        } catch (InvalidProtocolBufferException e) {
+            json = printer.print(UnknownAnys.wrap(message, types));
+        }
         // The printer escapes characters such as < and =, which a search of the output would miss.
-        return ExactJson.parse(printer.print(parse(data)).getBytes(UTF_8)).toString();
+        return ExactJson.parse(json.getBytes(UTF_8)).toString();
     }
 
-    private DynamicMessage parse(byte[] data) throws IOException {
+    private DynamicMessage parse(byte[] data, Consumer<String> ambiguities) throws IOException {
         List<IOException> failures = new ArrayList<>();
         for (IndexEncoding encoding : IndexEncoding.values()) {
             try {
-                return parse(CodedInputStream.newInstance(data), encoding);
+                return parse(data, encoding, ambiguities);
             } catch (IOException e) {
                 failures.add(e);
             }
@@ -97,12 +123,50 @@ final class ProtobufBody implements PayloadCodec.Body {
         throw failures.get(0);
     }
 
-    private DynamicMessage parse(CodedInputStream in, IndexEncoding encoding) throws IOException {
+    /** With 0.4.0, some writers skipped map entries although the schema declares them. The data may tell which. */
+    private DynamicMessage parse(byte[] data, IndexEncoding encoding, Consumer<String> ambiguities) throws IOException {
+        Map<Descriptor, DynamicMessage> readings = new LinkedHashMap<>();
+        IOException failure = null;
+        for (var nested :
+                List.<Function<Descriptor, List<Descriptor>>>of(this::declared, ProtobufBody::withoutEntries)) {
+            try {
+                CodedInputStream in = CodedInputStream.newInstance(data);
+                Descriptor type = typeAt(in, encoding, nested);
+                if (!type.getOptions().getMapEntry() && !readings.containsKey(type)) {
+                    readings.put(type, message(in, type));
+                }
+            } catch (IOException e) {
+                failure = failure == null ? e : failure;
+            }
+        }
+        if (readings.isEmpty()) {
+            throw Objects.requireNonNull(failure);
+        }
+        List<DynamicMessage> exact = readings.values().stream()
+                .filter(message -> message.getUnknownFields().getSerializedSize() == 0)
+                .toList();
+        List<DynamicMessage> best = exact.isEmpty() ? List.copyOf(readings.values()) : exact;
+        if (best.size() > 1) {
+            ambiguities.accept("data that is printed as "
+                    + best.get(0).getDescriptorForType().getFullName() + " is ambiguous: it is "
+                    + best.get(1).getDescriptorForType().getFullName()
+                    + " if `produce` or a normalizing serializer wrote it with Thalweg 0.4.0");
+        }
+        return best.get(0);
+    }
+
+    private Descriptor typeAt(
+            CodedInputStream in, IndexEncoding encoding, Function<Descriptor, List<Descriptor>> nested)
+            throws IOException {
         int count = encoding.read(in);
         Descriptor type = at(file.getMessageTypes(), count > 0 ? encoding.read(in) : count);
         for (int level = 1; level < count; level++) {
-            type = at(nested(type), encoding.read(in));
+            type = at(nested.apply(type), encoding.read(in));
         }
+        return type;
+    }
+
+    private static DynamicMessage message(CodedInputStream in, Descriptor type) throws IOException {
         DynamicMessage message = DynamicMessage.parseFrom(type, in);
         in.checkLastTagWas(0);
         if (message.getAllFields().isEmpty() && message.getSerializedSize() > 0) {
@@ -125,8 +189,13 @@ final class ProtobufBody implements PayloadCodec.Body {
         }
         DynamicMessage.Builder message = DynamicMessage.newBuilder(written);
         try {
-            parser.merge(json.toString(), message);
-            byte[] data = message.build().toByteArray();
+            // The parser drops the sign of a zero, but keeps that of a number that underflows.
+            String text = STRING_OR_NEGATIVE_ZERO
+                    .matcher(json.toString())
+                    .replaceAll(token -> token.group().startsWith("-") ? "-1e-400" : "$0");
+            parser.merge(text, message);
+            byte[] data = (UnknownAnys.mayOccurIn(text) ? UnknownAnys.unwrap(message.build()) : message.build())
+                    .toByteArray();
             writeIndexes(written, out);
             out.write(data);
         } catch (UninitializedMessageException e) {
@@ -134,11 +203,11 @@ final class ProtobufBody implements PayloadCodec.Body {
         }
     }
 
-    private static void writeIndexes(Descriptor message, OutputStream out) throws IOException {
+    private void writeIndexes(Descriptor message, OutputStream out) throws IOException {
         List<Integer> numbers = new ArrayList<>();
         for (Descriptor type = message; type != null; type = type.getContainingType()) {
             Descriptor parent = type.getContainingType();
-            numbers.add(0, parent == null ? type.getIndex() : nested(parent).indexOf(type));
+            numbers.add(0, parent == null ? type.getIndex() : declared(parent).indexOf(type));
         }
         // The first message is a single zero, without a count.
         if (!numbers.equals(List.of(0))) {

@@ -90,7 +90,7 @@ public final class SchemaLookup {
         var use = new Use(id, topics.get());
         try {
             PayloadCodec codec = codecs.containsKey(use) ? codecs.get(use) : fetch(use, bytes.length);
-            return codec == null ? null : codec.decode(bytes);
+            return codec == null ? null : codec.decode(bytes, text -> note(text, "with schema " + id + ", " + text));
         } catch (IllegalArgumentException e) {
             note("mismatch", "data that starts with schema id " + id + " cannot be decoded: " + e.getMessage());
             return null;

@@ -16,7 +16,7 @@ final class PayloadCodecFuzzTest implements FuzzRules {
     public void feed(byte[] input) {
         for (PayloadCodec codec : List.of(avro, protobuf, json)) {
             try {
-                assertThat(codec.decode(PayloadCodec.idOf(input) == 0 ? codec.encode(input) : input))
+                assertThat(codec.decode(PayloadCodec.idOf(input) == 0 ? codec.encode(input) : input, note -> {}))
                         .isNotEmpty()
                         .doesNotContain("\n");
             } catch (IllegalArgumentException e) {

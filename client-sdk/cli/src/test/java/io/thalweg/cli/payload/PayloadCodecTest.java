@@ -10,6 +10,7 @@ import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.schema.SchemaVersion;
 import java.io.IOException;
+import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
 import org.apache.avro.Schema;
@@ -17,7 +18,9 @@ import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
 import org.apache.avro.io.DecoderFactory;
 import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.api.Assertions;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -58,7 +61,7 @@ final class PayloadCodecTest {
                 .read(null, DecoderFactory.get().binaryDecoder(bytes, 5, bytes.length - 5, null));
         assertThat(List.of(read.get("id"), read.get("day"), read.get("at")))
                 .containsExactly(9007199254740993L, 20455, -1L);
-        assertThat(codec.decode(bytes)).isEqualTo(ORDER);
+        assertThat(codec.decode(bytes, Assertions::fail)).isEqualTo(ORDER);
         String wrappedAndDefault =
                 ORDER.replace("\"größer\"", "{\"string\":\"größer\"}").replace("\"state\":\"PAID\",", "");
         assertThat(codec.encode(wrappedAndDefault.getBytes(UTF_8))).isEqualTo(bytes);
@@ -113,6 +116,65 @@ final class PayloadCodecTest {
     }
 
     @Test
+    void shouldCountDeclaredMapEntriesAndReportRecordsThatMayHaveSkippedThem() {
+        PayloadCodec codec = codec(SchemaType.PROTOBUF, """
+                syntax = "proto3";
+                message E { repeated MEntry m = 1;
+                  message MEntry { option map_entry = true; string key = 1; string value = 2; }
+                  message Credit { int32 credit = 1; } message Debit { int32 debit = 1; }
+                  message Note { string note = 1; } }""", "E.Credit");
+        List<String> notes = new ArrayList<>();
+
+        assertThat(encode(codec, "{\"credit\":5}")).isEqualTo("0400020805");
+        assertThat(codec.decode(codec.encode("{\"credit\":5}".getBytes(UTF_8)), notes::add))
+                .isEqualTo("{\"credit\":5}");
+        assertThat(notes).singleElement().asString().contains("E.Credit is ambiguous: it is E.Debit");
+        assertThat(List.of("0400040805", "0400000805", "0400040a0161"))
+                .map(hex -> decode(codec, hex))
+                .containsExactly("{\"debit\":5}", "{\"credit\":5}", "{\"note\":\"a\"}");
+    }
+
+    @ParameterizedTest
+    @CsvSource(delimiter = '|', quoteCharacter = '`', textBlock = """
+            ["double","long"]                   | 9007199254740993 | 9007199254740993
+            ["int","long"]                      | {"long":5}       | {"long":5}
+            ["int","long"]                      | {"int":5}        | 5
+            ["bytes","string"]                  | "text"           | "text"
+            ["bytes","string"]                  | {"bytes":"text"} | {"bytes":"text"}
+            ["long",{"type":"map","values":"long"}] | {"long":5}   | {"long":5}
+            "long"                              | 1200.0           | 1200
+            {"type":"long","logicalType":"local-timestamp-millis"} | "1970-01-01T00:00:01" | 1000
+            {"type":"bytes","logicalType":"decimal","precision":9,"scale":8} | "0" | 0.00000000
+            """)
+    void shouldKeepAvroValuesAndNameOnlyAmbiguousBranches(String schema, String input, String printed) {
+        PayloadCodec codec = codec(SchemaType.AVRO, schema, null);
+
+        assertThat(decode(codec, encode(codec, input))).isEqualTo(printed);
+    }
+
+    @Test
+    void shouldRejectTextThatAvroWouldChange() {
+        PayloadCodec uuid = codec(SchemaType.AVRO, "{\"type\":\"string\",\"logicalType\":\"uuid\"}", null);
+
+        assertThatThrownBy(() -> encode(uuid, "\"11111111-2222-4333-8444-55555555555\""))
+                .hasMessageContaining("8-4-4-4-12");
+        assertThatThrownBy(() -> encode(codec(SchemaType.AVRO, "\"string\"", null), "\"\\ud800\""))
+                .hasMessageContaining("surrogate");
+    }
+
+    @Test
+    @Timeout(value = 60, threadMode = Timeout.ThreadMode.SEPARATE_THREAD)
+    void shouldNotTryEveryCombinationOfNestedUnions() {
+        PayloadCodec codec = codec(SchemaType.AVRO, """
+                {"type":"record","name":"A","fields":[{"name":"n","type":["A",
+                  {"type":"record","name":"B","fields":[{"name":"n","type":["A","B"]}]}]}]}""", null);
+
+        assertThatThrownBy(() -> encode(codec, "{\"n\":".repeat(60) + 1 + "}".repeat(60)))
+                .hasMessageContaining("A or B");
+        assertThatThrownBy(() -> decode(codec, "02".repeat(100_000))).isInstanceOf(IllegalArgumentException.class);
+    }
+
+    @Test
     void shouldValidateJsonByItsDraftAndWithRelativeReferences() {
         var positive = new SchemaDefinition(SchemaType.JSON, "{\"$schema\":\"urn:own\",\"minimum\":1}");
         var pair = new SchemaDefinition(SchemaType.JSON, """
@@ -132,6 +194,6 @@ final class PayloadCodecTest {
     }
 
     private static String decode(PayloadCodec codec, String hex) {
-        return codec.decode(HexFormat.of().parseHex("0000000007" + hex));
+        return codec.decode(HexFormat.of().parseHex("0000000007" + hex), Assertions::fail);
     }
 }
