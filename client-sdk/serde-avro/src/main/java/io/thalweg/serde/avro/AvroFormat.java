@@ -13,6 +13,7 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
@@ -22,6 +23,7 @@ import org.apache.avro.Schema;
 import org.apache.avro.SchemaNormalization;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.IndexedRecord;
+import org.apache.avro.io.BinaryData;
 import org.apache.avro.io.DatumReader;
 import org.apache.avro.io.DecoderFactory;
 import org.apache.avro.message.RawMessageEncoder;
@@ -29,6 +31,7 @@ import org.apache.avro.message.RawMessageEncoder;
 /** Avro's binary encoding after a schema id. */
 final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
     private static final int INITIAL_BYTES = 128;
+    private static final int MAX_VARINT_BYTES = 5;
 
     private final AvroSerde<T> plain;
     private final GenericData model;
@@ -103,6 +106,24 @@ final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
             }
             return bytes.toByteArray();
         };
+    }
+
+    /** The registered schema, or a branch of it, must have the same encoding as this one. */
+    @Override
+    public Serializer<T> writer(byte[] header, ResolvedSchema registered) {
+        Schema root = parse(registered);
+        List<Schema> types = root.isUnion() ? root.getTypes() : List.of(root);
+        int branch = types.stream()
+                .map(SchemaNormalization::toParsingForm)
+                .toList()
+                .indexOf(SchemaNormalization.toParsingForm(schema));
+        if (branch < 0) {
+            throw new IllegalArgumentException("it has no record " + schema.getFullName() + " with the same fields");
+        }
+        LogicalTypeCheck.require(types.get(branch), schema);
+        byte[] prefix = Arrays.copyOf(header, header.length + MAX_VARINT_BYTES);
+        int indexBytes = root.isUnion() ? BinaryData.encodeInt(branch, prefix, header.length) : 0;
+        return writer(Arrays.copyOf(prefix, header.length + indexBytes));
     }
 
     @Override

@@ -10,6 +10,7 @@ import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.testing.FakeSchemas;
 import java.nio.ByteBuffer;
+import java.util.List;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.generic.GenericRecordBuilder;
@@ -47,6 +48,21 @@ final class AvroRegistryTest {
         assertThat(older).containsExactly(0, 0, 0, 0, 1, 6, 'a', 'd', 'a');
         assertThat(read(V2, older)).isEqualTo(ada(V2));
         assertThat(read(V1, newer)).isEqualTo(ada(V1));
+    }
+
+    @Test
+    void shouldWriteABranchOfTheLatestVersion() {
+        registry.register("role", new SchemaDefinition(SchemaType.AVRO, V1.toString()))
+                .join();
+        var references = List.of(new SchemaReference("Employee", "role", 1));
+        registry.register("staff-value", new SchemaDefinition(SchemaType.AVRO, "[\"int\",\"Employee\"]", references))
+                .join();
+
+        byte[] value = serde(V1).useLatestVersion().serialize("staff", ada(V1));
+
+        assertThat(value).containsExactly(0, 0, 0, 0, 2, 2, 6, 'a', 'd', 'a');
+        assertThat(read(V2, value)).isEqualTo(ada(V2));
+        assertThatThrownBy(() -> serde(V2).useLatestVersion().preload("staff")).hasMessageContaining("same fields");
     }
 
     @Test

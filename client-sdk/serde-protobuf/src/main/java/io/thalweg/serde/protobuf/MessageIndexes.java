@@ -12,10 +12,11 @@ import java.util.List;
  * message is the single byte 0. Old Python clients write plain varints, and the KafkaJS client writes no indexes.
  */
 final class MessageIndexes {
-    static final int ABSENT = -1;
 
     /** Field numbers start at 1, so no message starts with a lower byte. */
     private static final int MIN_TAG = 8;
+
+    private static final List<Integer> FIRST = List.of(0);
 
     private MessageIndexes() {}
 
@@ -33,7 +34,7 @@ final class MessageIndexes {
                 pathOf(message).stream().map(MessageIndexes::indexOf).toList();
         var out = new ByteArrayOutputStream();
         out.writeBytes(header);
-        if (indexes.equals(List.of(0))) {
+        if (indexes.equals(FIRST)) {
             out.write(0);
         } else {
             writeZigzag(out, indexes.size());
@@ -62,42 +63,44 @@ final class MessageIndexes {
     }
 
     /**
-     * Skips the indexes, and returns the first, or {@link #ABSENT}.
+     * Skips the indexes, and returns them; empty if the value has none.
      *
      * @param messages the number of top-level messages in the writer's file
      * @param depth the nesting level of the reader's message, which tells a high count from a tag
      */
-    static int read(ByteBuffer data, int messages, int depth) {
+    static List<Integer> read(ByteBuffer data, int messages, int depth) {
         if (!data.hasRemaining()) {
-            return ABSENT;
+            return List.of();
         }
         int start = data.position();
         int first = data.get(start) & 0xff;
         if (first == 0) {
             data.position(start + 1);
-            return 0;
+            return FIRST;
         }
         if (first >= MIN_TAG && first != 2 * depth) {
-            return ABSENT;
+            return List.of();
         }
-        int index = tryRead(data, true, messages);
-        if (index == ABSENT) {
-            index = tryRead(data.position(start), false, messages);
+        List<Integer> indexes = tryRead(data, true, messages);
+        if (indexes.isEmpty()) {
+            indexes = tryRead(data.position(start), false, messages);
         }
-        if (index == ABSENT) {
+        if (indexes.isEmpty()) {
             throw new IllegalArgumentException("the value has invalid message indexes");
         }
-        return index;
+        return indexes;
     }
 
-    private static int tryRead(ByteBuffer data, boolean zigzag, int messages) {
-        int count = readNumber(data, zigzag);
-        int first = readNumber(data, zigzag);
-        boolean valid = count > 0 && first >= 0 && first < messages;
-        for (int level = 1; valid && level < count; level++) {
-            valid = readNumber(data, zigzag) >= 0;
+    private static List<Integer> tryRead(ByteBuffer data, boolean zigzag, int messages) {
+        List<Integer> indexes = new ArrayList<>();
+        for (int left = readNumber(data, zigzag); left > 0; left--) {
+            int index = readNumber(data, zigzag);
+            if (index < 0 || (indexes.isEmpty() && index >= messages)) {
+                return List.of();
+            }
+            indexes.add(index);
         }
-        return valid && (!data.hasRemaining() || (data.get(data.position()) & 0xff) >= MIN_TAG) ? first : ABSENT;
+        return !data.hasRemaining() || (data.get(data.position()) & 0xff) >= MIN_TAG ? indexes : List.of();
     }
 
     /** Returns a negative number if the varint is negative, truncated, or too long for an index. */

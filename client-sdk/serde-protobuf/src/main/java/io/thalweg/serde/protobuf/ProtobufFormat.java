@@ -1,8 +1,6 @@
 package io.thalweg.serde.protobuf;
 
 import com.google.protobuf.CodedOutputStream;
-import com.google.protobuf.DescriptorProtos.DescriptorProto;
-import com.google.protobuf.DescriptorProtos.FileDescriptorProto;
 import com.google.protobuf.Descriptors.Descriptor;
 import com.google.protobuf.Descriptors.FileDescriptor;
 import com.google.protobuf.DynamicMessage;
@@ -81,7 +79,10 @@ final class ProtobufFormat<T extends MessageLite> implements SchemaFormat<T> {
             }
             references.add(new SchemaReference(path, path, version));
         }
-        String text = Base64.getEncoder().encodeToString(file.toProto().toByteArray());
+        // A descriptor from the registry can state that indexes count map entries, which this serde skips.
+        String text = Base64.getEncoder()
+                .encodeToString(
+                        file.toProto().toBuilder().clearSourceCodeInfo().build().toByteArray());
         return new SchemaDefinition(SchemaType.PROTOBUF, text, references);
     }
 
@@ -106,31 +107,12 @@ final class ProtobufFormat<T extends MessageLite> implements SchemaFormat<T> {
         };
     }
 
-    /** A renamed message is readable. Another message of a file that also has the reader's message is not. */
     @Override
     public Deserializer<T> reader(ResolvedSchema writer) {
-        List<String> names = topLevelNames(writer);
-        List<Descriptor> path = MessageIndexes.pathOf(message);
-        int expected = names.indexOf(path.get(0).getName());
-        int depth = path.size();
+        var check = new MessageCheck(writer, message);
         return (topic, data) -> {
-            int index = MessageIndexes.read(data, names.size(), depth);
-            if (index != expected && index != MessageIndexes.ABSENT && expected >= 0) {
-                throw new IllegalArgumentException("the value belongs to message " + names.get(index) + " of schema "
-                        + writer.id() + ", but this serde reads " + message.getFullName());
-            }
+            check.skipIndexes(data);
             return plain.deserialize(topic, data);
         };
-    }
-
-    private static List<String> topLevelNames(ResolvedSchema writer) {
-        try {
-            byte[] file = Base64.getDecoder().decode(writer.schema().text());
-            return FileDescriptorProto.parseFrom(file).getMessageTypeList().stream()
-                    .map(DescriptorProto::getName)
-                    .toList();
-        } catch (IOException e) {
-            throw new UncheckedIOException(e.getMessage(), e);
-        }
     }
 }

@@ -17,9 +17,10 @@ final class MessageIndexesFuzzTest implements FuzzRules {
     public void feed(byte[] input) {
         ByteBuffer data = ByteBuffer.wrap(input);
         try {
-            int index = MessageIndexes.read(data, 100, 4);
-            assertThat(index).isBetween(MessageIndexes.ABSENT, 99);
-            assertThat(data.position() == 0).isEqualTo(index == MessageIndexes.ABSENT);
+            List<Integer> indexes = MessageIndexes.read(data, 100, 4);
+            assertThat(indexes).allMatch(index -> index >= 0);
+            assertThat(indexes.stream().limit(1)).allMatch(index -> index < 100);
+            assertThat(data.position() == 0).isEqualTo(indexes.isEmpty());
         } catch (IllegalArgumentException e) {
             assertThat(e).hasMessageContaining("invalid message indexes");
         }

@@ -10,9 +10,12 @@ import com.google.protobuf.DynamicMessage;
 import com.google.protobuf.StringValue;
 import com.google.protobuf.TextFormat;
 import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaDefinition;
 import io.thalweg.client.api.schema.SchemaReference;
+import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.testing.FakeSchemas;
 import java.nio.ByteBuffer;
+import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -72,6 +75,54 @@ final class ProtobufRegistryTest {
         assertThat(serde.deserialize("orders", hex("0000000003 020001"))).isEqualTo(line);
         assertThat(registry.resolve(3).join().schema().references())
                 .containsExactly(new SchemaReference("common/money.proto", "common/money.proto", 1));
+    }
+
+    @Test
+    void shouldRejectANestedSiblingHoweverTheSchemaCountsMapEntries() throws Exception {
+        String text = """
+                name: 'e.proto' message_type { name: 'E' nested_type { name: 'MEntry' options { map_entry: true } }
+                  nested_type { name: 'Credit' field { name: 'a' number: 1 type: TYPE_INT32 } }
+                  nested_type { name: 'Debit' field { name: 'b' number: 1 type: TYPE_INT32 }
+                    field { name: 'c' number: 2 type: TYPE_INT32 } } }
+                """;
+        var debits = nested(text, "Debit").preload("skipping");
+        var credits = nested(text, "Credit");
+        var counting =
+                file(text + "source_code_info { location { leading_comments: 'Message indexes count map entries.' } }");
+        registry.register(
+                        "counting",
+                        new SchemaDefinition(
+                                SchemaType.PROTOBUF,
+                                Base64.getEncoder()
+                                        .encodeToString(counting.toProto().toByteArray())))
+                .join();
+
+        for (String debit : List.of("02 040002 0805", "03 040004 0805", "03 040002 1005")) {
+            assertThat(debits.deserialize("t", hex("00000000" + debit)).getAllFields())
+                    .containsValue(5);
+            assertThatThrownBy(() -> credits.deserialize("t", hex("00000000" + debit)))
+                    .hasMessageContaining("belongs to message E.Debit");
+        }
+        for (String credit : List.of("02 040000 0805", "03 040002 0805", "03 040000 0805")) {
+            assertThat(credits.deserialize("t", hex("00000000" + credit)).getAllFields())
+                    .containsValue(5);
+            assertThatThrownBy(() -> debits.deserialize("t", hex("00000000" + credit)))
+                    .hasMessageContaining("belongs to message E.Credit");
+        }
+        assertThatThrownBy(() -> debits.deserialize("t", hex("0000000003 040002 0805")))
+                .hasMessageContaining("ambiguous");
+
+        var renamed = nested(text.replace("Debit", "Charge"), "Charge");
+        assertThat(renamed.deserialize("t", hex("0000000002 040002 0805")).getAllFields())
+                .containsValue(5);
+        assertThatThrownBy(() -> renamed.deserialize("t", hex("0000000002 040000 0805")))
+                .hasMessageContaining("E.Credit");
+    }
+
+    private RegistrySerde<DynamicMessage> nested(String text, String name) throws Exception {
+        var type = file(text).getMessageTypes().get(0).findNestedTypeByName(name);
+        return ProtobufSerde.of(DynamicMessage.getDefaultInstance(type).getParserForType())
+                .registry(registry);
     }
 
     private static FileDescriptor file(String text, FileDescriptor... imports) throws Exception {

@@ -29,6 +29,11 @@ record JsonFormat<T>(Serde<T> plain, SchemaDefinition schema) implements SchemaF
     }
 
     @Override
+    public Serializer<T> writer(byte[] header, ResolvedSchema registered) {
+        return writer(header);
+    }
+
+    @Override
     public Deserializer<T> reader(ResolvedSchema writer) {
         return plain;
     }

@@ -38,6 +38,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     private final boolean keys;
     private final @Nullable UnaryOperator<String> naming;
     private final boolean autoRegister;
+    private final boolean useLatest;
     private final Map<String, Serializer<T>> writers = new ConcurrentHashMap<>();
     private final Map<Integer, Deserializer<T>> readers = new ConcurrentHashMap<>();
     private final Map<String, Deserializer<T>> plainReaders = new ConcurrentHashMap<>();
@@ -55,28 +56,30 @@ public final class RegistrySerde<T> implements Serde<T> {
             SchemaFormat<T> format,
             boolean keys,
             @Nullable UnaryOperator<String> naming,
-            boolean autoRegister) {
+            boolean autoRegister,
+            boolean useLatest) {
         this.registry = Objects.requireNonNull(registry, "the registry must not be null");
         this.format = format;
         this.keys = keys;
         this.naming = naming;
         this.autoRegister = autoRegister;
+        this.useLatest = useLatest;
     }
 
     /** Creates a serde for a format. Applications call the method {@code registry} of a serde instead. */
     public static <T> RegistrySerde<T> of(SchemaRegistry registry, SchemaFormat<T> format) {
-        return new RegistrySerde<>(registry, format, false, null, true);
+        return new RegistrySerde<>(registry, format, false, null, true, false);
     }
 
     /** Returns a serde whose default subject is {@code TOPIC-key} instead of {@code TOPIC-value}. */
     public RegistrySerde<T> forKeys() {
-        return keys ? this : new RegistrySerde<>(registry, format, true, naming, autoRegister);
+        return keys ? this : new RegistrySerde<>(registry, format, true, naming, autoRegister, useLatest);
     }
 
     /** Returns a serde that derives its subject from the topic with this function. */
     public RegistrySerde<T> subject(UnaryOperator<String> ofTopic) {
         Objects.requireNonNull(ofTopic, "the function must not be null");
-        return new RegistrySerde<>(registry, format, keys, ofTopic, autoRegister);
+        return new RegistrySerde<>(registry, format, keys, ofTopic, autoRegister, useLatest);
     }
 
     /**
@@ -84,7 +87,15 @@ public final class RegistrySerde<T> implements Serde<T> {
      * unless the subject has it.
      */
     public RegistrySerde<T> autoRegister(boolean enabled) {
-        return new RegistrySerde<>(registry, format, keys, naming, enabled);
+        return new RegistrySerde<>(registry, format, keys, naming, enabled, useLatest);
+    }
+
+    /**
+     * Returns a serde that registers nothing, and writes with the version that is the latest at its first send to a
+     * topic. That version can be a union of several record types. For Avro and JSON only.
+     */
+    public RegistrySerde<T> useLatestVersion() {
+        return new RegistrySerde<>(registry, format, keys, naming, autoRegister, true);
     }
 
     /**
@@ -128,18 +139,45 @@ public final class RegistrySerde<T> implements Serde<T> {
     }
 
     private Serializer<T> loadWriter(String topic) {
-        int id = versionOf(subjectOf(topic), format.definition(this::versionOf)).id();
-        byte[] header = new byte[HEADER_BYTES];
-        ByteBuffer.wrap(header).put(MAGIC).putInt(id);
-        Serializer<T> writer = format.writer(header);
+        String subject = subjectOf(topic);
+        Serializer<T> writer = useLatest
+                ? latestWriter(subject)
+                : format.writer(header(
+                        versionOf(subject, format.definition(this::versionOf)).id()));
         newestWriter = new TopicWriter<>(topic, writer);
         return cache(writers, topic, writer);
     }
 
+    private static byte[] header(int id) {
+        byte[] header = new byte[HEADER_BYTES];
+        ByteBuffer.wrap(header).put(MAGIC).putInt(id);
+        return header;
+    }
+
+    private Serializer<T> latestWriter(String subject) {
+        String action = "write with the latest version of subject " + subject;
+        List<SchemaVersion> versions = forWriter(action, subject, registry.versions(subject, false));
+        ResolvedSchema latest = resolve(versions.get(versions.size() - 1).id());
+        try {
+            return format.writer(header(latest.id()), ofOwnType(latest));
+        } catch (IllegalArgumentException e) {
+            throw ThalwegException.of(
+                    ErrorReason.SCHEMA_INCOMPATIBLE,
+                    "cannot " + action + ": " + e.getMessage(),
+                    Map.of("subject", subject),
+                    e);
+        }
+    }
+
     private SchemaVersion versionOf(String subject, SchemaDefinition schema) {
         String action = (autoRegister ? "register" : "find") + " the schema in subject " + subject;
+        return forWriter(
+                action, subject, autoRegister ? registry.register(subject, schema) : registry.find(subject, schema));
+    }
+
+    private static <R> R forWriter(String action, String subject, CompletableFuture<R> call) {
         try {
-            return await(autoRegister ? registry.register(subject, schema) : registry.find(subject, schema));
+            return await(call);
         } catch (RejectedException e) {
             Map<String, String> details = new HashMap<>(e.details());
             details.put("subject", subject);
@@ -152,11 +190,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     private Deserializer<T> loadReader(int id) {
         ResolvedSchema writer = resolve(id);
         try {
-            if (writer.schema().type() != format.type()) {
-                throw new IllegalArgumentException(
-                        "its type is " + writer.schema().type() + ", not " + format.type());
-            }
-            Deserializer<T> reader = format.reader(writer);
+            Deserializer<T> reader = format.reader(ofOwnType(writer));
             newestReader = new IdReader<>(id, reader);
             return cache(readers, id, reader);
         } catch (RuntimeException e) {
@@ -165,6 +199,14 @@ public final class RegistrySerde<T> implements Serde<T> {
                 throw new IllegalArgumentException("cannot read values of schema " + id + ": " + e.getMessage(), e);
             });
         }
+    }
+
+    private ResolvedSchema ofOwnType(ResolvedSchema resolved) {
+        if (resolved.schema().type() != format.type()) {
+            throw new IllegalArgumentException(
+                    "its type is " + resolved.schema().type() + ", not " + format.type());
+        }
+        return resolved;
     }
 
     /** Only an id that does not exist is the record's fault. A missing permission, for example, affects all records. */

@@ -32,6 +32,15 @@ public interface SchemaFormat<T> {
     /** Returns a serializer whose values start with this header. */
     Serializer<T> writer(byte[] header);
 
+    /**
+     * Returns a serializer whose values belong to a registered schema other than its own.
+     *
+     * @throws IllegalArgumentException if that schema cannot hold the values
+     */
+    default Serializer<T> writer(byte[] header, ResolvedSchema registered) {
+        throw new IllegalArgumentException("a " + type() + " serde writes only with its own schema");
+    }
+
     /** Returns a deserializer for the bytes after the header of a value that was written with this schema. */
     Deserializer<T> reader(ResolvedSchema writer);
 
