@@ -38,9 +38,13 @@ final class RealTimeRule {
         }
     }
 
+    /** The writes are sorted from the last offset to the first. */
     private static void end(EndSight end, List<Write> writes, List<Finding> findings) {
         for (Write write : writes) {
-            if (write.completedNanos() < end.invokedNanos() && write.offset() >= end.highWatermark()) {
+            if (write.offset() < end.highWatermark()) {
+                return;
+            }
+            if (write.completedNanos() < end.invokedNanos()) {
                 findings.add(new Finding(
                         "C12", "the end was " + end.highWatermark() + " after the acknowledgement of " + write));
                 return;
