@@ -13,7 +13,9 @@ import io.thalweg.client.api.access.rule.Resource;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.schema.RegistrySerde;
+import io.thalweg.client.api.schema.SchemaDefinition;
 import io.thalweg.client.api.schema.SchemaFormat;
+import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.serde.Serdes;
 import java.net.Proxy;
 import java.net.URI;
@@ -75,6 +77,19 @@ final class RegistrySerdeIT {
                 () -> serde.deserialize("auditor", ByteBuffer.wrap(new byte[] {0, -1, 0, 0, 0})));
         assertThat(registered(cluster.client("alice"), "integer").deserialize("orders", ByteBuffer.wrap(value)))
                 .isEqualTo("7");
+    }
+
+    @Test
+    void shouldMatchAReorderedSchemaOnlyOnRequest() {
+        var registry = cluster.client().schemas();
+        var first = new SchemaDefinition(SchemaType.AVRO, "{\"type\":\"int\",\"a\":1,\"b\":2}");
+        var reordered = new SchemaDefinition(SchemaType.AVRO, "{\"type\":\"int\",\"b\":2,\"a\":1}");
+        var version = registry.register("reordered", first).join();
+
+        assertThat(registry.matchingEqual().find("reordered", reordered).join()).isEqualTo(version);
+        assertThat(registry.matchingEqual().register("reordered", reordered).join())
+                .isEqualTo(version);
+        assertThat(registry.register("reordered", reordered).join().version()).isEqualTo(2);
     }
 
     @Test

@@ -46,6 +46,7 @@ final class SchemaRoutes {
         var request = FindSchemaRequest.newBuilder()
                 .setSubject(call.subject())
                 .setSchema(definition(call, call.body()))
+                .setMatchEqual(true)
                 .setNormalize(call.flag("normalize"))
                 .setIncludeDeleted(call.flag("deleted"))
                 .setSerialized(call.serialized());
@@ -57,6 +58,7 @@ final class SchemaRoutes {
         var request = RegisterSchemaRequest.newBuilder()
                 .setSubject(call.subject())
                 .setSchema(definition(call, body))
+                .setMatchEqual(true)
                 .setNormalize(call.flag("normalize"))
                 .setVersion(Math.max(0, body.number("version")));
         if (body.number("id") >= 0) {
@@ -72,6 +74,7 @@ final class SchemaRoutes {
                 .setSubject(call.subject())
                 .setVersion(call.version())
                 .setSchema(definition(call, call.body()))
+                .setMatchEqual(true)
                 .setNormalize(call.flag("normalize"));
         return call.send(SchemaServiceGrpc.getCheckSchemaMethod(), request.build())
                 .thenApply(response -> {

@@ -25,7 +25,6 @@ import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletionException;
@@ -35,6 +34,12 @@ import org.jspecify.annotations.Nullable;
 
 /** The schema of a request, with its references resolved in an image. Used within one task of the pool. */
 final class Candidate {
+    /**
+     * Marks the normalized hash of a version whose writers count map entries. A version from 0.4.0 or from an import
+     * may also have normalizing writers.
+     */
+    static final String COUNTING_WRITERS = "// counts map entries";
+
     private static final int MAX_REFERENCES = 1_000;
     private static final int MAX_REFERENCE_BYTES = 64 << 10;
 
@@ -106,7 +111,11 @@ final class Candidate {
     StoredSchema stored(boolean normalize) {
         String normalized = (normalize ? parsed().forNormalizingWriter() : parsed()).normalized();
         String printed = normalize ? normalized : parsed().text();
-        return stored(printed, printed, normalized);
+        return stored(printed, printed, !normalize && countsMapEntries() ? normalized + COUNTING_WRITERS : normalized);
+    }
+
+    boolean countsMapEntries() {
+        return !parsed().forNormalizingWriter().text().equals(parsed().text());
     }
 
     private StoredSchema stored(String kept, String printed, String normalized) {
@@ -145,25 +154,11 @@ final class Candidate {
         return Set.copyOf(links).equals(Set.copyOf(other.references()));
     }
 
-    /** Returns the version that a registration would reuse. */
-    Optional<SubjectVersion> find(String subject, boolean normalize) {
-        return new EqualVersions(image, checker, this, subject, false).find(normalize);
+    EqualVersions in(String subject, boolean matchEqual, boolean includeDeleted) {
+        return new EqualVersions(image, checker, this, subject, matchEqual, includeDeleted);
     }
 
-    /**
-     * Like {@link #find}, but tolerates other message indexes in two cases. Deserializers, which include deleted
-     * versions, write no index. A descriptor must find the file that it was compiled from.
-     */
-    Optional<SubjectVersion> lookUp(String subject, boolean normalize, boolean includeDeleted) {
-        var versions = new EqualVersions(image, checker, this, subject, includeDeleted);
-        if (type == SchemaType.PROTOBUF
-                && (includeDeleted ? normalize || isDescriptor() : !normalize && isDescriptor())) {
-            return versions.find(false).or(() -> versions.find(true));
-        }
-        return versions.find(normalize);
-    }
-
-    private boolean isDescriptor() {
+    boolean isDescriptor() {
         return type == SchemaType.PROTOBUF && !text.contains(";") && !text.contains("{");
     }
 

@@ -7,6 +7,7 @@ import io.thalweg.metadata.image.SchemaImage;
 import io.thalweg.metadata.model.schema.SchemaType;
 import io.thalweg.metadata.model.schema.StoredSchema;
 import io.thalweg.metadata.model.schema.SubjectVersion;
+import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
@@ -14,7 +15,12 @@ import java.util.stream.Stream;
 
 /** Searches a subject for the version that equals a candidate. The closest match wins, and then the newest. */
 record EqualVersions(
-        SchemaImage image, SchemaChecker checker, Candidate candidate, String subject, boolean includeDeleted) {
+        SchemaImage image,
+        SchemaChecker checker,
+        Candidate candidate,
+        String subject,
+        boolean matchEqual,
+        boolean includeDeleted) {
 
     // These bound the comparisons that must parse a registered version.
     static final int MAX_PARSED_VERSIONS = 100;
@@ -29,10 +35,29 @@ record EqualVersions(
         }
         ParsedSchema form = normalize ? candidate.parsed().forNormalizingWriter() : candidate.parsed();
         // The order of a JSON Schema's properties is that of the columns that connectors derive from it.
-        boolean ordered = candidate.type() == SchemaType.JSON && !normalize;
+        boolean ordered = !normalize && (!matchEqual || candidate.type() == SchemaType.JSON);
         return exact(form.text())
                 .or(() -> form.text().equals(candidate.parsed().text()) ? exact(candidate.text()) : Optional.empty())
                 .or(() -> ordered ? Optional.empty() : reordered(form).or(() -> reparsed(form)));
+    }
+
+    /**
+     * Like {@link #find}, but tolerates other message indexes where most senders are not affected by them, and would
+     * otherwise fail. Deserializers include deleted versions, and write no index.
+     */
+    Optional<SubjectVersion> lookUp(boolean normalize) {
+        Optional<SubjectVersion> found = find(normalize);
+        if (candidate.parseError() != null || !candidate.countsMapEntries()) {
+            return found;
+        } else if (!normalize) {
+            // A descriptor finds the file that it was compiled from.
+            return found.or(() -> candidate.isDescriptor() ? find(true) : Optional.empty());
+        } else if (includeDeleted) {
+            return find(false).or(() -> found);
+        }
+        UUID marked = candidate.hash(candidate.parsed().normalized() + Candidate.COUNTING_WRITERS);
+        return found.or(() -> find(false)
+                .filter(version -> !image.schema(version).normalizedHash().equals(marked)));
     }
 
     private Optional<SubjectVersion> exact(String text) {
@@ -44,14 +69,17 @@ record EqualVersions(
     }
 
     private Optional<SubjectVersion> reordered(ParsedSchema form) {
-        UUID hash = candidate.hash(form.normalized());
-        return versions(each -> each.normalizedHash().equals(hash)).findFirst();
+        String normalized = form.normalized();
+        List<UUID> hashes =
+                List.of(candidate.hash(normalized), candidate.hash(normalized + Candidate.COUNTING_WRITERS));
+        return versions(each -> hashes.contains(each.normalizedHash())).findFirst();
     }
 
     /** Covers what the stored hashes miss: inlined references, and the normalized layout of 0.4.0. */
     private Optional<SubjectVersion> reparsed(ParsedSchema form) {
-        boolean mayInline =
-                candidate.type() == SchemaType.AVRO && candidate.links().isEmpty();
+        boolean mayInline = matchEqual
+                && candidate.type() == SchemaType.AVRO
+                && candidate.links().isEmpty();
         if (!mayInline && !form.hadOtherNormalForm()) {
             return Optional.empty();
         }

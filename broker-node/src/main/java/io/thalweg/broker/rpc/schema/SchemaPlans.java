@@ -93,7 +93,9 @@ final class SchemaPlans {
     private static Optional<SubjectVersion> existing(RegisterSchemaRequest request, Candidate candidate) {
         return request.hasId() && candidate.parseError() != null
                 ? Optional.empty()
-                : candidate.find(request.getSubject(), request.getNormalize());
+                : candidate
+                        .in(request.getSubject(), request.getMatchEqual(), false)
+                        .find(request.getNormalize());
     }
 
     private Plan<SchemaVersion> registerWithId(RegisterSchemaRequest request, Candidate candidate) {

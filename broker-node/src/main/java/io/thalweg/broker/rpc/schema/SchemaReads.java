@@ -130,7 +130,8 @@ final class SchemaReads {
         String subject = request.getSubject();
         SchemaRequests.latest(image, subject, request.getIncludeDeleted());
         Optional<SubjectVersion> equal = new Candidate(access, checker, request.getSchema())
-                .lookUp(subject, request.getNormalize(), request.getIncludeDeleted());
+                .in(subject, request.getMatchEqual(), request.getIncludeDeleted())
+                .lookUp(request.getNormalize());
         access.requireUnlessReferenced(Operation.DESCRIBE, subject, equal.stream());
         SchemaVersion found = equal.map(this::message)
                 .orElseThrow(
@@ -143,7 +144,10 @@ final class SchemaReads {
         var requested = SchemaRequests.config(request.getCompatibility(), "").compatibility();
         var level = Objects.requireNonNullElse(requested, image.compatibility(subject));
         Candidate candidate = new Candidate(access, checker, request.getSchema());
-        boolean registered = candidate.find(subject, request.getNormalize()).isPresent();
+        boolean registered = candidate
+                .in(subject, request.getMatchEqual(), false)
+                .find(request.getNormalize())
+                .isPresent();
         List<String> problems;
         if (request.getVersion() == 0) {
             problems = registered ? List.of() : candidate.problems(subject, level);

@@ -49,7 +49,7 @@ final class SchemaSearchTest {
     }
 
     private Optional<SubjectVersion> find(String type, String text) {
-        return candidate(type, text).find("s", false);
+        return candidate(type, text).in("s", true, false).find(false);
     }
 
     @Test
@@ -80,6 +80,21 @@ final class SchemaSearchTest {
         assertThat(find("PROTOBUF", start + map + "message L {} message N {} }"))
                 .contains(old);
         assertThat(find("PROTOBUF", start + map + "message N {} message L {} }"))
+                .isEmpty();
+    }
+
+    @Test
+    void shouldGiveANormalizingWriterExplicitEntriesOnlyFromAnEarlierReleaseOrAnImport() {
+        String text = "syntax = 'proto3'; message A { repeated MEntry m = 1;"
+                + " message MEntry { option map_entry = true; string key = 1; int32 value = 2; } message B {} }";
+        SubjectVersion old = add("old", candidate("PROTOBUF", text).imported());
+        add("new", candidate("PROTOBUF", text).stored(false));
+
+        assertThat(candidate("PROTOBUF", text).in("old", true, false).lookUp(true))
+                .contains(old);
+        assertThat(candidate("PROTOBUF", text).in("old", true, false).find(true))
+                .isEmpty();
+        assertThat(candidate("PROTOBUF", text).in("new", true, false).lookUp(true))
                 .isEmpty();
     }
 

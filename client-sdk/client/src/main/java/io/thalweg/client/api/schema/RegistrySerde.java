@@ -92,7 +92,7 @@ public final class RegistrySerde<T> implements Serde<T> {
 
     /**
      * Returns a serde that registers nothing, and writes with the version that is the latest at its first send to a
-     * topic. That version can be a union of several record types. For Avro and JSON only.
+     * topic. That version can be a union of several record types. For Avro and JSON only; JSON is not validated.
      */
     public RegistrySerde<T> useLatestVersion() {
         return new RegistrySerde<>(registry, format, keys, naming, autoRegister, true);
@@ -171,8 +171,9 @@ public final class RegistrySerde<T> implements Serde<T> {
 
     private SchemaVersion versionOf(String subject, SchemaDefinition schema) {
         String action = (autoRegister ? "register" : "find") + " the schema in subject " + subject;
+        SchemaRegistry matching = registry.matchingEqual();
         return forWriter(
-                action, subject, autoRegister ? registry.register(subject, schema) : registry.find(subject, schema));
+                action, subject, autoRegister ? matching.register(subject, schema) : matching.find(subject, schema));
     }
 
     private static <R> R forWriter(String action, String subject, CompletableFuture<R> call) {

@@ -17,6 +17,14 @@ public interface SchemaRegistry {
     /** Returns the subject's version that equals this schema. */
     CompletableFuture<SchemaVersion> find(String subject, SchemaDefinition schema);
 
+    /**
+     * Returns a view whose {@link #register} and {@link #find} also accept a version that differs only in form, such as
+     * the order of Protobuf fields. Serdes use it, because code generators reprint schemas.
+     */
+    default SchemaRegistry matchingEqual() {
+        return this;
+    }
+
     /** Returns the schema of an id, with its dependencies. */
     CompletableFuture<ResolvedSchema> resolve(int id);
 

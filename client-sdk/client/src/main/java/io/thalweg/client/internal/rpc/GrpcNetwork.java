@@ -257,6 +257,6 @@ public final class GrpcNetwork implements Network {
 
     /** Returns the schema registry, with the retries of this client. */
     public SchemaAdmin schemas(ClientCore core) {
-        return new GrpcSchemaAdmin(core, channels);
+        return new GrpcSchemaAdmin(core, channels, false);
     }
 }

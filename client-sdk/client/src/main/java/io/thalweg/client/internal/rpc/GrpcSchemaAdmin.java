@@ -37,18 +37,29 @@ import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /** The schema registry, on gRPC. Any broker accepts every call. */
-record GrpcSchemaAdmin(ClientCore core, Channels channels) implements SchemaAdmin {
+record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) implements SchemaAdmin {
     private static final int FEATURE_LEVEL = 4;
 
     @Override
+    public SchemaAdmin matchingEqual() {
+        return new GrpcSchemaAdmin(core, channels, true);
+    }
+
+    @Override
     public CompletableFuture<SchemaVersion> register(String subject, SchemaDefinition schema) {
-        var request = RegisterSchemaRequest.newBuilder().setSubject(subject).setSchema(SchemaMapping.toWire(schema));
+        var request = RegisterSchemaRequest.newBuilder()
+                .setMatchEqual(matchEqual)
+                .setSubject(subject)
+                .setSchema(SchemaMapping.toWire(schema));
         return change(SchemaServiceGrpc.getRegisterSchemaMethod(), request.build(), SchemaMapping::toVersion);
     }
 
     @Override
     public CompletableFuture<SchemaVersion> find(String subject, SchemaDefinition schema) {
-        var request = FindSchemaRequest.newBuilder().setSubject(subject).setSchema(SchemaMapping.toWire(schema));
+        var request = FindSchemaRequest.newBuilder()
+                .setMatchEqual(matchEqual)
+                .setSubject(subject)
+                .setSchema(SchemaMapping.toWire(schema));
         return read(SchemaServiceGrpc.getFindSchemaMethod(), request.build(), SchemaMapping::toVersion);
     }
 
