@@ -10,6 +10,7 @@ function decoder(type: string, text: string, ...imports: string[]) {
     version: 1,
     id: 1,
     deleted: false,
+    guid: "",
     schema: { type, text, references: [] },
   });
   const { decode } = registeredSchema(1, { version: of(text), dependencies: imports.map(of) });
