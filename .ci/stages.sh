@@ -40,7 +40,7 @@ cgroup_of() { # NAME
 
 # Gives this subshell the CPU share of a stage's load. Otherwise a stage with many threads starves the one beside it.
 reserve_cpu() { # NAME
-  local cgroup load=${load_of[$1]/idle/3}
+  local cgroup load=${load_of[$1]/idle/1}
   [ "$load" != alone ] && cgroup=$(cgroup_of "$1") && mkdir -p "$cgroup" &&
     echo $((10 * load)) >"$cgroup/cpu.shares" && echo "$BASHPID" >"$cgroup/cgroup.procs"
 }
@@ -142,7 +142,7 @@ report_stages() { # NAME...
 
 # A failure stops only the stages that need the failed one. Fails unless every stage passes.
 run_stages() { # NAME...
-  local name cpus
+  local name cpus seen=
   cpus=$(nproc 2>/dev/null || getconf _NPROCESSORS_ONLN)
   mkdir -p "$logs"
   echo "==> the logs are in $PWD/$logs"
@@ -154,10 +154,14 @@ run_stages() { # NAME...
     for name in "${!pid_of[@]}"; do
       kill -0 "${pid_of[$name]}" 2>/dev/null || finish_stage "$name"
     done
-    for name; do
-      [ "${status_of[$name]}" != waiting ] || start_if_ready "$name" "$cpus"
-    done
-    sleep 0.2
+    if [ "${status_of[*]}" = "$seen" ]; then
+      sleep 0.5
+    else
+      seen=${status_of[*]}
+      for name; do
+        [ "${status_of[$name]}" != waiting ] || start_if_ready "$name" "$cpus"
+      done
+    fi
   done
   report_stages "$@"
 }
