@@ -50,11 +50,6 @@ unit() { # TAGS ANNOTATION
   suite "-Dthalweg.test.unit=$1" "-Dtest=$patterns" surefire:test@default-test
 }
 
-quickstart() { # CPUS...
-  local cpus
-  for cpus; do THALWEG_JAVA_OPTS=-XX:ActiveProcessorCount=$cpus deploy/quickstart.sh; done
-}
-
 # Prints patterns for the *IT classes below a package that the other patterns do not select.
 rest_of() { # PACKAGE PATTERNS...
   local IFS=, others

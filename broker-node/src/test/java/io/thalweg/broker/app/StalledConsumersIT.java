@@ -9,6 +9,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.netty.NettyChannelBuilder;
+import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchCredit;
 import io.thalweg.proto.v1.FetchRequest;
@@ -39,6 +40,7 @@ import org.junit.jupiter.params.provider.EnumSource;
 
 /** Consumers that stop reading ask a broker process for more than its direct memory. */
 @Timeout(180)
+@ReleaseOnly("checks a bound on memory, in about a minute")
 final class StalledConsumersIT {
 
     private static final int CONSUMERS = 100;

@@ -3,6 +3,7 @@ package io.thalweg.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.thalweg.harness.ReleaseOnly;
 import java.io.File;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -19,6 +20,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 @Timeout(60)
+@ReleaseOnly("starts a JVM for each of the launcher's options")
 final class LauncherIT {
     private static final Path HOME = Path.of("../..").toAbsolutePath().normalize();
 

@@ -8,6 +8,7 @@ import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.URI;
@@ -24,6 +25,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** An upgrade unlinks the jars of a running broker, and puts other files under some of their names. */
 @Timeout(180)
+@ReleaseOnly("checks an upgrade of the package")
 final class ReplacedJarsIT {
     @TempDir
     private Path directory;

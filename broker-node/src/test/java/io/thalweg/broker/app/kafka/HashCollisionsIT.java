@@ -57,6 +57,7 @@ import thalweg.shaded.kafka.common.requests.RequestUtils;
  * names. The cost is the CPU time of the Java threads, which excludes compilation, garbage collection and other load.
  */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
+@ReleaseOnly("measures costs, in about two minutes")
 final class HashCollisionsIT {
     /** A hash table with keys that are not comparable takes about ten seconds. */
     private static final long TOLERANCE_MILLIS = 1_000;
@@ -106,7 +107,6 @@ final class HashCollisionsIT {
 
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
-    @ReleaseOnly("takes about a minute")
     void shouldServeEveryKafkaApiInLinearTime(boolean newest) {
         List<String> slow = new ArrayList<>();
         try (RawKafka raw = cluster.raw(1)) {

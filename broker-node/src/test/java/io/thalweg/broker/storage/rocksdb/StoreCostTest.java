@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.record.LogId;
 import io.thalweg.harness.ReleaseOnly;
-import io.thalweg.harness.Slow;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -16,7 +15,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The costs of the store as rules: space, writes and reads, at a 64th of the usual sizes. */
-@Slow
+@ReleaseOnly("measures costs, in up to three minutes of CPU time")
 class StoreCostTest {
     private static final long MEBIBYTE = OpenStore.MEBIBYTE;
     private static final long LARGE_DISK = 1L << 40;
@@ -181,7 +180,6 @@ class StoreCostTest {
 
     /** A busy, a quiet and an idle log, with daily erasure and a restart every week. */
     @Test
-    @ReleaseOnly("measures a cost, in up to two minutes of CPU time")
     void shouldCostTheSameAfterAMonth() {
         long passMillis = Duration.ofMinutes(5).toMillis();
         try (VirtualBroker broker = new VirtualBroker(directory, 64 * MEBIBYTE, Duration.ofDays(1), false)) {
