@@ -86,6 +86,10 @@
     </dependency>
     <dependency>
       <groupId>io.netty</groupId>
+      <artifactId>netty-codec-http2</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.netty</groupId>
       <artifactId>netty-common</artifactId>
     </dependency>
     <dependency>
@@ -218,11 +222,6 @@
     <dependency>
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-fuzzing</artifactId>
-      <scope>test</scope>
-    </dependency>
-    <dependency>
-      <groupId>io.netty</groupId>
-      <artifactId>netty-codec-http2</artifactId>
       <scope>test</scope>
     </dependency>
     <dependency>

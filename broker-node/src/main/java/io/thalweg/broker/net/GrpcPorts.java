@@ -18,6 +18,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 import java.util.zip.InflaterInputStream;
 import org.jspecify.annotations.Nullable;
 
@@ -50,8 +51,8 @@ public final class GrpcPorts {
      * @param bind where it listens
      * @param connections counts its connections and bounds them
      * @param windowBytes what a stream may send before it is read; this much of every stream that is not read lies in
-     *     direct memory, as gRPC refills the connection's own window at once. It is fixed: gRPC would make it larger
-     *     the longer an answer takes, and ping for that all the time
+     *     direct memory, as gRPC refills the connection's own window at once. Only {@link ReceiveWindows} enlarges
+     *     it: gRPC would do so the longer an answer takes, and ping for that all the time
      * @param mostUnfinishedBytes how much messages may hold that are not whole, all together
      * @param executor runs the handlers of all calls but the data path's streams; they never block for long
      * @param tls null for plaintext
@@ -75,6 +76,16 @@ public final class GrpcPorts {
     public static Server open(
             Port port, EventLoops loops, List<BindableService> services, List<ServerInterceptor> interceptors)
             throws IOException {
+        return open(port, loops, services, interceptors, System::nanoTime);
+    }
+
+    static Server open(
+            Port port,
+            EventLoops loops,
+            List<BindableService> services,
+            List<ServerInterceptor> interceptors,
+            LongSupplier nanos)
+            throws IOException {
         ConnectionBound bound = port.connections();
         UnfinishedMessages unfinished = new UnfinishedMessages(port.mostUnfinishedBytes(), bound::close);
         List<ServerInterceptor> lastFirst = new ArrayList<>(interceptors);
@@ -83,6 +94,9 @@ public final class GrpcPorts {
         ClientConnections clients = port.clients();
         if (clients != null) {
             bound.onRegistered(clients::watch);
+            var windows = new ReceiveWindows(port.windowBytes(), port.mostUnfinishedBytes() / 2, unfinished, nanos);
+            bound.onRegistered(windows::watch);
+            lastFirst.add(0, windows);
             lastFirst.add(clients);
         }
         StreamPort directStreams = new StreamPort(services, CallThreads.ON_EVENT_LOOP, lastFirst, unfinished);

@@ -8,6 +8,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.grpc.ServerStreamTracer;
 import io.grpc.Status;
+import io.netty.channel.Channel;
 import java.net.SocketAddress;
 import java.util.HashMap;
 import java.util.Map;
@@ -15,6 +16,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +62,20 @@ final class UnfinishedMessages extends ServerStreamTracer.Factory implements Ser
             relieve();
         }
         return next.startCall(call, headers);
+    }
+
+    /** Returns a setter for further bytes that a connection holds until it closes. For its event loop. */
+    LongConsumer track(Channel connection) {
+        Arrival arrival = new Arrival();
+        arrival.from = connection.remoteAddress();
+        arrivals.add(arrival);
+        connection.closeFuture().addListener(closed -> arrival.streamClosed(Status.OK));
+        return bytes -> {
+            arrival.release();
+            if (connection.isOpen()) {
+                arrival.inboundWireSize(bytes);
+            }
+        };
     }
 
     private void relieve() {

@@ -133,7 +133,7 @@ final class GrpcPortsTest {
     }
 
     /** Takes what comes and does nothing with it. */
-    private static class Ignored<T> implements StreamObserver<T> {
+    static class Ignored<T> implements StreamObserver<T> {
 
         @Override
         public void onNext(T message) {}

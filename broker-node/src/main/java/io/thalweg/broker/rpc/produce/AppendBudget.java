@@ -79,6 +79,12 @@ public final class AppendBudget {
         return false;
     }
 
+    /** As {@link #take}, but only if streams may still read afterwards. */
+    boolean takeIfRoomy(long bytes) {
+        long maxBefore = mostBytes / TIGHT_PART - bytes;
+        return held.getAndUpdate(before -> before <= maxBefore ? before + bytes : before) <= maxBefore;
+    }
+
     /**
      * Returns what was taken, and lets the stream read on that has waited longest, or all when nothing is under way.
      */

@@ -11,7 +11,6 @@ import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
-import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.security.authorization.Right;
@@ -25,8 +24,6 @@ import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.CopyBatchesRequest;
 import io.thalweg.proto.v1.CopyBatchesResponse;
 import io.thalweg.proto.v1.ErrorReason;
-import java.util.ArrayList;
-import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
@@ -34,11 +31,11 @@ import java.util.concurrent.CompletableFuture;
 final class BatchCopier {
 
     private final ProduceParts parts;
-    private final Appender appender;
+    private final CopyWaves waves;
 
     BatchCopier(ProduceParts parts, Appender appender) {
         this.parts = parts;
-        this.appender = appender;
+        this.waves = new CopyWaves(appender::append, parts.budget());
     }
 
     void copy(CopyBatchesRequest request, StreamObserver<CopyBatchesResponse> client) {
@@ -59,7 +56,7 @@ final class BatchCopier {
         }
         return request.getStartLog()
                 ? CompletableFuture.completedFuture(startLog(partition, request))
-                : append(CopyPlan.of(partition, request));
+                : waves.append(partition, request);
     }
 
     private PartitionId admit(CopyBatchesRequest request, Caller caller) throws RejectedException {
@@ -94,29 +91,6 @@ final class BatchCopier {
         }
         throttle.charge(request.getBatches().size());
         return PartitionLookup.partition(image, topic, request.getPartition()).id();
-    }
-
-    /** Fails as the first append that fails: those behind it are refused for its sake. */
-    private CompletableFuture<CopyBatchesResponse> append(CopyPlan plan) {
-        List<CompletableFuture<Appender.Outcome>> outcomes = new ArrayList<>();
-        for (AppendRequest request : plan.appends()) {
-            var outcome = new CompletableFuture<Appender.Outcome>();
-            outcomes.add(outcome);
-            appender.append(request, outcome::complete);
-            if (outcome.isDone() && outcome.join().failure() != null) {
-                break;
-            }
-        }
-        return CompletableFuture.allOf(outcomes.toArray(CompletableFuture<?>[]::new))
-                .thenCompose(all -> {
-                    for (CompletableFuture<Appender.Outcome> outcome : outcomes) {
-                        Failure failure = outcome.join().failure();
-                        if (failure != null) {
-                            return CompletableFuture.failedFuture(new RejectedException(failure));
-                        }
-                    }
-                    return CompletableFuture.completedFuture(plan.answer());
-                });
     }
 
     private CopyBatchesResponse startLog(PartitionId partition, CopyBatchesRequest request) throws RejectedException {

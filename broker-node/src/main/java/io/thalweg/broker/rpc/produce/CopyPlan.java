@@ -26,6 +26,7 @@ import java.util.OptionalLong;
 /** The appends that one {@code CopyBatches} request comes to. Each depends on the one before it. Pure. */
 final class CopyPlan {
 
+    /** The appends that may be uncommitted at a time, and the limit of a small request. */
     static final int MOST_APPENDS = 2_048;
 
     private static final int MAX_BATCH_BYTES =
@@ -35,16 +36,22 @@ final class CopyPlan {
     private final PartitionId partition;
     private final BatchSeed seed;
     private final List<AppendRequest> appends = new ArrayList<>();
+    private final int maxAppends;
     private long logEnd;
     private int batches;
 
-    private CopyPlan(PartitionId partition, long logEnd) {
+    private CopyPlan(PartitionId partition, long logEnd, int maxAppends) {
+        this.maxAppends = maxAppends;
         this.partition = partition;
         this.seed = BatchIntake.seed(partition);
         this.logEnd = logEnd;
     }
 
     static CopyPlan of(PartitionId partition, CopyBatchesRequest request) throws RejectedException {
+        return of(partition, request, MOST_APPENDS);
+    }
+
+    static CopyPlan of(PartitionId partition, CopyBatchesRequest request, int maxAppends) throws RejectedException {
         if (request.getExpectedLogEnd() < 0 || request.getExpectedLogEnd() > Long.MAX_VALUE / 2) {
             throw new RejectedException(Failure.invalid("expected_log_end is not a valid offset."));
         }
@@ -56,7 +63,7 @@ final class CopyPlan {
         }
         ByteBuffer id = request.getSourceTopicId().asReadOnlyByteBuffer();
         var source = new BatchSeed(id.getLong(), id.getLong(), partition.index());
-        var plan = new CopyPlan(partition, request.getExpectedLogEnd());
+        var plan = new CopyPlan(partition, request.getExpectedLogEnd(), maxAppends);
         try {
             plan.copy(RecordBatches.of(request.getBatches().asReadOnlyByteBuffer()), source, request.getFromOffset());
         } catch (MalformedBatchException e) {
@@ -80,7 +87,7 @@ final class CopyPlan {
             }
             sourceEnd = original.nextOffset();
             fillTo(Math.max(fromOffset, original.baseOffset()), 0);
-            if (appends.size() == MOST_APPENDS) {
+            if (appends.size() == maxAppends) {
                 return;
             }
             add(
@@ -92,7 +99,7 @@ final class CopyPlan {
     }
 
     private void fillTo(long offset, long appendTimeMillis) {
-        while (logEnd < offset && appends.size() < MOST_APPENDS) {
+        while (logEnd < offset && appends.size() < maxAppends) {
             add(CopiedBatches.gap(logEnd, offset, seed, appendTimeMillis));
         }
     }

@@ -13,7 +13,7 @@ import java.util.function.IntConsumer;
  * batches are refused until their wait is over. Thread-safe.
  */
 final class PacedReads {
-    /** The flow control window of a stream. */
+    /** The initial flow control window of a stream. The port has a separate budget for larger windows. */
     private static final int LEAST_UNREAD_BYTES = 256 << 10;
 
     private final Throttle throttle;

@@ -21,8 +21,12 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.CopyBatchesRequest;
 import io.thalweg.proto.v1.CopyBatchesResponse;
+import io.thalweg.proto.v1.ProduceResponse;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
@@ -31,6 +35,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
 
     private static final PartitionId TARGET = new PartitionId(new TopicId(new UUID(1, 2)), 3);
     private static final BatchSeed SOURCE = new BatchSeed(0, 0, 3);
+    private static final Appender.Outcome STORED = new Appender.Outcome(ProduceResponse.getDefaultInstance(), null);
 
     @Override
     public List<byte[]> seeds() {
@@ -114,6 +119,37 @@ final class CopyPlanFuzzTest implements FuzzRules {
                 .containsExactly(7L, 9L);
         assertThatThrownBy(() -> CopyPlan.of(TARGET, request.setFromOffset(9).build()))
                 .isInstanceOf(RejectedException.class);
+    }
+
+    @Test
+    void shouldAppendALargeRequestInWavesUntilOneFails() throws RejectedException {
+        var budget = new AppendBudget(64 << 20, 1);
+        List<Consumer<Appender.Outcome>> pending = new ArrayList<>();
+        var response = new CopyWaves((append, outcome) -> pending.add(outcome), budget).append(TARGET, threeWaves());
+
+        assertThat(pending).hasSize(CopyPlan.MOST_APPENDS);
+        List.copyOf(pending).forEach(outcome -> outcome.accept(STORED));
+        assertThat(budget.held()).isPositive();
+        List.copyOf(pending).forEach(outcome -> outcome.accept(Appender.Outcome.failed(budget.exhausted())));
+
+        assertThat(pending).hasSize(2 * CopyPlan.MOST_APPENDS);
+        assertThat(response).isCompletedExceptionally();
+        assertThat(budget.held()).isZero();
+    }
+
+    @Test
+    void shouldAppendOneWaveIfMemoryIsShort() throws RejectedException {
+        var waves = new CopyWaves((append, outcome) -> outcome.accept(STORED), new AppendBudget(1 << 20, 1));
+
+        assertThat(waves.append(TARGET, threeWaves()).join().getBatches()).isEqualTo(CopyPlan.MOST_APPENDS);
+    }
+
+    private static CopyBatchesRequest threeWaves() {
+        return request(
+                0,
+                LongStream.rangeClosed(0, 2L * CopyPlan.MOST_APPENDS)
+                        .mapToObj(CopyPlanFuzzTest::batch)
+                        .toArray(RecordBatch[]::new));
     }
 
     private static RecordBatch kafka(long offset) {
