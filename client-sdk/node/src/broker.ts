@@ -21,9 +21,11 @@ export interface Bound {
 }
 
 const MAX_TOKEN_LENGTH = 16 << 10;
-const ATTEMPT_MILLIS = 10_000;
+export const ATTEMPT_MILLIS = 10_000;
 const CHANNEL: grpc.ChannelOptions = {
   'grpc.max_receive_message_length': 16 << 20,
+  // The default allows 64 KiB per round trip. The sizes of the fetches bound the memory.
+  'grpc-node.flow_control_window': 16 << 20,
   'grpc.keepalive_time_ms': 10_000,
   'grpc.keepalive_timeout_ms': 5_000,
   'grpc.initial_reconnect_backoff_ms': 100,

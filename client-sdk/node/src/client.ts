@@ -50,15 +50,17 @@ export class ThalwegClient {
   /** The records of one partition, without a group, until the signal comes or the client is closed. */
   async *read({ topic, partition, from = 'earliest', signal }: ReadOptions): AsyncGenerator<ConsumerRecord> {
     const { stopped, release } = this.#until(signal);
+    let reader;
     try {
       const source = findPartition(await this.#cluster.topic(topic, this.#cluster.bound(stopped)), partition);
-      const reader = new PartitionReader(this.#cluster, source, stopped);
+      reader = new PartitionReader(this.#cluster, source, stopped);
       if (typeof from === 'bigint') reader.position = { offset: from };
       else await reader.seek(from);
       while (!stopped.aborted) yield* await reader.fetch();
     } catch (error) {
       if (!stopped.aborted) throw error;
     } finally {
+      reader?.close();
       release();
     }
   }

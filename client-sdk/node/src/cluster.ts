@@ -1,6 +1,7 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressOf, Broker, credentialsOf, type Bound, type Security } from './broker.js';
 import { hasReason, isRetriable, ThalwegError } from './errors.js';
+import { FetchPool } from './fetch-size.js';
 import type { FindCoordinatorResponse__Output as Coordinator } from './generated/thalweg/v1/FindCoordinatorResponse.js';
 import type { MetadataUpdate__Output as Metadata } from './generated/thalweg/v1/MetadataUpdate.js';
 import type { TopicInfo__Output as Topic } from './generated/thalweg/v1/TopicInfo.js';
@@ -22,6 +23,7 @@ const METADATA_MAX_AGE_MILLIS = 30_000;
 
 /** Finds the broker for a request, and repeats the request while that can help. */
 export class Cluster {
+  readonly fetchPool = new FetchPool();
   readonly #options;
   readonly #credentials;
   /** The first is asked; one that fails goes to the end. */

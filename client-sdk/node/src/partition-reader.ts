@@ -1,6 +1,7 @@
 import { decodeBatches } from './batch.js';
 import type { Bound } from './broker.js';
 import type { Cluster } from './cluster.js';
+import { FetchSize } from './fetch-size.js';
 import type { FetchResponse__Output as Fetched } from './generated/thalweg/v1/FetchResponse.js';
 import type { ListOffsetsResponse__Output as Listed } from './generated/thalweg/v1/ListOffsetsResponse.js';
 import type { ConsumerRecord, Partition, Position } from './records.js';
@@ -14,6 +15,7 @@ export class PartitionReader {
   /** Behind the last record that the caller is done with. */
   position: Position = { offset: 0n };
   readonly #bound: Bound;
+  readonly #size: FetchSize;
 
   constructor(
     private readonly cluster: Cluster,
@@ -21,6 +23,11 @@ export class PartitionReader {
     signal: AbortSignal,
   ) {
     this.#bound = { deadline: Infinity, signal };
+    this.#size = new FetchSize(cluster.fetchPool);
+  }
+
+  close(): void {
+    this.#size.release();
   }
 
   async seek(end: End): Promise<void> {
@@ -42,8 +49,11 @@ export class PartitionReader {
       maxWaitMillis: MAX_WAIT_MILLIS,
     };
     const { batches } = await this.cluster.atLeader(this.source, this.#bound, (leader) =>
-      leader.call<Fetched>(this.#bound, (...rest) => leader.fetch.fetch(request, ...rest)),
+      leader.call<Fetched>(this.#bound, (...rest) =>
+        leader.fetch.fetch({ ...request, maxBytes: this.#size.next(performance.now()) }, ...rest),
+      ),
     );
+    this.#size.receivedBytes = batches.length;
     return this.#records(batches);
   }
 

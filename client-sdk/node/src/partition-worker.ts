@@ -30,7 +30,9 @@ export class PartitionWorker {
     private readonly work: Work,
   ) {
     this.#reader = new PartitionReader(cluster, source, this.#stopping.signal);
-    this.#done = this.#run().catch(work.onFailure);
+    this.#done = this.#run()
+      .catch(work.onFailure)
+      .finally(() => this.#reader.close());
   }
 
   /** Ends after the record in hand, and its commit. */

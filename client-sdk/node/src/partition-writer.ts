@@ -6,6 +6,7 @@ import type { Compression } from './compression.js';
 import { hasReason, ThalwegError } from './errors.js';
 import type { InitProducerResponse__Output as ProducerId } from './generated/thalweg/v1/InitProducerResponse.js';
 import type { ProduceResponse__Output as Stored } from './generated/thalweg/v1/ProduceResponse.js';
+import { pipeline, type Backlog } from './pipeline.js';
 import type { Partition, RecordContent, RecordMetadata } from './records.js';
 
 export interface Pending {
@@ -20,9 +21,15 @@ export const BATCH_BYTES = 256 << 10;
 /** A broker forgets a producer after seven days without a batch. */
 const MAX_IDLE_MILLIS = 24 * 3_600_000;
 
-/** Writes to one partition, once and in order. One batch is in flight; what comes meanwhile is the next. */
+/**
+ * Writes to one partition, once and in order. Usually one batch is in flight, and what comes meanwhile is the next. A
+ * larger backlog is pipelined. If the pipeline fails, its batches are repeated one at a time.
+ */
 export class PartitionWriter {
   readonly #waiting: Pending[] = [];
+  /** The first waiting records, in the batches that a pipeline has sent. They may be stored, so they must not change. */
+  readonly #pipelined: Pending[][] = [];
+  #draining = false;
   #batchBytes = BATCH_BYTES;
   #sequence: Sequence | undefined;
   #storedAt = 0;
@@ -36,37 +43,89 @@ export class PartitionWriter {
   ) {}
 
   add(record: Pending): void {
-    if (this.#waiting.push(record) === 1) void this.#drain();
+    this.#waiting.push(record);
+    if (!this.#draining) void this.#drain();
   }
 
   async #drain(): Promise<void> {
+    this.#draining = true;
     await nextTurn();
-    const { topic, partition } = this.target;
     while (this.#waiting.length > 0) {
-      const records = this.#nextBatch();
+      const records = this.#pipelined[0] ?? this.#batchFrom(0);
       try {
-        const baseOffset = await this.#write(records);
-        if (records.some(isKeyless)) this.#separatesKeyless = false;
-        this.#waiting.splice(0, records.length);
-        records.forEach((record, place) => record.resolve({ topic, partition, offset: baseOffset + BigInt(place) }));
+        this.#succeed(records, await this.#write(records));
       } catch (error) {
         this.#fail(records, error);
+        continue;
+      }
+      if (this.#sequence && this.#pipelined.length === 0 && this.#batchFrom(0).length < this.#waiting.length) {
+        await this.#pipeline(this.#sequence);
       }
     }
+    this.#draining = false;
   }
 
-  #nextBatch(): Pending[] {
-    let bytes = 0;
-    const keyless = this.#waiting[0]?.content.key === null;
-    const beyond = this.#waiting.findIndex(
-      (record) =>
-        (bytes += record.bytes) > this.#batchBytes || (this.#separatesKeyless && isKeyless(record) !== keyless),
-    );
-    return this.#waiting.slice(0, beyond < 0 ? undefined : Math.max(1, beyond));
+  async #pipeline(first: Sequence): Promise<void> {
+    let { base } = first;
+    const backlog: Backlog = {
+      next: () => {
+        const records = this.#batchFrom(this.#pipelined.reduce((count, batch) => count + batch.length, 0));
+        if (records.length === 0) return undefined;
+        const request = this.#request(records, { ...first, base });
+        base += BigInt(records.length);
+        this.#pipelined.push(records);
+        return request;
+      },
+      deadline: () => this.#boundOf(this.#pipelined[0] ?? []).deadline,
+      stored: (baseOffset) => this.#succeed(this.#pipelined[0] ?? [], baseOffset),
+    };
+    let attempted = false;
+    const attempt = async (leader: Broker) => {
+      if (attempted) return;
+      attempted = true;
+      await pipeline(leader, backlog).catch((error: unknown) => {
+        if (error instanceof ThalwegError && !error.outcomeUnknown) this.#pipelined.length = 0;
+        throw error;
+      });
+    };
+    // The next single batch meets a lasting failure again, and reports it.
+    await this.cluster.atLeader(this.target, this.#boundOf(this.#batchFrom(0)), attempt).catch(() => {});
+  }
+
+  #batchFrom(start: number): Pending[] {
+    const batch: Pending[] = [];
+    const keyless = this.#waiting[start]?.content.key === null;
+    for (let bytes = 0, record; (record = this.#waiting[start + batch.length]); batch.push(record)) {
+      bytes += record.bytes;
+      const fits = bytes <= this.#batchBytes && !(this.#separatesKeyless && isKeyless(record) !== keyless);
+      if (!fits && batch.length > 0) break;
+    }
+    return batch;
+  }
+
+  /** The youngest record's, so that none fails before its time. */
+  #boundOf(records: Pending[]): Bound {
+    return records.at(-1)?.bound ?? this.cluster.bound();
+  }
+
+  #request(records: Pending[], sequence: Sequence) {
+    const { topicId, partition } = this.target;
+    const contents = records.map((record) => record.content);
+    return { topicId, partition, batch: encodeBatch(this.target, contents, sequence, this.compression) };
+  }
+
+  #succeed(records: Pending[], baseOffset: bigint): void {
+    const { topic, partition } = this.target;
+    this.#sequence &&= { ...this.#sequence, base: this.#sequence.base + BigInt(records.length) };
+    this.#storedAt = Date.now();
+    if (records.some(isKeyless)) this.#separatesKeyless = false;
+    this.#pipelined.shift();
+    this.#waiting.splice(0, records.length);
+    records.forEach((record, place) => record.resolve({ topic, partition, offset: baseOffset + BigInt(place) }));
   }
 
   #fail(records: Pending[], error: unknown): void {
-    const count = records.length;
+    const count = Math.max(records.length, this.#pipelined.splice(0).flat().length);
     const outcomeUnknown = error instanceof ThalwegError && error.outcomeUnknown;
     if (hasReason(error, 'RECORD_TOO_LARGE') && count > 1 && !outcomeUnknown) {
       this.#batchBytes /= 2;
@@ -90,15 +149,12 @@ export class PartitionWriter {
   }
 
   async #write(records: Pending[]): Promise<bigint> {
-    // The youngest record's, so that none fails before its time.
-    const bound = records.at(-1)?.bound ?? this.cluster.bound();
-    const contents = records.map((record) => record.content);
-    if (Date.now() - this.#storedAt > MAX_IDLE_MILLIS) this.#sequence = undefined;
-    let mayBeStored = false;
+    const bound = this.#boundOf(records);
+    let mayBeStored = this.#pipelined.length > 0;
+    if (!mayBeStored && Date.now() - this.#storedAt > MAX_IDLE_MILLIS) this.#sequence = undefined;
     try {
       const sequence = (this.#sequence ??= await this.cluster.atLeader(this.target, bound, (at) => begin(at, bound)));
-      const { topicId, partition } = this.target;
-      const request = { topicId, partition, batch: encodeBatch(this.target, contents, sequence, this.compression) };
+      const request = this.#request(records, sequence);
       const stored = await this.cluster.atLeader(this.target, bound, async (leader) => {
         try {
           return await leader.call<Stored>(bound, (...rest) => leader.produce.produce(request, ...rest));
@@ -107,8 +163,6 @@ export class PartitionWriter {
           throw error;
         }
       });
-      this.#sequence = { ...sequence, base: sequence.base + BigInt(records.length) };
-      this.#storedAt = Date.now();
       return BigInt(stored.baseOffset);
     } catch (error) {
       // A definite refusal says nothing of the attempts before it.

@@ -92,6 +92,24 @@ test('refuses only the record that is too large for the topic', async (t) => {
   assert.deepEqual(await stored(client, 3), ['a', 'b']);
 });
 
+test('keeps the order of a backlog around a record that is too large', async (t) => {
+  const client = open(t);
+  const sends = numbers(60).map((key) =>
+    client.send({ topic: 'backlog', partition: 0, key, value: Buffer.alloc(key === '30' ? 100_000 : 20_000) }),
+  );
+
+  const outcomes = await Promise.all(
+    sends.map((sent) =>
+      sent.then(
+        ({ offset }) => String(offset),
+        ({ reason }) => reason,
+      ),
+    ),
+  );
+
+  assert.deepEqual(outcomes, [...numbers(30), 'RECORD_TOO_LARGE', ...numbers(59).slice(30)]);
+});
+
 test('names the reason of a refusal', async (t) => {
   const record = { topic: 'records', value: 'refused' };
   const closed = open(t);

@@ -62,14 +62,14 @@ final class NodeClientIT {
     void shouldPassItsOwnTests() throws Exception {
         try (ThalwegCluster cluster =
                 ThalwegCluster.builder().brokers(1).secure().start()) {
-            createTopics(cluster, "records", "failing", "shared", "frozen", "stuck", "renewed");
+            createTopics(cluster, "records", "failing", "shared", "frozen", "stuck", "renewed", "backlog");
             NewTopic compacted = NewTopic.named("compacted").config("cleanup.policy", "compact");
             cluster.client().admin().createTopic(compacted).join();
 
             createQueues(cluster);
             writeTransactions(cluster.client());
             String tests = "node --test target/test/documents.test.js target/test/tls.test.js"
-                    + " target/test/silence-monitor.test.js"
+                    + " target/test/silence-monitor.test.js target/test/long-link.test.js"
                     + " target/test/cluster/client.test.js target/test/cluster/queue.test.js";
             try (var node = new NodeProcess(tests, environment(cluster))) {
                 node.assertSuccess();
