@@ -26,8 +26,8 @@ final class InFlightLimit {
 
     private static final long TARGET_NANOS = 100_000_000;
 
-    /** Less than is drained at a time, or a drain would not get to the least delay. */
-    private static final long MAX_NANOS = 200_000_000;
+    /** Twice a very long round trip. A higher minimum latency comes from a quota or an overload. */
+    private static final long MAX_NANOS = 1_000_000_000;
 
     private static final long RATE_WINDOW_NANOS = 200_000_000;
     private static final long DELAY_WINDOW_NANOS = 6_000_000_000L;
@@ -61,19 +61,27 @@ final class InFlightLimit {
     /** Whether the queues shall empty, so that the least delay can be seen, as in BBR's ProbeRTT. */
     boolean isProbingRtt(long now) {
         delays.at(now);
-        return delays.sinceBegin(now) < DRAIN_NANOS;
+        // A drain outlasts the queues, or it would not get to the least delay.
+        return delays.sinceBegin(now) < Math.max(DRAIN_NANOS, periodNanos() + TARGET_NANOS);
+    }
+
+    /** The time whose throughput may be in flight, without the linger time. */
+    private long periodNanos() {
+        long least = Arrays.stream(delays.values)
+                .filter(delay -> delay != Long.MAX_VALUE)
+                .min()
+                .orElse(0);
+        return Math.min(MAX_NANOS, Math.max(TARGET_NANOS, 2 * least));
     }
 
     /** The maximum number of bytes in flight now. */
     long limit(long now) {
         bytes.at(now);
-        delays.at(now);
-        long least = Arrays.stream(delays.values).min().orElse(Long.MAX_VALUE);
-        if (least == Long.MAX_VALUE || isProbingRtt(now)) {
+        if (isProbingRtt(now)) {
             return MIN_BYTES;
         }
         long most = Arrays.stream(bytes.values).max().orElse(0);
-        long time = Math.min(MAX_NANOS, Math.max(TARGET_NANOS, 2 * least)) + lingerNanos;
+        long time = periodNanos() + lingerNanos;
         return Math.max(MIN_BYTES, (long) Math.min((double) MAX_BYTES, (double) time * most / RATE_WINDOW_NANOS));
     }
 

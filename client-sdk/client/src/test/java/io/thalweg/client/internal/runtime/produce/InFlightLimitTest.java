@@ -55,9 +55,9 @@ final class InFlightLimitTest {
      * A client that begins slowly would else fill its memory, and what fills it would be taken for what brokers need.
      */
     @Test
-    void shouldAllowNoMoreThanIsTakenInAFifthOfASecond() {
+    void shouldAllowNoMoreThanIsTakenInASecond() {
         load(1_500, 10, 700);
-        assertThat(limit()).as("100 MiB/s, 700 ms").isCloseTo(20 * MIB, within(2 * MIB));
+        assertThat(limit()).as("100 MiB/s, 700 ms").isCloseTo(100 * MIB, within(2 * MIB));
     }
 
     @Test
@@ -116,5 +116,21 @@ final class InFlightLimitTest {
             lingering.acknowledged(MIB / 10, 1_002 * MILLI, now);
         }
         assertThat(limit(lingering)).as("100 MiB/s, 1 100 ms").isCloseTo(110 * MIB, Percentage.withPercentage(1));
+    }
+
+    /** Each round trip acknowledges, evenly spread, what the limit allowed at its start. */
+    @Test
+    void shouldGrowOnALongLinkAndDrainForLongerThanItsQueues() {
+        long window = 0;
+        for (int trip = 0; trip < 10; trip++) {
+            window = inFlightLimit.limit(now);
+            for (int part = 0; part < 48; part++) {
+                now += 10 * MILLI;
+                inFlightLimit.acknowledged(window / 48, 480 * MILLI, now);
+            }
+        }
+
+        assertThat(window).isGreaterThan(32 * MIB);
+        assertThat(inFlightLimit.isProbingRtt(now + 2_200 * MILLI)).isTrue();
     }
 }
