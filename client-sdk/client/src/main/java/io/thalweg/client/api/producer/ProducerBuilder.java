@@ -61,7 +61,10 @@ public final class ProducerBuilder<K, V> {
         return this;
     }
 
-    /** Sets the compression codec. Default {@link Compression#NONE}. */
+    /**
+     * Sets the compression codec. Default {@link Compression#NONE}. Under load, a {@code send} that is allowed to block
+     * may compress a full batch.
+     */
     public ProducerBuilder<K, V> compression(Compression value) {
         compression = value;
         return this;

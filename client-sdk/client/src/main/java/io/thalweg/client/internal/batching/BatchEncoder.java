@@ -4,6 +4,7 @@ import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Builds one batch: records are encoded straight into its buffer, sealing adds header and checksum. Not thread-safe.
@@ -94,19 +95,28 @@ public final class BatchEncoder {
         return position;
     }
 
+    /** Returns the compressed records for {@link #seal}, or null if they are no smaller. Changes nothing. */
+    public byte @Nullable [] compress(Codec codec) {
+        int length = position - BatchHeader.LENGTH;
+        byte[] packed = codec == Codec.NONE ? null : codec.compressRange(buffer, BatchHeader.LENGTH, length);
+        return packed != null && packed.length < length ? packed : null;
+    }
+
     /** Compresses the records, if that makes them smaller, and completes header and checksum. */
     public SealedBatch seal(Codec codec, BatchSeed seed, ProducerStamp stamp) {
+        return seal(codec, compress(codec), seed, stamp);
+    }
+
+    /** @param packed the result of {@link #compress} for this codec, after the last append */
+    public SealedBatch seal(Codec codec, byte @Nullable [] packed, BatchSeed seed, ProducerStamp stamp) {
         byte[] bytes = buffer;
         int length = position;
         Codec used = Codec.NONE;
-        if (codec != Codec.NONE) {
-            byte[] packed = codec.compressRange(buffer, BatchHeader.LENGTH, position - BatchHeader.LENGTH);
-            if (packed.length < position - BatchHeader.LENGTH) {
-                bytes = new byte[BatchHeader.LENGTH + packed.length];
-                System.arraycopy(packed, 0, bytes, BatchHeader.LENGTH, packed.length);
-                length = bytes.length;
-                used = codec;
-            }
+        if (packed != null) {
+            bytes = new byte[BatchHeader.LENGTH + packed.length];
+            System.arraycopy(packed, 0, bytes, BatchHeader.LENGTH, packed.length);
+            length = bytes.length;
+            used = codec;
         }
         putHeader(ByteBuffer.wrap(bytes), used, length, stamp);
         int crc = seed.checksum(bytes, 0, length);

@@ -13,6 +13,7 @@ import io.thalweg.client.internal.batching.RecordSerializer;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
+import io.thalweg.codec.compression.Codec;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -23,7 +24,7 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
-/** The producer: serializes and queues on the caller's thread, everything else happens on the send loop. */
+/** The producer: the caller's thread serializes, queues and helps to compress, and the send loop does the rest. */
 public final class BackgroundProducer<K, V> implements Producer<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundProducer.class);
     private static final int MAX_INLINE_BYTES = 4 << 10;
@@ -153,8 +154,9 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
     private void enqueue(String name, TopicQueue.Waiting entry) {
         TopicQueue topic = loop.topic(name, firstPartition);
         boolean single = sendsOneAtATime(entry.record());
+        PartitionQueue queue;
         try {
-            PartitionQueue queue = topic.append(entry);
+            queue = topic.append(entry);
             if (queue != null && single) {
                 loop.sendNow(queue);
             } else if (queue != null) {
@@ -162,6 +164,25 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             }
         } catch (Throwable e) {
             loop.refuse(entry, ThalwegException.from(e));
+            return;
+        }
+        // A caller that must not block may be an event loop.
+        if (queue != null && !single && maxWaitNanos > 0) {
+            compressExcess(topic);
+        }
+    }
+
+    private void compressExcess(TopicQueue topic) {
+        Codec codec = loop.codec(topic.topic());
+        if (codec == Codec.NONE) {
+            return;
+        }
+        long startNanos = core.clocks().nowNanos();
+        CompressionBacklog.Entry excess = topic.backlog().takeExcess(startNanos);
+        if (excess != null && excess.queue().freeze(excess.batch())) {
+            excess.batch().compressAhead(codec);
+            loop.look(excess.queue());
+            topic.backlog().compressed(startNanos, core.clocks().nowNanos());
         }
     }
 

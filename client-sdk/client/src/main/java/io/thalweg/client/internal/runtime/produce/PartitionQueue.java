@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
 final class PartitionQueue {
     private final TopicPartition partition;
     private final CompressionRatio compressed;
+    private final CompressionBacklog backlog;
     private final ReentrantLock lock = new ReentrantLock();
     private final ArrayDeque<ProducerBatch> batches = new ArrayDeque<>();
     private final AtomicBoolean scheduled = new AtomicBoolean();
@@ -23,7 +24,8 @@ final class PartitionQueue {
     private volatile int lastBatchBytes;
 
     /** @param compressed what compression makes of the topic's batches; told of those that are sealed */
-    PartitionQueue(TopicPartition partition, CompressionRatio compressed) {
+    PartitionQueue(TopicPartition partition, CompressionRatio compressed, CompressionBacklog backlog) {
+        this.backlog = backlog;
         this.partition = partition;
         this.compressed = compressed;
     }
@@ -75,6 +77,10 @@ final class PartitionQueue {
                 last.append(entry);
                 return Appended.JOINED;
             }
+            if (last != null && !last.isFull()) {
+                last.markFull();
+                backlog.add(this, last);
+            }
             if (!mayBegin) {
                 return Appended.NO_ROOM;
             }
@@ -83,6 +89,22 @@ final class PartitionQueue {
             batches.add(fresh);
             waiting = batches.size();
             return Appended.BEGAN;
+        } finally {
+            lock.unlock();
+        }
+    }
+
+    /** Freezes a batch, unless it has left the queue. */
+    boolean freeze(ProducerBatch batch) {
+        lock.lock();
+        try {
+            for (var newestFirst = batches.descendingIterator(); newestFirst.hasNext(); ) {
+                if (newestFirst.next().equals(batch)) {
+                    batch.freeze();
+                    return true;
+                }
+            }
+            return false;
         } finally {
             lock.unlock();
         }
@@ -101,6 +123,9 @@ final class PartitionQueue {
 
     private @Nullable ProducerBatch poll() {
         ProducerBatch oldest = batches.poll();
+        if (oldest != null && oldest.isFull()) {
+            backlog.remove(oldest);
+        }
         waiting = batches.size();
         return oldest;
     }

@@ -3,6 +3,7 @@ package io.thalweg.client.internal.runtime.produce;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.internal.batching.BatchSeed;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.retry.Verdict;
@@ -194,6 +195,10 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
                 return; // the partition's next response pumps this sender
             }
             deadline.expireWaiting(loop.sentBeforeDeadline());
+            ProducerBatch oldest = queue.peek();
+            if (oldest != null && oldest.isCompressing()) {
+                return; // the compressing thread pumps this sender
+            }
             boolean full = queue.waiting() > 1;
             ProducerBatch batch = queue.take(!full && partialIsDue() && admitPartial(leader));
             if (batch == null) {
@@ -288,7 +293,11 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
         } else {
             failed(batch, errors.named(error));
         }
-        pump();
+        if (queue.waiting() > 0 && loop.compression(partition.topic()) != Compression.NONE) {
+            loop.look(queue); // the other responses that have arrived must not wait for compression
+        } else {
+            pump();
+        }
     }
 
     private void succeeded(ProducerBatch batch, long baseOffset) {

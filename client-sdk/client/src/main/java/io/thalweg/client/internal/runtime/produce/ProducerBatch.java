@@ -23,7 +23,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * A batch with the futures of its records. While it fills it is guarded by the lock of its queue; once taken from there
- * it belongs to the send loop.
+ * it belongs to the send loop. A frozen batch takes no more records, so any thread may compress it.
  */
 final class ProducerBatch {
     private final BatchEncoder encoder;
@@ -44,6 +44,14 @@ final class ProducerBatch {
     private long attempt = -1;
     private boolean maybeStored;
     private boolean hasKeyless;
+    private boolean full;
+    private boolean frozen;
+    private volatile boolean compressing;
+
+    /** The codec of {@link #packed}, which this field publishes; null unless the batch was compressed ahead. */
+    private volatile @Nullable Codec packedWith;
+
+    private byte @Nullable [] packed;
     /** Records at the beginning whose futures have failed already. */
     private int expired;
 
@@ -65,7 +73,38 @@ final class ProducerBatch {
     }
 
     boolean hasRoomFor(RawRecord record) {
-        return encoder.hasRoomFor(record);
+        return !frozen && encoder.hasRoomFor(record);
+    }
+
+    /** Whether a record has not fit. A smaller one still may. */
+    boolean isFull() {
+        return full;
+    }
+
+    void markFull() {
+        full = true;
+    }
+
+    /** The caller must {@link #compressAhead} next. */
+    void freeze() {
+        frozen = true;
+        compressing = true;
+    }
+
+    boolean isCompressing() {
+        return compressing;
+    }
+
+    /** Does the slow part of {@link #seal}. Needs no lock, and may overlap with any work of the send loop. */
+    void compressAhead(Codec codec) {
+        try {
+            packed = encoder.compress(codec);
+            packedWith = codec;
+        } catch (RuntimeException | Error e) {
+            // The send loop tries again, and reports a failure to the records of this batch.
+        } finally {
+            compressing = false;
+        }
     }
 
     void append(TopicQueue.Waiting entry) {
@@ -195,7 +234,13 @@ final class ProducerBatch {
     /** Completes the bytes; again only if no earlier attempt may have been stored. */
     void seal(Codec codec, BatchSeed seed, ProducerStamp with) {
         stamp = with;
-        sealed = encoder.seal(codec, seed, with);
+        if (packedWith == codec) {
+            sealed = encoder.seal(codec, packed, seed, with);
+            packedWith = null;
+            packed = null;
+        } else {
+            sealed = encoder.seal(codec, seed, with);
+        }
     }
 
     SealedBatch sealed() {

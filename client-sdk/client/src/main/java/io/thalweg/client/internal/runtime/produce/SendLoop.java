@@ -218,11 +218,11 @@ final class SendLoop {
 
     private void drain() {
         draining.set(false);
-        PartitionQueue queue = ready.poll();
-        while (queue != null) {
+        // Queues that arrive meanwhile schedule another pass, so responses get their turn.
+        for (int left = ready.size(); left > 0; left--) {
+            PartitionQueue queue = ready.remove();
             queue.unschedule();
             pump(queue.partition());
-            queue = ready.poll();
         }
     }
 

@@ -37,6 +37,7 @@ final class TopicQueue {
     private volatile PartitionQueue @Nullable [] partitions;
     private volatile @Nullable UUID topicId;
     private final CompressionRatio compressed;
+    private final CompressionBacklog backlog = new CompressionBacklog();
     private volatile int mostBytes;
     private volatile boolean compacted;
     private volatile int sticky;
@@ -70,6 +71,10 @@ final class TopicQueue {
         private Waiting owned() {
             return new Waiting(record.owned(), partition, future, createdNanos, partitioner);
         }
+    }
+
+    CompressionBacklog backlog() {
+        return backlog;
     }
 
     String topic() {
@@ -209,7 +214,7 @@ final class TopicQueue {
                 if (before != null && i < count) {
                     all[i] = before[i];
                 } else {
-                    all[i] = new PartitionQueue(new TopicPartition(topic, i), compressed);
+                    all[i] = new PartitionQueue(new TopicPartition(topic, i), compressed, backlog);
                     fresh.add(all[i]);
                 }
             }
