@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
@@ -103,7 +104,14 @@ final class BackupIT {
     private static void fill(CopiedCluster old) {
         old.run("topic create orders --partitions 3 --config retention.ms=30d").ended(0);
         LogName aged = old.log("orders", 1);
-        new TargetLog(old.client().copying(), aged, aged.topicId(), Checkpoint.first("none"), false, true)
+        new TargetLog(
+                        old.client().copying(),
+                        aged,
+                        aged.topicId(),
+                        Checkpoint.first("none"),
+                        false,
+                        true,
+                        new TransferSizes(() -> 0))
                 .startAt(LOG_START);
         old.produce("orders", 0, 400, Compression.NONE);
         old.run("topic create __timed --partitions 2 --config message.timestamp.type=LogAppendTime"

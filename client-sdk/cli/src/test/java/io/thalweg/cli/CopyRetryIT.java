@@ -8,10 +8,12 @@ import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TargetQueues;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
@@ -19,12 +21,15 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.harness.Slow;
 import java.lang.reflect.Proxy;
+import java.nio.ByteBuffer;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -38,6 +43,7 @@ final class CopyRetryIT {
     private static final TopicPartition SECOND = new TopicPartition("jobs", 1);
     private static final int RECORDS = 8;
     private static final int RECORD_BYTES = 20_000;
+    private static final int BASE_OFFSET_POSITION = 8;
 
     private static CopiedCluster cluster;
 
@@ -74,7 +80,8 @@ final class CopyRetryIT {
                     source.topicId(),
                     Checkpoint.first("source"),
                     true,
-                    true);
+                    true,
+                    new TransferSizes(() -> 0));
 
             batches.forEach(batch -> copy.write(List.of(batch)));
         }
@@ -98,7 +105,9 @@ final class CopyRetryIT {
             long end = cluster.client().copying().ends(name).highWatermark();
             // A shifted log is read for each offset that is translated.
             var shifted = new Checkpoint("source", end, end, end, 0, 0, 0);
-            logs.put(partition, new TargetLog(failing, name, name.topicId(), shifted, true, true));
+            logs.put(
+                    partition,
+                    new TargetLog(failing, name, name.topicId(), shifted, true, true, new TransferSizes(() -> 0)));
         }
         var queues = new TargetQueues(cluster.client(), logs, true, new CopyReport(note -> {}, true));
         queues.place(workersAt(2));
@@ -110,6 +119,47 @@ final class CopyRetryIT {
         queues.place(workersAt(3));
 
         assertThat(startOffsets()).isEqualTo(Map.of(FIRST, 3L, SECOND, 3L));
+    }
+
+    @Test
+    void shouldMoveMegabytesOfSmallBatchesInEachCall() {
+        cluster.run("topic create small --partitions 1").ended(0);
+        cluster.run("topic create bulk --partitions 1").ended(0);
+        try (var producer =
+                cluster.client().producer(Serdes.bytes(), Serdes.bytes()).build()) {
+            producer.sendAndWait(ProducerRecord.of("small", new byte[1], new byte[1_000]));
+        }
+        Copying logs = cluster.client().copying();
+        LogName source = cluster.log("small", 0);
+        StoredBatch first = logs.read(source, 0, -1).get(0);
+        int count = 7_000;
+        var bytes = ByteBuffer.allocate(count * first.length());
+        for (int index = 0; index < count; index++) {
+            bytes.put(first.bytes()).putLong(index * first.length() + BASE_OFFSET_POSITION, index);
+        }
+        List<String> calls = new ArrayList<>();
+        var counted = (StoredLogs) Proxy.newProxyInstance(
+                getClass().getClassLoader(), new Class<?>[] {StoredLogs.class}, (proxy, method, arguments) -> {
+                    calls.add(method.getName());
+                    return method.invoke(logs, arguments);
+                });
+        LogName target = cluster.log("bulk", 0);
+
+        new TargetLog(
+                        counted,
+                        target,
+                        source.topicId(),
+                        Checkpoint.first("source"),
+                        true,
+                        true,
+                        new TransferSizes(() -> 0))
+                .write(logs.split(source, bytes.array()));
+
+        assertThat(calls).containsExactly("append", "append");
+        assertThat(logs.read(target, 0, -1, 8 << 20).stream()
+                        .map(StoredBatch::sourceOffset)
+                        .toList())
+                .isEqualTo(LongStream.range(0, count).boxed().toList());
     }
 
     private static Map<String, QueueCopy> workersAt(long offset) {

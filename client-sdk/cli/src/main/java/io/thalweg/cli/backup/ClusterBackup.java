@@ -7,6 +7,7 @@ import io.thalweg.cli.copy.SchemaIndex;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
@@ -35,6 +36,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class ClusterBackup {
 
+    private final TransferSizes sizes = new TransferSizes(System::nanoTime);
     private final SourceCluster source;
     private final ClusterSchemas schemas;
     private final String clusterId;
@@ -207,7 +209,7 @@ public final class ClusterBackup {
             LongConsumer stored = more -> progress.to(bytes.addAndGet(more));
             Workers.each(topics.stream().flatMap(topic -> topic.logs().stream()).toList(), log -> {
                 try {
-                    var backup = new LogBackup(source.logs(), log, backups.store(), id, stored, terminal::note)
+                    var backup = new LogBackup(source.logs(), log, backups.store(), id, stored, terminal::note, sizes)
                             .above(tierEnds.getOrDefault(log, 0L));
                     logs.put(log, backup.run(continued.get(log), inventory));
                 } catch (ThalwegException e) {

@@ -1,6 +1,7 @@
 package io.thalweg.cli.backup;
 
 import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.ErrorReason;
@@ -35,6 +36,7 @@ final class LogBackup {
     private final Consumer<String> notes;
     private final List<Manifest.Segment> segments = new ArrayList<>();
     private final List<StoredBatch> open = new ArrayList<>();
+    private final TransferSizes.OfLog reads;
     private int openBytes;
     private long tierEnd;
     private long tieredFrom;
@@ -50,7 +52,9 @@ final class LogBackup {
             ObjectStore store,
             String backup,
             LongConsumer stored,
-            Consumer<String> notes) {
+            Consumer<String> notes,
+            TransferSizes sizes) {
+        this.reads = sizes.forLog();
         this.source = source;
         this.name = name;
         this.store = store;
@@ -85,10 +89,10 @@ final class LogBackup {
         ListedOffset ends = wanted;
         int restarts = 0;
         while (next < ends.offset()) {
-            List<StoredBatch> batches = read(next, lastEpoch);
-            if (batches != null) {
-                batches.forEach(this::add);
-            } else if (restarts++ < MOST_RESTARTS) {
+            if (isInRange(() -> reads.run(this::addNext))) {
+                continue;
+            }
+            if (restarts++ < MOST_RESTARTS) {
                 // Retention has passed the reader, or a recovery has cut the log.
                 ends = SourceCluster.acknowledged(source, name, notes);
                 startAt(ends.logStart());
@@ -117,7 +121,7 @@ final class LogBackup {
         return earlier.end() > start
                 && (earlier.start() <= start || !earlier.needsTier())
                 && earlier.end() <= ends.offset()
-                && read(earlier.end(), earlier.lastEpoch()) != null;
+                && isInRange(() -> SourceCluster.readSameHistory(source, name, earlier.end(), earlier.lastEpoch(), 1));
     }
 
     private void takeOver(Manifest.Log earlier, Backups.Inventory inventory, boolean grown) {
@@ -141,15 +145,22 @@ final class LogBackup {
         lastEpoch = next == earlier.end() ? earlier.lastEpoch() : -1;
     }
 
-    /** Null if the log has no such position. */
-    private @Nullable List<StoredBatch> read(long offset, long epochBefore) {
+    private List<StoredBatch> addNext(int maxBytes) {
+        List<StoredBatch> batches = SourceCluster.readSameHistory(source, name, next, lastEpoch, maxBytes);
+        batches.forEach(this::add);
+        return batches;
+    }
+
+    /** Runs a read, and returns false if the log has no such position. */
+    private static boolean isInRange(Runnable read) {
         try {
-            return SourceCluster.readSameHistory(source, name, offset, epochBefore);
+            read.run();
+            return true;
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;
             }
-            return null;
+            return false;
         }
     }
 

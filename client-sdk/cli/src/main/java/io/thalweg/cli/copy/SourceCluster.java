@@ -185,8 +185,9 @@ public final class SourceCluster {
      * As {@link StoredLogs#read}, and also detects a recovery at the first offset on disk, which brokers do
      * not validate. That takes a second read wherever the leader epoch changes.
      */
-    public static List<StoredBatch> readSameHistory(StoredLogs logs, LogName log, long offset, long epochBefore) {
-        List<StoredBatch> batches = logs.read(log, offset, epochBefore);
+    public static List<StoredBatch> readSameHistory(
+            StoredLogs logs, LogName log, long offset, long epochBefore, int maxBytes) {
+        List<StoredBatch> batches = logs.read(log, offset, epochBefore, maxBytes);
         if (epochBefore < 0 || batches.isEmpty() || batches.get(0).leaderEpoch() == epochBefore) {
             return batches;
         }

@@ -53,6 +53,7 @@ public final class TargetCluster {
         }
     }
 
+    private final TransferSizes sizes = new TransferSizes(System::nanoTime);
     private final ThalwegClient client;
     private final Copying copying;
     private final TargetOptions options;
@@ -221,7 +222,8 @@ public final class TargetCluster {
 
     private TargetLog open(StoredLogs access, TopicShape source, LogName name, @Nullable Checkpoint checkpoint) {
         Checkpoint from = checkpoint == null ? Checkpoint.first(source.id().toString()) : checkpoint;
-        return new TargetLog(access, name, source.id(), from, job.mayShift(), featureLevel >= FULL_FEATURE_LEVEL);
+        return new TargetLog(
+                access, name, source.id(), from, job.mayShift(), featureLevel >= FULL_FEATURE_LEVEL, sizes);
     }
 
     private NewTopic newTopic(TopicShape source) {

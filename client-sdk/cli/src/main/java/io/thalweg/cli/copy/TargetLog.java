@@ -21,8 +21,10 @@ import java.util.UUID;
  */
 public final class TargetLog {
 
-    private static final int APPEND_BYTES = 2 << 20;
-    private static final int APPEND_BATCHES = 2_000;
+    /** Brokers before 0.5.0, and those that are short of memory, store little more of one call. */
+    private static final int MIN_APPEND_BATCHES = 2_000;
+
+    private static final int MAX_APPEND_BATCHES = 64_000;
 
     /** They grow, and take half a minute together. */
     private static final int MOST_WAITS = 80;
@@ -35,6 +37,8 @@ public final class TargetLog {
     private final UUID sourceTopicId;
     private final boolean mayShift;
     private final boolean timedGaps;
+    private final TransferSizes.OfLog appends;
+    private int appendBatches = MAX_APPEND_BATCHES;
     private volatile Checkpoint state;
     private long sourceStart;
 
@@ -43,7 +47,14 @@ public final class TargetLog {
      * @param timedGaps whether the target supports gaps with an append time
      */
     public TargetLog(
-            StoredLogs logs, LogName name, UUID sourceTopicId, Checkpoint from, boolean mayShift, boolean timedGaps) {
+            StoredLogs logs,
+            LogName name,
+            UUID sourceTopicId,
+            Checkpoint from,
+            boolean mayShift,
+            boolean timedGaps,
+            TransferSizes sizes) {
+        this.appends = sizes.forLog();
         this.logs = logs;
         this.name = name;
         this.sourceTopicId = sourceTopicId;
@@ -176,9 +187,7 @@ public final class TargetLog {
         while (!missing.isEmpty() || state.targetEnd() < end) {
             awaitLeader(fruitless);
             long before = state.targetEnd();
-            List<StoredBatch> portion = portion(missing);
-            long fillTo = portion.size() == missing.size() ? end : 0;
-            if (!attempt(() -> append(portion, fillTo, nowMillis)) && state.targetEnd() > before) {
+            if (!appendPortion(missing, end, nowMillis) && state.targetEnd() > before) {
                 return false;
             }
             fruitless = state.targetEnd() > before ? 0 : fruitless + 1;
@@ -194,9 +203,7 @@ public final class TargetLog {
         while (!missing.isEmpty() || state.targetEnd() < end) {
             awaitLeader(fruitless);
             long before = state.targetEnd();
-            List<StoredBatch> portion = portion(missing);
-            long fillTo = portion.size() == missing.size() ? end : 0;
-            attempt(() -> append(portion, fillTo, fillTimeMillis));
+            appendPortion(missing, end, fillTimeMillis);
             fruitless = state.targetEnd() > before ? 0 : fruitless + 1;
             missing = missing(missing);
         }
@@ -217,12 +224,20 @@ public final class TargetLog {
         return missing;
     }
 
-    private static List<StoredBatch> portion(List<StoredBatch> batches) {
+    private boolean appendPortion(List<StoredBatch> missing, long end, long fillTimeMillis) {
+        return attempt(() -> appends.run(maxBytes -> {
+            List<StoredBatch> portion = portion(missing, maxBytes);
+            append(portion, portion.size() == missing.size() ? end : 0, fillTimeMillis);
+            return portion;
+        }));
+    }
+
+    private List<StoredBatch> portion(List<StoredBatch> batches, int maxBytes) {
         int count = 0;
         long bytes = 0;
         for (StoredBatch batch : batches) {
             bytes += batch.length();
-            if (count == APPEND_BATCHES || count > 0 && bytes > APPEND_BYTES) {
+            if (count == appendBatches || count > 0 && bytes > maxBytes) {
                 break;
             }
             count++;
@@ -241,6 +256,9 @@ public final class TargetLog {
             next = next.copied(batch, batch.offset(), Math.max(batch.offset(), next.targetEnd()));
         }
         state = next.endingAt(appended.logEnd());
+        appendBatches = appended.batches() < batches.size()
+                ? Math.max(MIN_APPEND_BATCHES, appended.batches())
+                : Math.min(MAX_APPEND_BATCHES, appendBatches + appendBatches / 4);
     }
 
     /** Returns false if the log ended elsewhere than expected. */

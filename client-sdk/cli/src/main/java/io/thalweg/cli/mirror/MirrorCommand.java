@@ -12,6 +12,7 @@ import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicChoice;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.mirror.kafka.KafkaAccess;
 import io.thalweg.cli.mirror.kafka.KafkaCluster;
 import io.thalweg.cli.mirror.kafka.KafkaMirror;
@@ -163,7 +164,12 @@ public final class MirrorCommand implements Callable<Integer> {
                             new TargetQueues(writer, target.logs(), true, report),
                             writer.admin())
                     : null;
-            var rules = new MirroredLog.Rules(losses(report), !noCompaction, System::currentTimeMillis, terminal::note);
+            var rules = new MirroredLog.Rules(
+                    losses(report),
+                    !noCompaction,
+                    System::currentTimeMillis,
+                    terminal::note,
+                    new TransferSizes(System::nanoTime));
             MirroredSchemas schemas = options.withSchemas()
                     ? new MirroredSchemas(
                             new ClusterSchemas(reader.schemas()),

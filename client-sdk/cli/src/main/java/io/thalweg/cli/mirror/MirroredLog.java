@@ -6,6 +6,7 @@ import io.thalweg.cli.copy.Losses;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.ListedOffset;
@@ -29,7 +30,12 @@ final class MirroredLog {
      *
      * @param compactsTarget whether the target of a compacted topic is cleaned too
      */
-    record Rules(Losses losses, boolean compactsTarget, LongSupplier wallMillis, Consumer<String> notes) {}
+    record Rules(
+            Losses losses,
+            boolean compactsTarget,
+            LongSupplier wallMillis,
+            Consumer<String> notes,
+            TransferSizes reads) {}
 
     private final StoredLogs source;
     private final LogName name;
@@ -37,11 +43,13 @@ final class MirroredLog {
     private final Rules rules;
     private final TombstoneWatch tombstones;
     private final TargetCleaning cleaning;
+    private final TransferSizes.OfLog reads;
     private volatile TopicShape topic;
     private @Nullable SchemaGate schemas;
     private long next = UNKNOWN;
     private long epochBefore = UNKNOWN;
     private boolean compacted;
+    private long copiedRecords;
 
     /** Whether the target may have more than its checkpoint says, because a write has failed. */
     private boolean writeInDoubt;
@@ -52,6 +60,7 @@ final class MirroredLog {
         this.name = topic.log(partition);
         this.target = target;
         this.rules = rules;
+        this.reads = rules.reads().forLog();
         this.tombstones = new TombstoneWatch(source, name, target, rules.wallMillis());
         this.cleaning = new TargetCleaning(target, rules.wallMillis());
         if (topic.isCompacted()
@@ -112,35 +121,42 @@ final class MirroredLog {
         if (cleaning.poll()) {
             return 0;
         }
+        long before = copiedRecords;
+        reads.run(this::copy);
+        return copiedRecords - before;
+    }
+
+    /** Returns the batches that the target now has. */
+    private List<StoredBatch> copy(int maxBytes) {
         List<StoredBatch> batches;
         try {
-            batches = read();
+            batches = read(maxBytes);
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;
             }
             next = UNKNOWN;
-            return 0;
+            return List.of();
         }
         if (schemas != null) {
             batches = schemas.admit(batches);
         }
         int pause = rules.compactsTarget() && topic.isCompacted() ? cleaning.pauseIndex(batches) : batches.size();
-        long records = write(batches.subList(0, pause));
+        copiedRecords += write(batches.subList(0, pause));
         if (pause < batches.size()) {
             cleaning.pauseAt(batches.get(pause));
             cleaning.poll();
         }
-        return records;
+        return batches.subList(0, pause);
     }
 
-    private List<StoredBatch> read() {
+    private List<StoredBatch> read(int maxBytes) {
         TopicShape settings = topic;
         if (!settings.isCompacted()) {
-            return SourceCluster.readSameHistory(source, name, next, epochBefore);
+            return SourceCluster.readSameHistory(source, name, next, epochBefore, maxBytes);
         }
         tombstones.beforeRead(settings.deleteRetentionMillis());
-        List<StoredBatch> batches = source.read(name, next, epochBefore);
+        List<StoredBatch> batches = source.read(name, next, epochBefore, maxBytes);
         if (tombstones.mayHaveMissed(batches, next, settings.deleteRetentionMillis())) {
             rules.losses().missedTombstones(name, Instant.ofEpochMilli(tombstones.syncedMillis()));
             tombstones.accept();

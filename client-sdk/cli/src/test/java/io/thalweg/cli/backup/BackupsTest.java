@@ -8,6 +8,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.MemoryLog;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.objectstore.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -33,6 +34,17 @@ final class BackupsTest {
     private final MemoryStore store = new MemoryStore();
     private final Backups backups = new Backups(store);
     private long tierEnd;
+
+    @Test
+    void shouldAskFor8MibOfABacklogAtOnce() {
+        for (int batch = 0; batch < 6; batch++) {
+            source.produceBytes(100_000);
+        }
+
+        draft();
+
+        assertThat(source.readLimit()).isEqualTo(8 << 20);
+    }
 
     @Test
     void shouldNotBuildACompleteBackupOnOneWithoutTheTieredRecords() {
@@ -233,7 +245,8 @@ final class BackupsTest {
         String id = Backups.nextId(backups.ids(), Instant.EPOCH);
         Manifest.Log earlier =
                 backups.ids().isEmpty() ? null : backups.manifest(null).logs().get(0);
-        Manifest.Log log = new LogBackup(source, MemoryLog.NAME, store, id, bytes -> {}, note -> {})
+        Manifest.Log log = new LogBackup(
+                        source, MemoryLog.NAME, store, id, bytes -> {}, note -> {}, new TransferSizes(() -> 0))
                 .above(tierEnd)
                 .run(earlier, backups.inventory());
         var shape = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of());

@@ -9,6 +9,7 @@ import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -24,6 +25,7 @@ public final class MemoryLog implements StoredLogs {
 
     private final List<StoredBatch> batches = new ArrayList<>();
     private Runnable trouble = () -> {};
+    private int readLimit;
     private long start;
     private long localStart;
     private long end;
@@ -183,6 +185,22 @@ public final class MemoryLog implements StoredLogs {
                 .filter(batch -> batch.nextOffset() > offset && batch.nextOffset() <= stableEnd())
                 .limit(4)
                 .toList();
+    }
+
+    @Override
+    public List<StoredBatch> read(LogName log, long offset, long epochBefore, int maxBytes) {
+        readLimit = maxBytes;
+        return read(log, offset, epochBefore);
+    }
+
+    /** The size limit of the last read that had one. */
+    public int readLimit() {
+        return readLimit;
+    }
+
+    public void produceBytes(int bytes) {
+        batches.add(new StoredBatch(end, end + 1, 1, epoch, ++time, false, -1, ByteBuffer.allocate(bytes)));
+        end++;
     }
 
     /** Each wait commits one offset. */

@@ -7,6 +7,7 @@ import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.MemoryLog;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
@@ -43,14 +44,27 @@ final class MirroredLogTest {
     }
 
     private Life start(Checkpoint from) {
-        var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true, false);
+        var copy = new TargetLog(
+                target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true, false, new TransferSizes(() -> 0));
         var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
-        var rules = new MirroredLog.Rules(new LossReport(true, losses::add), true, () -> now, note -> {});
+        var rules = new MirroredLog.Rules(
+                new LossReport(true, losses::add), true, () -> now, note -> {}, new TransferSizes(() -> 0));
         return new Life(copy, new MirroredLog(source, topic, 0, copy, rules));
     }
 
     private Life start() {
         return start(Checkpoint.first("source"));
+    }
+
+    @Test
+    void shouldAskFor8MibOfABacklogAtOnce() {
+        for (int batch = 0; batch < 6; batch++) {
+            source.produceBytes(100_000);
+        }
+
+        start().finish();
+
+        assertThat(source.readLimit()).isEqualTo(8 << 20);
     }
 
     @Test
@@ -341,14 +355,16 @@ final class MirroredLogTest {
         source.produce(1);
         source.compactAway(2);
         now += 1_000;
-        var copy = new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), saved, true, false);
+        var copy = new TargetLog(
+                target, MemoryLog.NAME, MemoryLog.NAME.topicId(), saved, true, false, new TransferSizes(() -> 0));
         var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
         var strict = new MirroredLog(
                 source,
                 topic,
                 0,
                 copy,
-                new MirroredLog.Rules(new LossReport(false, losses::add), true, () -> now, note -> {}));
+                new MirroredLog.Rules(
+                        new LossReport(false, losses::add), true, () -> now, note -> {}, new TransferSizes(() -> 0)));
 
         assertThatThrownBy(strict::step).hasMessageContaining("tombstones");
         assertThatThrownBy(strict::step).hasMessageContaining("tombstones");
@@ -446,7 +462,13 @@ final class MirroredLogTest {
         source.produce(1);
         target.elect();
         var exact = new TargetLog(
-                target, MemoryLog.NAME, MemoryLog.NAME.topicId(), Checkpoint.first("source"), false, false);
+                target,
+                MemoryLog.NAME,
+                MemoryLog.NAME.topicId(),
+                Checkpoint.first("source"),
+                false,
+                false,
+                new TransferSizes(() -> 0));
 
         assertThatThrownBy(() -> exact.write(source.read(MemoryLog.NAME, 0, -1)))
                 .hasMessageContaining("used offset 1");

@@ -32,7 +32,6 @@ final class KafkaProperties {
     private static final int DEFAULT_POLL_RECORDS = 100;
 
     private static final int DEFAULT_FETCH_BYTES = 8 << 20;
-    private static final int DEFAULT_PARTITION_FETCH_BYTES = 2 << 20;
 
     /** The mirror joins no group, loads no application classes, and reads from leaders only. */
     private static final List<String> IGNORED_PREFIXES = List.of(
@@ -133,7 +132,9 @@ final class KafkaProperties {
         Map<String, Object> settings = new HashMap<>(common);
         settings.putIfAbsent(ConsumerConfig.MAX_POLL_RECORDS_CONFIG, DEFAULT_POLL_RECORDS);
         settings.putIfAbsent(ConsumerConfig.FETCH_MAX_BYTES_CONFIG, DEFAULT_FETCH_BYTES);
-        settings.putIfAbsent(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, DEFAULT_PARTITION_FETCH_BYTES);
+        settings.putIfAbsent(ConsumerConfig.MAX_PARTITION_FETCH_BYTES_CONFIG, DEFAULT_FETCH_BYTES);
+        // Kafka's default of 64 KiB disables TCP's window tuning, and so limits each round trip to that size.
+        settings.putIfAbsent(ConsumerConfig.RECEIVE_BUFFER_CONFIG, -1);
         settings.put(ConsumerConfig.ISOLATION_LEVEL_CONFIG, "read_committed");
         settings.put(ConsumerConfig.AUTO_OFFSET_RESET_CONFIG, "none");
         settings.put(ConsumerConfig.ENABLE_AUTO_COMMIT_CONFIG, false);

@@ -28,6 +28,13 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class KafkaClientsTest {
     @Test
+    void shouldAllow8MibPerRoundTrip() {
+        assertThat(KafkaProperties.of("127.0.0.1:1", null, null).forConsumer())
+                .containsEntry("receive.buffer.bytes", -1)
+                .containsEntry("max.partition.fetch.bytes", 8 << 20);
+    }
+
+    @Test
     void shouldEndAPollAfterItsBudget() {
         var budget = new PollBudget();
         byte[] large = new byte[9 << 20];

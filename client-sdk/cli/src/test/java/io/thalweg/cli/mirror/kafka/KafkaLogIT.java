@@ -10,6 +10,7 @@ import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.Losses;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.local.EmbeddedBroker;
 import io.thalweg.cli.mirror.kafka.KafkaCluster.Bounds;
 import io.thalweg.cli.mirror.kafka.KafkaReader.Chunk;
@@ -108,7 +109,14 @@ final class KafkaLogIT {
 
         topic += "-restored";
         client.admin().createTopic(new NewTopic(topic, 1, 1, config)).join();
-        new TargetLog(client.copying(), copy(), original.topicId(), Checkpoint.first("source"), false, true)
+        new TargetLog(
+                        client.copying(),
+                        copy(),
+                        original.topicId(),
+                        Checkpoint.first("source"),
+                        false,
+                        true,
+                        new TransferSizes(() -> 0))
                 .write(stored);
 
         assertCopy(9, 3, 4);
@@ -214,7 +222,14 @@ final class KafkaLogIT {
             client.admin().createTopic(new NewTopic(topic, 1, 1, config)).join();
         }
         var source = new TopicShape(topic, new UUID(1, 2), 1, 1, config);
-        var target = new TargetLog(client.copying(), copy(), source.id(), Checkpoint.first("source"), false, true);
+        var target = new TargetLog(
+                client.copying(),
+                copy(),
+                source.id(),
+                Checkpoint.first("source"),
+                false,
+                true,
+                new TransferSizes(() -> 0));
         var rules = new KafkaLog.Rules(new Recorded(), codec, (log, from, to) -> countInKafka, () -> now);
         var log = new KafkaLog(source, 0, target, rules);
         log.locate(new Bounds(start, end, end));

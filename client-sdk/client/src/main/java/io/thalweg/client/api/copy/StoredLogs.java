@@ -45,6 +45,15 @@ public interface StoredLogs {
      */
     List<StoredBatch> read(LogName log, long offset, long epochBefore);
 
+    /**
+     * Like {@link #read(LogName, long, long)}, with a preferred size. The first batch is returned even if it is larger.
+     *
+     * @param maxBytes 0 for the default of 1 MiB; brokers return at most 8 MiB
+     */
+    default List<StoredBatch> read(LogName log, long offset, long epochBefore, int maxBytes) {
+        return read(log, offset, epochBefore);
+    }
+
     /** Blocks until this offset is committed or out of range, or until the leader has waited for {@code atMost}. */
     void awaitCommit(LogName log, long offset, Duration atMost);
 

@@ -38,7 +38,7 @@ final class Channels {
     /**
      * Of a stream: what may come before it is read. Fixed, as gRPC would otherwise ping to find how large it should be.
      */
-    private static final int WINDOW_BYTES = 4 << 20;
+    private static final int WINDOW_BYTES = 16 << 20;
 
     /** The address of a host that is gone may not even refuse; then its name is looked up again. */
     private static final int CONNECT_MILLIS = 2_000;

@@ -71,8 +71,9 @@ final class GrpcCopyCalls implements CopyCalls {
     }
 
     @Override
-    public CompletableFuture<byte[]> read(BrokerAddress leader, LogName log, long offset, long epochBefore) {
-        var request = fetch(log, offset);
+    public CompletableFuture<byte[]> read(
+            BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes) {
+        var request = fetch(log, offset).setMaxBytes(maxBytes);
         if (epochBefore >= 0) {
             request.setPositionEpoch(epochBefore);
         }

@@ -75,7 +75,12 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public List<StoredBatch> read(LogName log, long offset, long epochBefore) {
-        return split(log, onLeader(log, leader -> calls.read(leader, log, offset, epochBefore)));
+        return read(log, offset, epochBefore, 0);
+    }
+
+    @Override
+    public List<StoredBatch> read(LogName log, long offset, long epochBefore, int maxBytes) {
+        return split(log, onLeader(log, leader -> calls.read(leader, log, offset, epochBefore, maxBytes)));
     }
 
     @Override

@@ -25,7 +25,7 @@ public interface CopyCalls {
      */
     record ImportStep(String user, long expiresMillis, Function<BrokerAddress, CompletableFuture<Long>> call) {}
 
-    CompletableFuture<byte[]> read(BrokerAddress leader, LogName log, long offset, long epochBefore);
+    CompletableFuture<byte[]> read(BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes);
 
     /** A fetch that may wait; tells whether it has found a batch. */
     CompletableFuture<Boolean> awaitCommit(BrokerAddress leader, LogName log, long offset, long waitMillis);
