@@ -24,6 +24,9 @@ public final class PartitionLoop {
     private final Turn turn;
     private final Thread thread;
     private final Set<Object> waitingKeys = ConcurrentHashMap.newKeySet();
+    // The loop writes the first and then reads the second. The sync thread does the reverse, so one of them sees both.
+    private volatile long oldestAwaitedSequence = Long.MAX_VALUE;
+    private volatile long syncedSequence = -1;
     // Only for the loop's thread.
     private final TickSchedule ticks = new TickSchedule();
     private final ArrayDeque<Unsynced> unsynced = new ArrayDeque<>();
@@ -108,6 +111,9 @@ public final class PartitionLoop {
     public void awaitSync(TurnMember member, boolean urgent) {
         long sequence = turn.writtenSequence();
         unsynced.add(new Unsynced(sequence, member));
+        if (unsynced.size() == 1) {
+            awaitOldest();
+        }
         boolean known = wantedSequence == sequence && (wantedUrgently || !urgent);
         if (!known) {
             wantedSequence = sequence;
@@ -120,14 +126,33 @@ public final class PartitionLoop {
         thread.start();
     }
 
+    /** Wakes the loop only if one of its members awaits this sync. */
     void synced(long sequence) {
-        mailbox.post(given -> {
-            Set<TurnMember> durable = new LinkedHashSet<>();
-            while (!unsynced.isEmpty() && unsynced.peek().sequence() <= sequence) {
-                durable.add(unsynced.remove().member());
-            }
-            durable.forEach(member -> member.onSynced(given, sequence));
-        });
+        syncedSequence = sequence;
+        postIfSynced();
+    }
+
+    private void awaitOldest() {
+        Unsynced oldest = unsynced.peek();
+        oldestAwaitedSequence = oldest == null ? Long.MAX_VALUE : oldest.sequence();
+        // A sync for another loop may already have covered the write.
+        postIfSynced();
+    }
+
+    private void postIfSynced() {
+        if (oldestAwaitedSequence <= syncedSequence) {
+            mailbox.post(this::notifySynced);
+        }
+    }
+
+    private void notifySynced(Turn given) {
+        long sequence = syncedSequence;
+        Set<TurnMember> durable = new LinkedHashSet<>();
+        while (!unsynced.isEmpty() && unsynced.peek().sequence() <= sequence) {
+            durable.add(unsynced.remove().member());
+        }
+        awaitOldest();
+        durable.forEach(member -> member.onSynced(given, sequence));
     }
 
     /** Lets nothing more in, works off what is there, and ends. */

@@ -14,6 +14,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 
@@ -57,6 +58,52 @@ final class PartitionLoopTest {
                         "first is durable",
                         "second is durable");
         assertThat(store.unsyncedWrites()).isZero();
+    }
+
+    @Test
+    void shouldWakeOnlyTheLoopThatAwaitsASync() throws Exception {
+        // Each turn reads the wall clock once, and no tick is ever due.
+        List<String> turns = new CopyOnWriteArrayList<>();
+        LongSupplier wallClock = () -> turns.add(Thread.currentThread().getName()) ? 0 : 1;
+        LoopGroup group = new LoopGroup(
+                new LoopSettings(4, 100, 1 << 20, 100, 1 << 20, Integer.MAX_VALUE),
+                new LoopClock(wallClock, () -> 0),
+                store,
+                new LoopEvents(RuntimeListener.NONE, () -> {}, () -> {}, fatal::set));
+        PartitionLoop loop = group.of(3);
+
+        group.start();
+        try {
+            for (int log = 1; log <= 50; log++) {
+                Recorder member = new Recorder("writer", log, loop, true, new CountDownLatch(1));
+                loop.post(round -> decide(round, member));
+                assertThat(member.synced.await(10, TimeUnit.SECONDS)).isTrue();
+            }
+
+            assertThat(turns).containsOnly("thalweg-loop-3");
+        } finally {
+            group.stop();
+        }
+    }
+
+    @Test
+    void shouldReportASyncThatEndedBeforeTheMemberAwaitedIt() throws Exception {
+        var events = new LoopEvents(RuntimeListener.NONE, () -> {}, () -> {}, fatal::set);
+        var neverStarted = new SyncThread(store, RuntimeListener.NONE, () -> 0, sequence -> {}, fatal::set);
+        var loop = new PartitionLoop(
+                0, SETTINGS, new LoopClock(() -> 0, () -> 0), new StoreWriter(store, neverStarted), events);
+        Recorder member = new Recorder("late", 1, loop, true, new CountDownLatch(1));
+        loop.post(round -> {
+            decide(round, member);
+            loop.synced(1);
+        });
+
+        loop.start();
+        try {
+            assertThat(member.synced.await(10, TimeUnit.SECONDS)).isTrue();
+        } finally {
+            loop.stop();
+        }
     }
 
     @Test
