@@ -32,6 +32,8 @@ x-environment: &environment
   THALWEG_LISTENER_KAFKA_BIND: 0.0.0.0:9092
   THALWEG_LISTENER_KAFKA_INTERNAL_BIND: 0.0.0.0:19092
   THALWEG_LISTENER_REGISTRY_BIND: "${WITH_SCHEMA_REGISTRY:+0.0.0.0:7481}"
+  # The brokers share the machine, so none sizes its heap for all of it.
+  THALWEG_JAVA_OPTS: -Xmx512m
   THALWEG_CONSOLE_CHANGES: anywhere
   THALWEG_SHUTDOWN_TIMEOUT: 10s
 

@@ -19,7 +19,8 @@ image:
 
 # Broker settings, such as `session.timeout: 10s`. See docs/operations/configuration.md.
 settings: {}
-javaOptions: -Xmx512m -XX:MaxDirectMemorySize=256m
+# Without -Xmx, the heap follows resources.limits.memory, or is 512 MiB if there is no limit. See docs/operations/jvm.md.
+javaOptions: ""
 # For `kubectl exec … thalweg`, whose JVM shares the memory limit with the broker. It also gets the -D options of javaOptions.
 commandJavaOptions: -Xmx192m -XX:MaxDirectMemorySize=128m
 resources:

@@ -92,8 +92,9 @@ spec:
             # The first three pods are the voters. The list does not depend on `replicas`, so scaling restarts no broker.
             - name: THALWEG_METADATA_VOTERS
               value: 1@$(SET_NAME)-1.$(SERVICE_NAME):7401:7402,2@$(SET_NAME)-2.$(SERVICE_NAME):7401:7402,3@$(SET_NAME)-3.$(SERVICE_NAME):7401:7402
+            # The heap follows the memory limit. If you remove the limit, set -Xmx here.
             - name: THALWEG_JAVA_OPTS
-              value: -Xmx512m -XX:MaxDirectMemorySize=256m
+              value: ""
             # `kubectl exec … thalweg` starts a second JVM, which shares the container's memory limit with the broker.
             - name: THALWEG_COMMAND_JAVA_OPTS
               value: -Xmx192m -XX:MaxDirectMemorySize=128m

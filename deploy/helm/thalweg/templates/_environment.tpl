@@ -32,7 +32,12 @@
 - name: THALWEG_METADATA_VOTERS
   value: {{ join "," $voters }}
 - name: THALWEG_JAVA_OPTS
-  value: {{ quote .Values.javaOptions }}
+  {{- /* Without a limit, the launcher would size the heap for the whole node. */}}
+  {{- if or ((.Values.resources).limits).memory (contains "-Xmx" (.Values.javaOptions | default "")) }}
+  value: {{ .Values.javaOptions | default "" | quote }}
+  {{- else }}
+  value: {{ print "-Xmx512m " (.Values.javaOptions | default "") | trim | quote }}
+  {{- end }}
 {{- $extraNames := list }}
 {{- range .Values.extraEnv }}
 {{- $extraNames = append $extraNames .name }}

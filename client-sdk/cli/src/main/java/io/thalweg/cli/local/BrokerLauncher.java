@@ -49,6 +49,8 @@ final class BrokerLauncher {
                     "--config",
                     layout.configFile(id).toString()));
             ProcessBuilder builder = new ProcessBuilder(command);
+            // These brokers share the machine, so none sizes its heap for all of it. The user's -Xmx wins.
+            builder.environment().merge("THALWEG_JAVA_OPTS", "-Xmx512m", (user, heap) -> heap + " " + user);
             if (Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS) {
                 builder.environment().putIfAbsent("THALWEG_COMPILER", "quick");
             }

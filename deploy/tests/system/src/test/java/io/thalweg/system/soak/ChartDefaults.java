@@ -11,7 +11,7 @@ record ChartDefaults(String javaOptions, long memoryLimitBytes) {
     static ChartDefaults read(Path home) throws IOException {
         String values = Files.readString(home.resolve("deploy/helm/thalweg/values.yaml"));
         String mebibytes = find(values, "^resources:\\n(?: .*\\n)*? +limits:.*memory: (\\d+)Mi");
-        return new ChartDefaults(find(values, "^javaOptions: (.+)"), Long.parseLong(mebibytes) << 20);
+        return new ChartDefaults(find(values, "^javaOptions: \"(.*)\""), Long.parseLong(mebibytes) << 20);
     }
 
     private static String find(String values, String regex) throws IOException {

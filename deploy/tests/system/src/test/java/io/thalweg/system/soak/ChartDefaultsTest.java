@@ -11,7 +11,8 @@ final class ChartDefaultsTest {
     void shouldReadTheOptionsAndTheLimitOfABroker() throws IOException {
         ChartDefaults chart = ChartDefaults.read(Path.of("../../.."));
 
-        assertThat(chart.javaOptions()).startsWith("-Xmx");
+        // At this limit, the launcher chooses the 512 MiB that every BrokerProcess has.
+        assertThat(chart.javaOptions()).isEmpty();
         assertThat(chart.memoryLimitBytes()).isEqualTo(1536L << 20);
     }
 }

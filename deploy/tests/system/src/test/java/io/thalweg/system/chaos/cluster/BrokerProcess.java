@@ -28,7 +28,8 @@ import org.jspecify.annotations.Nullable;
 public final class BrokerProcess {
     private static final Duration LONGEST_STOP = Duration.ofSeconds(40);
     private static final Duration MAX_FAST_START = Duration.ofSeconds(4);
-    private static final String INHERITED_OPTIONS = System.getenv().getOrDefault("THALWEG_JAVA_OPTS", "");
+    private static final String INHERITED_OPTIONS =
+            "-Xmx512m " + System.getenv().getOrDefault("THALWEG_JAVA_OPTS", "");
     private static final int ASK_MILLIS = 1_000;
     private static final int HANG_MILLIS = 30_000;
 
