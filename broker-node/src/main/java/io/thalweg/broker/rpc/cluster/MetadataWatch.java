@@ -129,7 +129,9 @@ final class MetadataWatch implements StreamObserver<MetadataRequest> {
     }
 
     private void send() {
-        if (ended || !client.isReady()) {
+        // Most images only record a tick of the metadata leader.
+        boolean unchanged = !brokersStale && stale.isEmpty() && !watched.hasNewAcls();
+        if (unchanged || ended || !client.isReady()) {
             return;
         }
         ClusterImage now = image.get();

@@ -68,6 +68,11 @@ final class WatchedTopics {
         internalToo |= request.getIncludeInternal();
     }
 
+    /** Whether the ACLs have changed since the last update. */
+    boolean hasNewAcls() {
+        return caller.accessIndex() != accessIndex;
+    }
+
     /** Fills in every watched topic. */
     void tellAll(ClusterImage image, ImageAnswers answers, MetadataUpdate.Builder update) {
         tell(image, answers, update, topic -> true);

@@ -7,6 +7,7 @@ import io.thalweg.broker.rpc.authorization.ScriptedAccess;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.proto.v1.MetadataUpdate;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.Test;
 
 final class MetadataWatchTest {
@@ -30,6 +31,18 @@ final class MetadataWatchTest {
 
         assertThat(client.heard).hasSize(1);
         assertThat(client.completed).isTrue();
+    }
+
+    @Test
+    void shouldNotReadAnImageThatChangesNothingForClients() {
+        UpdateHead head = new UpdateHead(new ImageAnswers("client"), () -> 1);
+        MetadataWatch watch = new MetadataWatch(client, this::image, head, access.caller("alice"), ended -> {});
+        AtomicInteger reads = new AtomicInteger();
+        duringUpdate = reads::incrementAndGet;
+
+        watch.onChange(new MetadataWatch.Touched(Set.of(), false));
+
+        assertThat(reads).hasValue(0);
     }
 
     private ClusterImage image() {
