@@ -366,6 +366,9 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
                     fatal.onFatal("the vote cannot be made durable", e);
                     throw e;
                 }
+                if (state instanceof RunningVoter running) {
+                    running.onElected();
+                }
             } else {
                 elections.copyTermLater();
             }

@@ -2,13 +2,16 @@ package io.thalweg.metadata.consensus;
 
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.VoterPeer;
 import java.io.IOException;
 import java.util.Optional;
 import java.util.concurrent.Executors;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.apache.ratis.protocol.RaftPeerId;
@@ -44,6 +47,7 @@ final class Resignation implements AutoCloseable {
         thread.setDaemon(true);
         return thread;
     });
+    private final AtomicBoolean running = new AtomicBoolean();
     private volatile long resignedTerm = -1;
 
     // Confined to the timer's thread:
@@ -71,8 +75,19 @@ final class Resignation implements AutoCloseable {
         this.nowMillis = nowMillis;
     }
 
+    /** Starts the checks, unless they are running. They end when this voter does not lead. */
     void start() {
-        timer.scheduleWithFixedDelay(this::check, 0, FlushComparison.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        if (running.compareAndSet(false, true)) {
+            scheduleCheck();
+        }
+    }
+
+    private void scheduleCheck() {
+        try {
+            timer.schedule(this::check, FlushComparison.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        } catch (RejectedExecutionException e) {
+            LOG.debug("closed: skipping the health check");
+        }
     }
 
     /** Whether this voter has resigned in the term, even if Ratis still regards it as the leader. */
@@ -83,7 +98,8 @@ final class Resignation implements AutoCloseable {
     private void check() {
         DivisionInfo info = division.getInfo();
         long currentTerm = info.getCurrentTerm();
-        if (!info.isLeader() || !info.isAlive()) {
+        if (!info.isLeader() || !info.isAlive() || timer.isShutdown()) {
+            running.set(false);
             return;
         }
         if (term != currentTerm) {
@@ -103,15 +119,23 @@ final class Resignation implements AutoCloseable {
                 LOG.warn("Could not check the health of the metadata leader; retrying at the next interval", e);
             }
         }
+        scheduleCheck();
     }
 
     private void checkHealth(long now) throws IOException {
         RaftLog log = division.getRaftLog();
+        long appended = log.getNextIndex() - 1;
+        Broker own = image.get().broker(new BrokerId(settings.self()));
+        if (log.getFlushIndex() >= appended && (own == null || !own.degraded())) {
+            // No follower can be ahead of this disk, and their positions are costly to collect.
+            flushes.observe(appended, appended, appended, now);
+            return;
+        }
         long committed = log.getLastCommittedIndex();
         Successors successors =
                 membership.successors(settings.timing().electionMax().toMillis());
         flushes.allowFor(slack.millis());
-        switch (flushes.observe(log.getNextIndex() - 1, log.getFlushIndex(), successors.majorityIndex(), now)) {
+        switch (flushes.observe(appended, log.getFlushIndex(), successors.majorityIndex(), now)) {
             case PROBE -> proposals.submit(new Command.Barrier());
             case RESIGN -> resign(successors.ofSlowLeader(image.get()).orElseThrow(), now);
             case WAIT -> transferIfDegraded(successors, committed, now);

@@ -97,6 +97,10 @@ final class RunningVoter implements VoterState {
         resignation.start();
     }
 
+    void onElected() {
+        resignation.start();
+    }
+
     String peerId() {
         return server.getId().toString();
     }
@@ -126,6 +130,9 @@ final class RunningVoter implements VoterState {
     }
 
     private static long silentMillis(DivisionInfo info) {
+        if (info.isLeader()) {
+            return Leadership.FOLLOWS_NONE;
+        }
         RoleInfoProto role = info.getRoleInfoProto();
         return role.hasFollowerInfo() && info.getLeaderId() != null
                 ? role.getFollowerInfo().getLeaderInfo().getLastRpcElapsedTimeMs()
@@ -180,6 +187,10 @@ final class RunningVoter implements VoterState {
     private void checkLeadership() {
         try {
             DivisionInfo info = division.getInfo();
+            if (info.isLeader()) {
+                // In case the checks of an earlier term were just ending at the election.
+                resignation.start();
+            }
             unready.allowFor(TimeUnit.MILLISECONDS.toNanos(
                     elections.slowestVoteMillis() + elections.slack().millis()));
             if (unready.mustStepDown(

@@ -13,6 +13,7 @@ public final class Predecessor {
 
     private final long electionMillis;
     private long heardMillis = Long.MAX_VALUE;
+    private boolean follows;
     private int broker;
 
     /**
@@ -23,13 +24,23 @@ public final class Predecessor {
         this.electionMillis = electionMillis;
     }
 
-    /** Looks at what this voter knows; to be called many times within an election timeout. */
+    /** Returns the time between two calls of {@link #look}. */
+    public long intervalMillis() {
+        return electionMillis / 4;
+    }
+
+    /** Looks at what this voter knows. */
     public void look(Leadership now, long nowMillis) {
-        if (now.silentMillis() != Leadership.FOLLOWS_NONE) {
+        boolean followed = follows;
+        follows = now.silentMillis() != Leadership.FOLLOWS_NONE;
+        if (follows) {
             heardMillis = nowMillis - now.silentMillis();
+        } else if (followed && nowMillis - heardMillis < electionMillis) {
+            // The leader has not timed out, so it may have been heard since the last call, and then have handed over.
+            heardMillis = nowMillis;
         }
         Voter leader = now.leader();
-        if (leader != null && now.silentMillis() != Leadership.FOLLOWS_NONE) {
+        if (leader != null && follows) {
             broker = leader.id();
         }
     }

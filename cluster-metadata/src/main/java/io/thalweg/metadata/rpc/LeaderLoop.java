@@ -18,6 +18,7 @@ import io.thalweg.proto.v1.SessionRequest;
 import java.util.Comparator;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import org.jspecify.annotations.Nullable;
@@ -44,6 +45,8 @@ public final class LeaderLoop implements AutoCloseable {
     private final AtomicBoolean woken = new AtomicBoolean();
     private final Predecessor predecessor;
     private @Nullable LeaderTerm current;
+    private @Nullable Future<?> nextStep;
+    private boolean following;
     private long nextTransferMillis = Long.MIN_VALUE;
 
     /** Starts its thread. */
@@ -60,7 +63,7 @@ public final class LeaderLoop implements AutoCloseable {
         this.listener = listener;
         this.predecessor = new Predecessor(settings.electionTimeout().toMillis());
         quorum.applied().onChange(this::wake);
-        thread.every(PERIOD_MILLIS, this::step);
+        thread.after(PERIOD_MILLIS, this::step);
     }
 
     /** Something was applied, or the leadership changed. */
@@ -162,6 +165,19 @@ public final class LeaderLoop implements AutoCloseable {
     }
 
     private void step() {
+        try {
+            runTerm();
+        } finally {
+            if (nextStep != null) {
+                nextStep.cancel(false);
+            }
+            // A follower only notes when it last heard the leader. Winning an election wakes it.
+            long delayMillis = following ? predecessor.intervalMillis() : PERIOD_MILLIS;
+            nextStep = thread.after(delayMillis, this::step);
+        }
+    }
+
+    private void runTerm() {
         LeaderTerm term = refreshed();
         if (term != null) {
             term.observeVoters(group.positions());
@@ -195,6 +211,8 @@ public final class LeaderLoop implements AutoCloseable {
         Leadership now = quorum.leadership();
         long nowMillis = settings.monotonicMillis().getAsLong();
         predecessor.look(now, nowMillis);
+        Voter leader = now.leader();
+        following = !now.leading() && (leader == null || leader.id() != settings.self());
         LeaderTerm term = current;
         if (term != null && (!now.leading() || now.term() != term.term())) {
             LOG.info("This voter's term {} as metadata leader has ended", term.term());

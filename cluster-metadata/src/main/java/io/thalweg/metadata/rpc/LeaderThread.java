@@ -1,6 +1,8 @@
 package io.thalweg.metadata.rpc;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
+import java.util.concurrent.Future;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -29,16 +31,13 @@ final class LeaderThread implements Executor, AutoCloseable {
         after(0, task);
     }
 
-    void after(long millis, Runnable task) {
+    Future<?> after(long millis, Runnable task) {
         try {
-            executor.schedule(guarded(task), millis, TimeUnit.MILLISECONDS);
+            return executor.schedule(guarded(task), millis, TimeUnit.MILLISECONDS);
         } catch (RejectedExecutionException e) {
             LOG.debug("The metadata leader's thread is closed; a task is dropped");
+            return CompletableFuture.failedFuture(e);
         }
-    }
-
-    void every(long millis, Runnable task) {
-        executor.scheduleWithFixedDelay(guarded(task), millis, millis, TimeUnit.MILLISECONDS);
     }
 
     private static Runnable guarded(Runnable task) {

@@ -22,9 +22,24 @@ final class PredecessorTest {
     void shouldCountFromWhenTheLeaderWasHeard() {
         predecessor.look(follows(100), 10_000);
         predecessor.look(follows(350), 10_250);
+        assertThat(predecessor.silentSince(10_300)).isEqualTo(9_900);
+    }
+
+    @Test
+    void shouldAllowForAMessageBetweenTheLastLookAndAnEarlyElection() {
+        predecessor.look(follows(200), 10_125);
         predecessor.look(ELECTION, 10_275);
         predecessor.look(new Leadership(2, false, SELF, Leadership.FOLLOWS_NONE), 10_290);
-        assertThat(predecessor.silentSince(10_300)).isEqualTo(9_900);
+
+        assertThat(predecessor.silentSince(10_300)).isEqualTo(10_275);
+    }
+
+    @Test
+    void shouldCountTheWholeTimeoutOfASilentLeader() {
+        predecessor.look(follows(500), 10_500);
+        predecessor.look(ELECTION, 10_650);
+
+        assertThat(predecessor.silentSince(10_700)).isEqualTo(10_100);
     }
 
     @Test
