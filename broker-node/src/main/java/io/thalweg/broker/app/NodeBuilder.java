@@ -20,6 +20,7 @@ import io.thalweg.broker.metrics.RoomMeters;
 import io.thalweg.broker.metrics.RuntimeMeters;
 import io.thalweg.broker.metrics.StoreMeters;
 import io.thalweg.broker.metrics.named.ClientMeters;
+import io.thalweg.broker.net.LinkProbes;
 import io.thalweg.broker.net.http.HttpEndpoints;
 import io.thalweg.broker.net.http.WebConsole;
 import io.thalweg.broker.replication.message.Lane;
@@ -65,6 +66,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 
 /**
  * Builds the components of one broker, and closes those already built if a step fails. {@link #build} lists the steps,
@@ -167,7 +169,7 @@ final class NodeBuilder {
         NodePorts bound = boundPorts(clientPort, peerPort, httpPort);
 
         // The session starts last, because it tells the cluster where this broker listens.
-        Watchdog watchdog = startWatchdog(membership, listeners, voter, peers);
+        Watchdog watchdog = startWatchdog(membership, listeners, voter, peers, peerChannels);
         MetadataSession session =
                 createSession(membership, runtime, events, watchdog, registration(listeners, bound, voter));
         events.connect(session, producerIds);
@@ -452,22 +454,16 @@ final class NodeBuilder {
     }
 
     private Watchdog startWatchdog(
-            NodeMembership membership, Listeners listeners, MetadataNode voter, PeerStreams peers) {
+            NodeMembership membership, Listeners listeners, MetadataNode voter, PeerStreams peers, PeerChannels dial) {
         DiskProbe file = new DiskProbe(settings.node().dataDirectory());
         assembly.add("disk probe", file, file::close);
+        LongSupplier millis = () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong());
+        var links = new LinkProbes(membership.channels(), dial, millis);
+        assembly.add("link probes", links, links::close);
         var probes = new NodeProbes(
-                file,
-                threads.pool("disk-probe", 1),
-                storage.store(),
-                membership.channels(),
-                listeners.peerLoops(),
-                leaseGrace);
-        var watchdog = new Watchdog(
-                self,
-                probes,
-                membership.cpu(),
-                () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong()));
-        new NodeWatchdog(watchdog, view, voter, leaseGrace, peers).start(threads.timer("watchdog"), metrics);
+                file, threads.pool("disk-probe", 1), storage.store(), links, listeners.peerLoops(), leaseGrace);
+        var watchdog = new Watchdog(self, probes, membership.cpu(), millis);
+        new NodeWatchdog(watchdog, links, view, voter, leaseGrace, peers).start(threads.timer("watchdog"), metrics);
         return watchdog;
     }
 

@@ -3,13 +3,11 @@ package io.thalweg.broker.app;
 import io.thalweg.broker.membership.Watchdog;
 import io.thalweg.broker.metrics.CpuWait;
 import io.thalweg.broker.net.EventLoops;
-import io.thalweg.broker.net.VoterChannels;
+import io.thalweg.broker.net.LinkProbes;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.storage.folder.DiskProbe;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.Endpoint;
-import io.thalweg.proto.v1.MetadataServiceGrpc;
-import io.thalweg.proto.v1.ProbeLinkRequest;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -19,12 +17,10 @@ record NodeProbes(
         DiskProbe file,
         Executor diskThread,
         SyncObservingStore store,
-        VoterChannels channels,
+        LinkProbes links,
         EventLoops peerLoops,
         LeaseGrace grace)
         implements Watchdog.Probes {
-
-    private static final long PING_TIMEOUT_MILLIS = 5_000;
 
     @Override
     public CompletableFuture<?> disk() {
@@ -35,12 +31,7 @@ record NodeProbes(
     public CompletableFuture<?> ping(Broker peer) {
         try {
             Endpoint endpoint = Objects.requireNonNull(peer.listener(PeerSettings.LISTENER));
-            return channels.call(
-                            endpoint,
-                            MetadataServiceGrpc.getProbeLinkMethod(),
-                            ProbeLinkRequest.getDefaultInstance(),
-                            PING_TIMEOUT_MILLIS)
-                    .thenRun(grace::onPeerResponse);
+            return links.probe(peer.identity(), endpoint).thenRun(grace::onPeerResponse);
         } catch (RuntimeException e) {
             // A peer that advertises an invalid address must not stop this broker.
             return CompletableFuture.failedFuture(e);

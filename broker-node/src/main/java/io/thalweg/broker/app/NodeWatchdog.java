@@ -4,6 +4,7 @@ import io.thalweg.broker.membership.Watchdog;
 import io.thalweg.broker.metrics.CpuWait;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RoomMeters;
+import io.thalweg.broker.net.LinkProbes;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.metadata.app.MetadataNode;
@@ -11,7 +12,8 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the {@link Watchdog}, and reports a shortage of CPU time to the components whose timeouts depend on it. */
-record NodeWatchdog(Watchdog watchdog, ImageView view, MetadataNode voter, LeaseGrace grace, PeerStreams peers) {
+record NodeWatchdog(
+        Watchdog watchdog, LinkProbes links, ImageView view, MetadataNode voter, LeaseGrace grace, PeerStreams peers) {
 
     /** @param timer a thread that does nothing else, because the watchdog measures its waiting time */
     void start(ScheduledExecutorService timer, MetricsRegistry metrics) {
@@ -21,6 +23,7 @@ record NodeWatchdog(Watchdog watchdog, ImageView view, MetadataNode voter, Lease
     }
 
     private void tick() {
+        links.expire();
         watchdog.tick(view.image());
         if (watchdog.vitals().starved()) {
             voter.onStarved();

@@ -17,7 +17,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Measures this broker's disk, CPU and links to the other brokers, for the heartbeats. It starts probes and reads their
- * age, but does no I/O itself, so it also reports a probe that never completes. All brokers run the same small probes
+ * age, but never waits for I/O, so it also reports a probe that never completes. All brokers run the same small probes
  * whatever their load, which makes their delays comparable. Confined to one thread, except for {@link #vitals}.
  */
 public final class Watchdog {

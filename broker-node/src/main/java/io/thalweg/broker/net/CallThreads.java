@@ -4,6 +4,7 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
 import io.thalweg.proto.v1.FetchServiceGrpc;
+import io.thalweg.proto.v1.MetadataServiceGrpc;
 import io.thalweg.proto.v1.PeerQueueServiceGrpc;
 import io.thalweg.proto.v1.PeerShareServiceGrpc;
 import io.thalweg.proto.v1.PeerTransactionServiceGrpc;
@@ -30,8 +31,12 @@ final class CallThreads implements ServerCallExecutorSupplier {
             PeerQueueServiceGrpc.getExchangeQueuesMethod().getFullMethodName(),
             ReplicationServiceGrpc.getSyncMethod().getFullMethodName());
 
+    /** A session only posts to the thread of the metadata leader. */
+    private static final String SESSION = MetadataServiceGrpc.getSessionMethod().getFullMethodName();
+
     @Override
     public <Q, A> @Nullable Executor getExecutor(ServerCall<Q, A> call, Metadata headers) {
-        return ON_EVENT_LOOP.contains(call.getMethodDescriptor().getFullMethodName()) ? Runnable::run : null;
+        String method = call.getMethodDescriptor().getFullMethodName();
+        return ON_EVENT_LOOP.contains(method) || method.equals(SESSION) ? Runnable::run : null;
     }
 }

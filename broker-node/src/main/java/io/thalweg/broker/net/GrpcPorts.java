@@ -15,7 +15,9 @@ import java.io.InputStream;
 import java.net.InetSocketAddress;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
@@ -99,7 +101,13 @@ public final class GrpcPorts {
             lastFirst.add(0, windows);
             lastFirst.add(clients);
         }
-        StreamPort directStreams = new StreamPort(services, CallThreads.ON_EVENT_LOOP, lastFirst, unfinished);
+        List<BindableService> direct = new ArrayList<>(services);
+        Set<String> directMethods = new HashSet<>(CallThreads.ON_EVENT_LOOP);
+        if (clients == null) {
+            direct.add(ProbeStream.responder());
+            directMethods.add(ProbeStream.METHOD.getFullMethodName());
+        }
+        StreamPort directStreams = new StreamPort(direct, directMethods, lastFirst, unfinished);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address(port.bind()))
                 .bossEventLoopGroup(loops.group())
                 .workerEventLoopGroup(loops.group())

@@ -35,7 +35,7 @@ public final class StreamPort extends ChannelInboundHandlerAdapter {
     private final ServerStreamTracer.Factory tracers;
 
     /**
-     * @param services of the port
+     * @param services of the port; if several have a method, the last one serves it
      * @param names full names of the methods that take direct streams: such that never block
      * @param interceptors as gRPC's server has them: the last one is called first
      * @param tracers hear of the bytes of each stream
