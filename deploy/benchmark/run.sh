@@ -13,6 +13,7 @@
 #   run.sh --systems thalweg,full-registry --scenarios kill-controller failover with a full schema registry
 #   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
 #   run.sh compare ../old '. NAME=VALUE'               compares two builds or settings of Thalweg in alternating pairs
+#   run.sh cloud --report docs/performance.md          cloud volumes and distant links; needs root, takes 20 minutes
 #   run.sh regression                                  compares this build with the latest release; takes ten minutes
 #   run.sh --micro [PATTERN] [JMH OPTIONS]             microbenchmarks
 # To resume a stopped run, repeat it with --results FILE. To only report its figures, also add --no-run.

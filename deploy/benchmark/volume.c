@@ -177,6 +177,9 @@ int main(int count, char **words) {
         prctl(PR_SET_TIMERSLACK, 1);
         // Outlives an interrupt from the terminal, because unmounting writes to the volume. Ends when it is unmounted.
         if (daemon(0, 0)) err(1, "daemon");
+        // The scheduler may group processes by session, and a new group does not inherit the priority.
+        int group = open("/proc/self/autogroup", O_WRONLY);
+        if (group >= 0) dprintf(group, "%d", nice(0));
         run_threads(QUEUE_DEPTH, serve, NULL);
     } else if (count == 3 && !strcmp(words[1], "check")) {
         image = open_or_exit(words[2], O_DIRECT);

@@ -9,7 +9,7 @@
 #   --memory MIB   a memory limit for each volume's processes, including their page cache (none)
 #   --no-check     skips the measurement of the first volume, which takes 3 s
 # The command finds volume N in $BED/N:
-#   disk/          its ext4 file system, with a read-ahead of 128 KiB
+#   disk/          its ext4 file system, with a read-ahead of 128 KiB; other processes do not see the mount
 #   stat           its counters: fields 1 and 5 are reads and writes, and fields 3 and 7 their sectors
 #   run COMMAND…   executes a command under the memory limit, whose control group is memory/
 #   bypass         while a file of this name exists, the volume has no latency and no limits
@@ -23,6 +23,7 @@ fail() {
   exit 2
 }
 
+arguments=("$@")
 count=1 size=20 latency=1000 iops=3000 rate=125 memory=0 check=yes
 while [[ ${1:-} = -* ]]; do
   case $1 in
@@ -41,6 +42,9 @@ done
 [ "$(id -u)" = 0 ] || fail "only root can create a volume"
 groups=/sys/fs/cgroup/memory$(sed -n 's/^[0-9]*:memory://p' /proc/self/cgroup)
 [ "$memory" = 0 ] || [ -d "$groups" ] || fail "--memory needs the memory controller of cgroup v1"
+
+# Otherwise any mount namespace that is created meanwhile would copy the mounts, and keep the devices busy.
+[ "${BED_OWNER:-}" = $$ ] || BED_OWNER=$$ exec unshare --mount "$here/volume.sh" "${arguments[@]}"
 
 BED=$(mktemp -d -t bed-XXXXXX)
 export BED

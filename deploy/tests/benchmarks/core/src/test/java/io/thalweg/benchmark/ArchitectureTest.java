@@ -12,11 +12,12 @@ final class ArchitectureTest implements ArchitectureRules {
         return ImportTable.of("io.thalweg.benchmark")
                 .row("driver")
                 .row("load", "driver")
-                .row("thalweg", "driver", "load", "io.thalweg.client", "io.thalweg.client.api..")
                 .row("cluster", "driver", "load")
                 .row("plan", "driver", "load", "cluster")
                 .row("report", "load", "plan")
                 .row("regression", "driver", "load", "plan", "report")
+                .row("cloud", "driver", "load", "cluster", "report")
+                .row("thalweg", "driver", "load", "cluster", "cloud", "io.thalweg.client", "io.thalweg.client.api..")
                 .row("app", ALL);
     }
 }

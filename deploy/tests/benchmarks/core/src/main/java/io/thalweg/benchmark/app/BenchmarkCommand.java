@@ -30,7 +30,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "benchmark",
         mixinStandardHelpOptions = true,
-        subcommands = {CompareCommand.class, RegressionCommand.class},
+        subcommands = {CloudCommand.class, CompareCommand.class, RegressionCommand.class},
         description = "Compare Thalweg with other systems on the same machine, with the same records.")
 final class BenchmarkCommand implements Callable<Integer> {
     @Mixin

@@ -92,8 +92,9 @@ final class RunOptions {
             names = "--heap",
             paramLabel = "SIZE",
             scope = ScopeType.INHERIT,
-            description = "heap of each broker, or 'default' for that of each system's start script (default: 1g)")
-    private String heap = "1g";
+            description = "heap of each broker, or 'default' for that of each system's start script"
+                    + " (default: 1g, cloud: default)")
+    private @Nullable String heap;
 
     @Option(
             names = "--results",
@@ -148,7 +149,7 @@ final class RunOptions {
         return atLeast(1, "--tries", tries, quick ? 1 : DEFAULT_TRIES);
     }
 
-    private Timing timing() {
+    Timing timing() {
         Timing defaults = quick ? QUICK : FULL;
         return new Timing(
                 atLeast(0, "--warmup", warmUp, defaults.warmUp()),
@@ -156,16 +157,30 @@ final class RunOptions {
                 atLeast(1, "--seconds", seconds, defaults.seconds()));
     }
 
-    private static int atLeast(int minimum, String option, @Nullable Integer value, int defaultValue) {
+    static int atLeast(int minimum, String option, @Nullable Integer value, int defaultValue) {
         if (value != null && value < minimum) {
             throw new IllegalArgumentException(option + " must be at least " + minimum);
         }
         return value == null ? defaultValue : value;
     }
 
+    /** Returns the site of brokers with a memory limit, whose start scripts choose the heap by default. */
+    Site limitedSite() throws IOException {
+        requireOneJdk();
+        return new Site(home(), directory(), javaHomes.get(0), heap == null ? Site.DEFAULT_HEAP : heap, !quick);
+    }
+
+    boolean isLate(long beganNanos) {
+        return (System.nanoTime() - beganNanos) / 60e9 > minutes;
+    }
+
+    Path resultsFile() throws IOException {
+        return resultsFile != null ? resultsFile : directory().resolve("results.tsv");
+    }
+
     /** Opens the results of an earlier run, or starts new ones. */
     Results results() throws IOException {
-        Path file = resultsFile != null ? resultsFile : directory().resolve("results.tsv");
+        Path file = resultsFile();
         System.out.println("results in " + file);
         return new Results(file);
     }
@@ -200,7 +215,7 @@ final class RunOptions {
         }
         boolean succeeded = true;
         for (Path javaHome : javaHomes) {
-            Site site = new Site(home(), directory(), javaHome, heap, !quick);
+            Site site = new Site(home(), directory(), javaHome, heap == null ? "1g" : heap, !quick);
             for (String note : MethodNotes.of(site, timing, systems)) {
                 results.note(Note.METHOD, note);
             }
@@ -208,8 +223,7 @@ final class RunOptions {
             measureDisk(results, timing);
             String suffix = javaHomes.size() > 1 ? ", JDK " + Machine.jdk(javaHome) : "";
             try (Fleet fleet = new Fleet(site, keep)) {
-                succeeded &= new Runner(fleet, catalogue(), timing, results, suffix)
-                        .run(plan, () -> (System.nanoTime() - began) / 60e9 > minutes);
+                succeeded &= new Runner(fleet, catalogue(), timing, results, suffix).run(plan, () -> isLate(began));
             }
         }
         return succeeded;

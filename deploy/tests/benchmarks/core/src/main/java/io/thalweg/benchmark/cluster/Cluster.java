@@ -9,7 +9,7 @@ import java.util.Set;
 import java.util.TreeMap;
 
 /** Three broker processes on loopback. Used by one thread. */
-final class Cluster implements AutoCloseable {
+public final class Cluster implements AutoCloseable {
     private final Site site;
     private final Ports ports;
     private final Map<Integer, ServerProcess> brokers = new TreeMap<>();
@@ -21,7 +21,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Starts the brokers with empty data directories, and does not wait until they serve. */
-    static Cluster start(BrokerSetup setup, Site site) throws IOException, InterruptedException {
+    public static Cluster start(BrokerSetup setup, Site site) throws IOException, InterruptedException {
         Cluster cluster = new Cluster(site, Ports.free(setup.portsPerBroker()));
         setup.prepare(site, cluster.ports);
         for (int id = 1; id <= Site.BROKERS; id++) {
@@ -35,7 +35,7 @@ final class Cluster implements AutoCloseable {
         return site;
     }
 
-    String bootstrap(int port) {
+    public String bootstrap(int port) {
         return ports.bootstrap(port);
     }
 
@@ -57,7 +57,7 @@ final class Cluster implements AutoCloseable {
     }
 
     /** Whether a broker has ended although nobody killed it. */
-    boolean hasCrashed() {
+    public boolean hasCrashed() {
         return brokers.keySet().stream().anyMatch(id -> !broker(id).isAlive() && !killed.contains(id));
     }
 

@@ -6,6 +6,7 @@ import io.thalweg.benchmark.load.Workload;
 import java.io.IOException;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.Base64;
@@ -39,6 +40,10 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
     /** @param version of the jars */
     public KafkaSystem(String version) {
         this.version = version;
+    }
+
+    public String version() {
+        return version;
     }
 
     @Override
@@ -178,6 +183,19 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
         settings.put("log.segment.delete.delay.ms", "1000");
         settings.put("log.retention.check.interval.ms", "30000");
         return settings;
+    }
+
+    @Override
+    public void addListener(Site site, int id, String bind, String advertised) throws IOException {
+        Map<String, String> additions = Map.of(
+                "listeners", ",EXTERNAL://" + bind,
+                "advertised.listeners", ",EXTERNAL://" + advertised,
+                "listener.security.protocol.map", ",EXTERNAL:PLAINTEXT");
+        Files.write(
+                config(site, id),
+                Files.readAllLines(config(site, id)).stream()
+                        .map(line -> line + additions.getOrDefault(line.split("=", 2)[0], ""))
+                        .toList());
     }
 
     @Override

@@ -50,11 +50,11 @@ public final class Ports {
     }
 
     /** Address of a broker's port, which counts from 0. */
-    String address(int broker, int port) {
+    public String address(int broker, int port) {
         return "127.0.0.1:" + number(broker, port);
     }
 
-    int number(int broker, int port) {
+    public int number(int broker, int port) {
         return ports.get((broker - 1) * perBroker + port);
     }
 

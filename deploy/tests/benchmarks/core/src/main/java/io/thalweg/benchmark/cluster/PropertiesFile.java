@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
+import java.util.Objects;
 import java.util.stream.Collectors;
 
 /** Writes settings for a broker. */
@@ -11,7 +12,11 @@ final class PropertiesFile {
     private PropertiesFile() {}
 
     static void write(Path file, Map<String, String> settings) throws IOException {
-        Files.createDirectories(file.toAbsolutePath().getParent());
+        Path directory = Objects.requireNonNull(file.toAbsolutePath().getParent());
+        // createDirectories rejects a link to a directory.
+        if (!Files.isDirectory(directory)) {
+            Files.createDirectories(directory);
+        }
         Files.writeString(
                 file,
                 settings.entrySet().stream()

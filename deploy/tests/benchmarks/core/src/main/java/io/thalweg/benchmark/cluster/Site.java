@@ -22,11 +22,11 @@ public record Site(Path home, Path folder, Path javaHome, String heap, boolean l
     private static final int FEW_PROCESSORS = 2;
 
     /** Returns the same site in a subdirectory. */
-    Site in(String name) {
+    public Site in(String name) {
         return new Site(home, folder.resolve(name), javaHome, heap, lasting);
     }
 
-    String java() {
+    public String java() {
         return javaHome.resolve("bin/java").toString();
     }
 
@@ -43,11 +43,11 @@ public record Site(Path home, Path folder, Path javaHome, String heap, boolean l
         return !lasting && Runtime.getRuntime().availableProcessors() <= FEW_PROCESSORS;
     }
 
-    List<String> compilerOptions() {
+    public List<String> compilerOptions() {
         return isQuick() ? List.of("-XX:TieredStopAtLevel=1") : List.of();
     }
 
-    Path broker(int id) {
+    public Path broker(int id) {
         return folder.resolve("broker-" + id);
     }
 

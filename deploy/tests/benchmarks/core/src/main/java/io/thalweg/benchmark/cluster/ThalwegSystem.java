@@ -2,6 +2,8 @@ package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Durability;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -83,6 +85,14 @@ public final class ThalwegSystem implements SystemUnderTest, BrokerSetup {
             settings.putAll(variant.settings());
             PropertiesFile.write(site.broker(id).resolve("broker.properties"), settings);
         }
+    }
+
+    @Override
+    public void addListener(Site site, int id, String bind, String advertised) throws IOException {
+        Files.write(
+                site.broker(id).resolve("broker.properties"),
+                List.of("listener.external.bind=" + bind, "listener.external.advertised=" + advertised),
+                StandardOpenOption.APPEND);
     }
 
     @Override

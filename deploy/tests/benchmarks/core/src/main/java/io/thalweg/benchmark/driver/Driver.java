@@ -20,6 +20,23 @@ public interface Driver extends AutoCloseable {
         throw new UnsupportedOperationException("this system has no in-sync replicas");
     }
 
+    /** Starts to move all partitions of a topic to these brokers. */
+    default void reassign(TopicSpec topic, List<Integer> replicas) {
+        throw new UnsupportedOperationException("this system has no reassignments");
+    }
+
+    /** Starts to cancel all reassignments. */
+    default void cancelReassignments() {}
+
+    default boolean isReassigning() {
+        return false;
+    }
+
+    /** Returns the number of brokers that are demoted, in a system that demotes slow ones. */
+    default int demotedBrokers() {
+        return 0;
+    }
+
     /** Broker id of the one that leads the metadata. */
     int controller();
 

@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.driver;
 
 import java.util.List;
+import java.util.Map;
 import java.util.stream.IntStream;
 
 /**
@@ -11,8 +12,18 @@ import java.util.stream.IntStream;
  * @param replicas copies of each; with three, two must have a record before it is acknowledged
  * @param durability of each copy
  * @param retentionBytes what a partition keeps at least, 0 for everything
+ * @param config further settings, by the names that Thalweg and Kafka share
  */
-public record TopicSpec(String name, int partitions, int replicas, Durability durability, long retentionBytes) {
+public record TopicSpec(
+        String name,
+        int partitions,
+        int replicas,
+        Durability durability,
+        long retentionBytes,
+        Map<String, String> config) {
+    public TopicSpec(String name, int partitions, int replicas, Durability durability, long retentionBytes) {
+        this(name, partitions, replicas, durability, retentionBytes, Map.of());
+    }
 
     /** As the field has it: one less than the replicas, but one at least. */
     public int minInSync() {
@@ -30,6 +41,6 @@ public record TopicSpec(String name, int partitions, int replicas, Durability du
 
     /** The same topic under another name and with so many partitions. */
     public TopicSpec other(String otherName, int otherPartitions) {
-        return new TopicSpec(otherName, otherPartitions, replicas, durability, retentionBytes);
+        return new TopicSpec(otherName, otherPartitions, replicas, durability, retentionBytes, config);
     }
 }

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicReference;
 import org.jspecify.annotations.Nullable;
 
 /** The first failure of records that must not fail. Thread-safe. */
-final class Failure implements LoadProducer.Outcome {
+public final class Failure implements LoadProducer.Outcome {
     private final AtomicReference<@Nullable Throwable> first = new AtomicReference<>();
 
     @Override
@@ -16,7 +16,7 @@ final class Failure implements LoadProducer.Outcome {
     }
 
     /** Fails if there was one. */
-    void check() {
+    public void check() {
         Throwable failure = first.get();
         if (failure != null) {
             throw new IllegalStateException("a record failed", failure);

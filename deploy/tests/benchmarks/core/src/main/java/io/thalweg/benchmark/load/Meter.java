@@ -3,14 +3,14 @@ package io.thalweg.benchmark.load;
 import org.HdrHistogram.Histogram;
 
 /** Counts records and keeps their latencies, to a thousandth. Thread-safe. */
-final class Meter {
+public final class Meter {
     private static final long HIGHEST_MICROS = 600_000_000L;
     private static final int DIGITS = 3;
 
     private final Histogram micros = new Histogram(HIGHEST_MICROS, DIGITS);
     private long records;
 
-    synchronized void complete(long latencyNanos) {
+    public synchronized void complete(long latencyNanos) {
         micros.recordValue(Math.min(HIGHEST_MICROS, Math.max(0, latencyNanos / 1_000)));
         records++;
     }
@@ -21,7 +21,7 @@ final class Meter {
         records = 0;
     }
 
-    synchronized long records() {
+    public synchronized long records() {
         return records;
     }
 
@@ -36,7 +36,7 @@ final class Meter {
     }
 
     /** The latency that so many percent of the records do not exceed, in milliseconds. */
-    synchronized double millis(double percentile) {
+    public synchronized double millis(double percentile) {
         return micros.getValueAtPercentile(percentile) / 1e3;
     }
 }

@@ -71,6 +71,18 @@ public enum Metric {
     FOREIGN_CORES("CPUs of other processes", false),
     /** The rate of {@link FreeMemory#touch} before the measurement. */
     MEMORY_WARM_UP("MB/s of the memory warm-up", true),
+    DISK_READS("disk reads", false),
+    DISK_READS_PER_MEGABYTE("disk reads per MB", false),
+    DISK_READS_PER_THOUSAND_RECORDS("disk reads per 1,000 records", false),
+    DISK_READS_PER_SECOND("disk reads/s", false),
+    DISK_WRITES_PER_SECOND("disk writes/s", false),
+    DISK_READ_RATE("disk MB/s read", false),
+    DISK_WRITE_RATE("disk MB/s written", false),
+    DEMOTED_BROKERS("demoted brokers", false),
+    PEAK_DISK_MEGABYTES("peak disk use MB", false),
+    /** The peak disk use, divided by the size that the manual recommends. */
+    SHARE_OF_FORMULA("share of the sizing formula", false),
+    KIB_PER_ROUND_TRIP("KiB per round trip", true),
     FAILED_RECORDS("failed records", false);
 
     private final String title;

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * Values that look like the events of an application, and so compress; and keys. Made before the run, the same in every
  * run.
  */
-final class Payloads {
+public final class Payloads {
     private static final int POOL = 1_024;
     private static final long SEED = 7;
     private static final String[] WORDS = {
@@ -22,7 +22,7 @@ final class Payloads {
     private final byte[][] keys;
 
     /** @param keyCount number of different keys, 0 for records without */
-    Payloads(int bytes, int keyCount) {
+    public Payloads(int bytes, int keyCount) {
         Random random = new Random(SEED);
         for (int i = 0; i < POOL; i++) {
             values[i] = value(random, bytes);
@@ -50,23 +50,23 @@ final class Payloads {
     }
 
     /** The value of a record; not a copy. */
-    byte[] value(long record) {
+    public byte[] value(long record) {
         return values[(int) (record % POOL)];
     }
 
-    byte @Nullable [] key(long record) {
+    public byte @Nullable [] key(long record) {
         return keys.length == 0 ? null : keys[(int) (record % keys.length)];
     }
 
     /** A copy of the value of a record that begins with a time. */
-    byte[] stamped(long record, long nanos) {
+    public byte[] stamped(long record, long nanos) {
         byte[] value = value(record).clone();
         ByteBuffer.wrap(value).putLong(nanos);
         return value;
     }
 
     /** The time that a value begins with. */
-    static long stamp(byte[] value) {
+    public static long stamp(byte[] value) {
         return ByteBuffer.wrap(value).getLong();
     }
 }

@@ -1,5 +1,8 @@
 package io.thalweg.benchmark.report;
 
+import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.util.Locale;
 import java.util.Optional;
 
@@ -17,15 +20,23 @@ final class Chart {
 
     private Chart() {}
 
-    static String svg(PageTable table, Results results) {
+    /** Draws the chart from the data files of a directory. */
+    static void write(Path data) throws IOException {
+        Files.writeString(
+                data.resolve("chart.svg"),
+                svg(new Results(data.resolve("results.tsv")), new Results(data.resolve(CloudPage.DATA_FILE))));
+    }
+
+    static String svg(Results local, Results cloud) {
         StringBuilder rows = new StringBuilder();
-        int bottom = TOP;
-        for (PageTable.Row row : table.rows()) {
-            Optional<Ratio> ratio = row.advantage(results).filter(Ratio::hasEnoughTries);
-            if (ratio.isPresent()) {
-                rows.append(bar(row.title(), ratio.get(), bottom + ROW_HEIGHT / 2));
-                bottom += ROW_HEIGHT;
-            }
+        int bottom = addBars(rows, PageTable.CHART, local, TOP);
+        int cloudTop = bottom + ROW_HEIGHT;
+        int cloudBottom = addBars(rows, CloudPage.CHART, cloud, cloudTop);
+        if (cloudBottom > cloudTop) {
+            rows.append(String.format(Locale.ROOT, """
+                    <text x="10" y="%d" font-weight="bold">Cloud volumes and distant links (a separate run)</text>
+                    """, cloudTop - 4));
+            bottom = cloudBottom;
         }
         StringBuilder grid = new StringBuilder();
         for (int step = -MAX_DOUBLINGS; step <= MAX_DOUBLINGS; step++) {
@@ -42,6 +53,19 @@ final class Chart {
             <text x="540" y="20" font-weight="bold" fill="#0072b2">Thalweg is better</text>
             %s</svg>
             """, bottom + ROW_HEIGHT / 2, grid.append(rows));
+    }
+
+    /** Returns where the bars end. */
+    private static int addBars(StringBuilder rows, PageTable table, Results results, int top) {
+        int bottom = top;
+        for (PageTable.Row row : table.rows()) {
+            Optional<Ratio> ratio = row.advantage(results).filter(Ratio::hasEnoughTries);
+            if (ratio.isPresent()) {
+                rows.append(bar(row.title(), ratio.get(), bottom + ROW_HEIGHT / 2));
+                bottom += ROW_HEIGHT;
+            }
+        }
+        return bottom;
     }
 
     private static String bar(String title, Ratio ratio, int y) {

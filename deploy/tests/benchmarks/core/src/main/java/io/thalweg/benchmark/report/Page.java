@@ -82,16 +82,20 @@ public final class Page {
      * @param caveat a sentence for the introduction, or empty
      */
     public void write(Path file, String caveat) throws IOException {
-        String directory = String.valueOf(file.getFileName()).replace(".md", "");
+        String directory = dataDirectory(file);
         Path data = Files.createDirectories(file.resolveSibling(directory));
         Files.writeString(data.resolve("figures.tsv"), new Tables(results, scenarios).data());
-        Files.writeString(data.resolve("chart.svg"), Chart.svg(PageTable.CHART, results));
         results.copyTo(data.resolve("results.tsv"));
+        Chart.write(data);
         PageSection.write(file, benchmarks(directory, caveat));
         PageSection.write(file, section("## Kafka's client", KAFKA_CLIENT, PageTable.KAFKA_CLIENT));
         PageSection.write(file, section("## Transactions", TRANSACTIONS, PageTable.TRANSACTIONS));
         PageSection.write(file, section("## Queues", QUEUES, PageTable.QUEUES));
         PageSection.write(file, section("## The cost of security", TLS, PageTable.TLS));
+    }
+
+    static String dataDirectory(Path page) {
+        return String.valueOf(page.getFileName()).replace(".md", "");
     }
 
     /** Replaces the performance section of the README with a summary of the page. */

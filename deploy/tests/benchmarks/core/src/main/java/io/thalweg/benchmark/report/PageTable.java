@@ -135,7 +135,7 @@ record PageTable(List<Row> rows) {
                     .map(Ratio::new);
         }
 
-        private String cell(Results results, String system) {
+        String cell(Results results, String system) {
             return results.spread(system, scenario, metric)
                     .map(Figure::of)
                     .or(() -> results.gap(system, scenario))

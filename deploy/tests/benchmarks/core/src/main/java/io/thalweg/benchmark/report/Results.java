@@ -139,6 +139,15 @@ public final class Results {
         return samples.stream().map(Sample::system).distinct().toList();
     }
 
+    /** Returns the scenarios in which a figure was ever above zero. */
+    List<String> scenariosWithAny(Metric metric) {
+        return samples.stream()
+                .filter(sample -> sample.metric() == metric && sample.value() > 0)
+                .map(Sample::scenario)
+                .distinct()
+                .toList();
+    }
+
     int maxTries() {
         return samples.stream().mapToInt(Sample::attempt).max().orElse(0);
     }

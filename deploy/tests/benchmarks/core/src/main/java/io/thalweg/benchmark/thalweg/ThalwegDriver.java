@@ -69,9 +69,7 @@ class ThalwegDriver implements Driver {
     @Override
     public void createTopic(TopicSpec topic) {
         client.admin()
-                .createTopic(NewTopic.named(topic.name())
-                        .partitions(topic.partitions())
-                        .replicas(topic.replicas())
+                .createTopic(new NewTopic(topic.name(), topic.partitions(), topic.replicas(), topic.config())
                         .config("min.insync.replicas", Integer.toString(topic.minInSync()))
                         .config("durability", topic.durability() == Durability.FSYNC ? "fsync" : "os")
                         .config(
@@ -102,6 +100,32 @@ class ThalwegDriver implements Driver {
     public boolean isInSync(String topic) {
         return client.admin().describeTopic(topic).join().partitions().stream()
                 .allMatch(partition -> partition.inSync().containsAll(partition.replicas()));
+    }
+
+    @Override
+    public void reassign(TopicSpec topic, List<Integer> replicas) {
+        topic.allPartitions().stream()
+                .map(index -> client.admin().reassign(new TopicPartition(topic.name(), index), replicas))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    @Override
+    public void cancelReassignments() {
+        client.admin().listReassignments().join().stream()
+                .map(each -> client.admin().cancelReassignment(each.move().partition()))
+                .toList()
+                .forEach(CompletableFuture::join);
+    }
+
+    @Override
+    public boolean isReassigning() {
+        return !client.admin().listReassignments().join().isEmpty();
+    }
+
+    @Override
+    public int demotedBrokers() {
+        return client.admin().listDegradedBrokers().join().size();
     }
 
     @Override

@@ -45,7 +45,7 @@ final class PageTableTest {
             results.add("Kafka", attempt, "latency-1000", Map.of(Metric.ACK_P50, 2.0, Metric.ACK_P99, 10.0));
         }
 
-        assertThat(Chart.svg(PageTable.CHART, results))
+        assertThat(Chart.svg(results, new Results(directory.resolve("none.tsv"))))
                 .containsSubsequence(
                         "median latency", "times worse", "M530 64H480", "p99", "times better", "M530 88H580");
     }
@@ -55,6 +55,7 @@ final class PageTableTest {
         Path tries = HOME.resolve("docs/performance/results.tsv");
         Page page = new Page(new Results(tries), List.of());
         page.write(directory.resolve("page.md"), "");
+        new CloudPage(new Results(tries.resolveSibling(CloudPage.DATA_FILE))).write(directory.resolve("page.md"));
         page.writeReadme(directory.resolve("README.md"));
 
         assertThat(tables(HOME.resolve("docs/performance.md"))).isEqualTo(tables(directory.resolve("page.md")));
@@ -64,7 +65,7 @@ final class PageTableTest {
 
     private static List<String> tables(Path page) throws IOException {
         return Arrays.stream(Files.readString(page).split("\n\n", -1))
-                .filter(block -> block.contains("| Thalweg vs. Kafka |"))
+                .filter(block -> block.contains("| Thalweg vs. Kafka |") || block.contains("| Thalweg's collector |"))
                 .flatMap(String::lines)
                 .toList();
     }

@@ -2,6 +2,7 @@ package io.thalweg.benchmark.report;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.benchmark.cloud.CloudScenario;
 import io.thalweg.benchmark.cluster.KafkaSystem;
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.plan.Catalogue;
@@ -11,6 +12,7 @@ import io.thalweg.benchmark.report.Results.Note;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Arrays;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
@@ -127,6 +129,33 @@ final class PageTest {
                 .contains("| no clear difference |", "three paired tries", "(docs/performance/chart.svg)")
                 .doesNotContain("Stale.")
                 .endsWith("\n\n## Limits\n");
+    }
+
+    @Test
+    void shouldKeepBothRunsInTheChartWhicheverIsReportedLast() throws IOException {
+        addPublishedPlan();
+        page();
+        Results cloud = new Results(directory.resolve("cloud.tsv"));
+        for (CloudScenario scenario : CloudScenario.values()) {
+            Map<Metric, Double> figures = new EnumMap<>(Metric.class);
+            Arrays.stream(Metric.values()).forEach(metric -> figures.put(metric, 2.0));
+            figures.put(Metric.DEMOTED_BROKERS, scenario == CloudScenario.REBUILD ? 1.0 : 0.0);
+            for (int attempt = 1; attempt <= 3; attempt++) {
+                cloud.add("Thalweg", attempt, scenario.id(), figures);
+                cloud.add("Kafka", attempt, scenario.id(), figures);
+            }
+        }
+
+        new CloudPage(cloud).write(file);
+        String chart = Files.readString(directory.resolve("page/chart.svg"));
+
+        assertThat(chart).contains("Writes with zstd", "a separate run", "Rebuilding a replica");
+        assertThat(page())
+                .contains(CloudPage.COMPARED.rows().stream()
+                        .map(PageTable.Row::title)
+                        .toList())
+                .contains("| Mixed retention |", "| Small batches |", "| A compacted topic |", "demoted in `rebuild`.");
+        assertThat(directory.resolve("page/chart.svg")).hasContent(chart);
     }
 
     /** Each step reports the number of its try for every figure of its section. */

@@ -15,12 +15,15 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
 import org.apache.kafka.clients.admin.ConfigEntry;
+import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.TopicDescription;
@@ -31,6 +34,7 @@ import org.apache.kafka.common.Node;
 import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.TopicPartitionInfo;
 import org.apache.kafka.common.config.ConfigResource;
+import org.apache.kafka.common.errors.NoReassignmentInProgressException;
 import org.apache.kafka.common.errors.TopicExistsException;
 import org.apache.kafka.common.errors.UnknownTopicOrPartitionException;
 import org.apache.kafka.common.serialization.ByteArrayDeserializer;
@@ -98,7 +102,7 @@ final class KafkaDriver implements Driver {
 
     @Override
     public void createTopic(TopicSpec topic) {
-        Map<String, String> config = new HashMap<>();
+        Map<String, String> config = new HashMap<>(topic.config());
         config.put("min.insync.replicas", Integer.toString(topic.minInSync()));
         if (topic.durability() == Durability.FSYNC) {
             config.put("flush.messages", "1");
@@ -165,6 +169,31 @@ final class KafkaDriver implements Driver {
         return holds(() -> description(topic).partitions().stream()
                 .allMatch(partition ->
                         partition.isr().size() == partition.replicas().size()));
+    }
+
+    @Override
+    public void reassign(TopicSpec topic, List<Integer> replicas) {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
+        for (int index : topic.allPartitions()) {
+            moves.put(new TopicPartition(topic.name(), index), Optional.of(new NewPartitionReassignment(replicas)));
+        }
+        get(admin.alterPartitionReassignments(moves).all());
+    }
+
+    @Override
+    public void cancelReassignments() {
+        Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
+        reassigning().forEach(partition -> moves.put(partition, Optional.empty()));
+        change(admin.alterPartitionReassignments(moves).all(), NoReassignmentInProgressException.class);
+    }
+
+    @Override
+    public boolean isReassigning() {
+        return !reassigning().isEmpty();
+    }
+
+    private Set<TopicPartition> reassigning() {
+        return get(admin.listPartitionReassignments().reassignments()).keySet();
     }
 
     @Override

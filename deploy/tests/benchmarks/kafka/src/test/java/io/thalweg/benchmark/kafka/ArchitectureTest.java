@@ -10,6 +10,11 @@ final class ArchitectureTest implements ArchitectureRules {
     @Override
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.benchmark.kafka")
-                .row(REST, "io.thalweg.benchmark.driver", "io.thalweg.benchmark.load");
+                .row(
+                        REST,
+                        "io.thalweg.benchmark.driver",
+                        "io.thalweg.benchmark.load",
+                        "io.thalweg.benchmark.cluster",
+                        "io.thalweg.benchmark.cloud");
     }
 }
