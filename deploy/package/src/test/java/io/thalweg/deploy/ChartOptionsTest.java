@@ -30,6 +30,22 @@ final class ChartOptionsTest {
     }
 
     @Test
+    void shouldFixTheHeapOnlyWithoutAMemoryLimit() throws Exception {
+        assertThat(render("{javaOptions: -Da=b, resources: {limits: {memory: 8Gi}}}")
+                        .container()
+                        .getEnv())
+                .filteredOn("name", "THALWEG_JAVA_OPTS")
+                .extracting("value")
+                .containsExactly("-Da=b");
+        assertThat(render("{javaOptions: -Da=b, resources: {limits: null}}")
+                        .container()
+                        .getEnv())
+                .filteredOn("name", "THALWEG_JAVA_OPTS")
+                .extracting("value")
+                .containsExactly("-Xmx512m -Da=b");
+    }
+
+    @Test
     void shouldPassPodOptionsToTheStatefulSet() throws Exception {
         RenderedOverlay release = render("""
                 image: {pullPolicy: Always}
