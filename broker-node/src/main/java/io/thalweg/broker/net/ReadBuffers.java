@@ -13,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * empty, so it would allocate and clear one for nearly every answer to a consumer that catches up. Thread-safe.
  */
 final class ReadBuffers implements Payload.Source, AutoCloseable {
-    /** What consumers ask of a partition by default. */
+    /** What consumers ask of a partition by default. A buffer grows to twice that for those that ask for more. */
     static final int KEPT_BYTES = 1 << 20;
 
     static final int MOST_KEPT = 8;
@@ -36,22 +36,26 @@ final class ReadBuffers implements Payload.Source, AutoCloseable {
 
     @Override
     public Payload allocate(int bytes) {
-        ByteBuf lent = bytes >= LEAST_BYTES && bytes <= KEPT_BYTES ? lend(bytes) : null;
+        ByteBuf lent = bytes >= LEAST_BYTES && bytes <= 2 * KEPT_BYTES ? lend(bytes) : null;
         return Payload.of(lent != null ? lent : pool.directBuffer(bytes, bytes).writerIndex(bytes));
     }
 
     private synchronized @Nullable ByteBuf lend(int bytes) {
         for (ByteBuf buffer : kept) {
             if (buffer.refCnt() == 1) {
-                return buffer.retainedSlice(0, bytes);
+                return slice(buffer, bytes);
             }
         }
         if (closed || kept.size() == MOST_KEPT) {
             return null;
         }
-        ByteBuf buffer = pool.directBuffer(KEPT_BYTES, KEPT_BYTES);
+        ByteBuf buffer = pool.directBuffer(KEPT_BYTES, 2 * KEPT_BYTES);
         kept.add(buffer);
-        return buffer.retainedSlice(0, bytes);
+        return slice(buffer, bytes);
+    }
+
+    private static ByteBuf slice(ByteBuf free, int bytes) {
+        return (bytes > free.capacity() ? free.capacity(free.maxCapacity()) : free).retainedSlice(0, bytes);
     }
 
     /** Buffers that are lent go back to the pool when their holders release them. */

@@ -29,6 +29,17 @@ final class ReadBuffersTest {
     }
 
     @Test
+    void shouldKeepABufferForReadsOfTwiceTheUsualSize() {
+        buffers.allocate(LARGE).close();
+        try (Payload larger = buffers.allocate(2 * LARGE)) {
+            assertThat(larger.bytes().remaining()).isEqualTo(2 * LARGE);
+        }
+
+        assertThat(pool.metric().usedDirectMemory()).isEqualTo(2L * ReadBuffers.KEPT_BYTES);
+        buffers.close();
+    }
+
+    @Test
     void shouldLendNoBufferTwiceAndKeepOnlyAFew() {
         List<Payload> held = IntStream.range(0, ReadBuffers.MOST_KEPT + 2)
                 .mapToObj(index -> buffers.allocate(LARGE))
