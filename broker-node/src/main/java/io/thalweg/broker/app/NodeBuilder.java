@@ -77,7 +77,7 @@ final class NodeBuilder {
     /** For names of other brokers; one that does not answer keeps none of the others waiting. */
     private static final int LOOKUP_THREADS = 2;
 
-    private static final int READER_THREADS = 4;
+    private static final int MIN_READER_THREADS = 4;
     private static final int FILE_MOVE_THREADS = 2;
     /** A fast producer writes no more in that time than what is kept free. */
     private static final long DISK_LOOK_MILLIS = 200;
@@ -133,7 +133,7 @@ final class NodeBuilder {
         startMetrics();
         startTls();
         Listeners listeners = createListeners();
-        ExecutorService readers = threads.pool("fetch", READER_THREADS);
+        ExecutorService readers = threads.pool("fetch", Math.max(MIN_READER_THREADS, processors() / 2));
         ExecutorService fileMoves = threads.pool("file-move", FILE_MOVE_THREADS);
         ScheduledExecutorService timer = threads.timer("timer");
         NodeSecurity security = startSecurity(credentials);

@@ -49,11 +49,11 @@ final class NodeStorage {
 
     private static final long MEASURE_WAIT_MILLIS = 1_000;
     private static final long CLOSE_WAIT_SECONDS = 10;
-    private static final StorageSettings SETTINGS = StorageSettings.ofProcess();
 
     /** For tests: this system property makes garbage collection run every second, and copy tables without a reason. */
     private static final boolean FORCES_COLLECTION = Boolean.getBoolean("thalweg.collection.forced");
 
+    private final StorageSettings settings;
     private final DataFolder folder;
     private final RocksDbLogStore rocks;
     private final DirectWrites direct;
@@ -76,11 +76,13 @@ final class NodeStorage {
     private volatile long memoryBytes;
 
     private NodeStorage(
+            StorageSettings settings,
             DataFolder folder,
             RocksDbLogStore rocks,
             DirectWrites direct,
             SyncObservingStore store,
             List<StoredLog> recovered) {
+        this.settings = settings;
         this.direct = direct;
         this.folder = folder;
         this.rocks = rocks;
@@ -116,9 +118,11 @@ final class NodeStorage {
             DirectWrites direct = node.directWrites()
                     ? DirectWrites.ifSupported(node.dataDirectory(), System::nanoTime)
                     : DirectWrites.disabled();
+            StorageSettings settings =
+                    StorageSettings.ofProcess(node.cpus(), Runtime.getRuntime().maxMemory());
             folder.beforeOpeningStore();
             RocksDbLogStore rocks =
-                    RocksDbLogStore.open(folder.logs(), SETTINGS, collection, direct, System::nanoTime, fault -> {
+                    RocksDbLogStore.open(folder.logs(), settings, collection, direct, System::nanoTime, fault -> {
                         if (!fault.isDiskFull()) {
                             folder.recordIoError();
                         }
@@ -133,7 +137,7 @@ final class NodeStorage {
                 folder.recordDamage();
             });
             SyncObservingStore store = new SyncObservingStore(rocks);
-            NodeStorage storage = new NodeStorage(folder, rocks, direct, store, store.recover());
+            NodeStorage storage = new NodeStorage(settings, folder, rocks, direct, store, store.recover());
             boolean isNew = folder.previousEpoch() == 0 && storage.recovered.isEmpty();
             LOG.info("store open {}", isNew ? "in a new data directory" : "after a restart of kind " + storage.kind);
             storage.recovered.stream()
@@ -208,7 +212,7 @@ final class NodeStorage {
 
     /** Bound on them. */
     long memoryLimitBytes() {
-        return SETTINGS.memoryBytes();
+        return settings.memoryBytes();
     }
 
     SyncObservingStore store() {

@@ -105,6 +105,17 @@ final class SyncObservingStore implements LogStore {
     }
 
     @Override
+    public LogSlice readCached(
+            LogId log,
+            long fromOffset,
+            long endOffsetExclusive,
+            int maxBytes,
+            IntFunction<ByteBuffer> memory,
+            boolean forClients) {
+        return store.readCached(log, fromOffset, endOffsetExclusive, maxBytes, memory, forClients);
+    }
+
+    @Override
     public void outline(LogId log, long fromOffset, long endOffsetExclusive, Predicate<BatchOutline> visitor) {
         store.outline(log, fromOffset, endOffsetExclusive, visitor);
     }
@@ -167,6 +178,11 @@ final class SyncObservingStore implements LogStore {
     @Override
     public long reclaim(ReclaimControl control) {
         return store.reclaim(control);
+    }
+
+    @Override
+    public void separate(ReclaimControl control) {
+        store.separate(control);
     }
 
     @Override

@@ -33,7 +33,8 @@ public final class HostCheck {
                 : Long.parseLong(options.getVMOption("MaxDirectMemorySize").getValue());
         return HostRules.memory(
                 heap,
-                (direct == 0 ? heap : direct) + StorageSettings.ofProcess().memoryBytes(),
+                (direct == 0 ? heap : direct)
+                        + StorageSettings.ofProcess(1, heap).memoryBytes(),
                 total);
     }
 

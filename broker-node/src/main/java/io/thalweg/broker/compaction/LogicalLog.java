@@ -60,20 +60,27 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
      * first may begin above the offset. Those of the clean section are not in the caller's memory.
      */
     public LogSlice read(long offset, int maxBytes, IntFunction<ByteBuffer> memory) {
-        return read(offset, layout.highWatermark(), maxBytes, memory);
+        return read(offset, layout.highWatermark(), maxBytes, memory, false);
     }
 
-    /** As the other, below a batch boundary that lies at or above the cut and the offset. */
-    public LogSlice read(long offset, long end, int maxBytes, IntFunction<ByteBuffer> memory) {
+    /** As {@link #read} and {@link LogStore#readCached}, below a batch boundary at or above the cut and the offset. */
+    public LogSlice readCached(long offset, long end, int maxBytes, IntFunction<ByteBuffer> memory) {
+        return read(offset, end, maxBytes, memory, true);
+    }
+
+    private LogSlice read(long offset, long end, int maxBytes, IntFunction<ByteBuffer> memory, boolean onlyCached) {
         CleanSection cleanSection = layout.cleanSection();
         if (cleanSection == null || offset >= cleanSection.recordsEnd()) {
             long from = Math.max(offset, cutOrZero());
-            return from > offset && from == end
-                    ? LogSlice.withheld(offset, end)
+            if (from > offset && from == end) {
+                return LogSlice.withheld(offset, end);
+            }
+            return onlyCached
+                    ? store.readCached(id, from, end, maxBytes, memory, true)
                     : store.readForClients(id, from, end, maxBytes, memory);
         }
         List<Part> parts = directory().partsFrom(offset);
-        return parts.isEmpty() ? LogSlice.empty(offset) : slice(batchesOf(parts.get(0)), offset, maxBytes);
+        return parts.isEmpty() ? LogSlice.empty(offset) : slice(batchesOf(parts.get(0), onlyCached), offset, maxBytes);
     }
 
     /** As {@link LogStore#openFiles}; null below the cut, where the batches are in the clean section. */
@@ -154,7 +161,13 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
 
     /** The batches in a part; none if it is gone. */
     ByteBuffer batchesOf(Part part) {
-        LogSlice slice = store.read(id, part.offset(), part.offset() + 1, 1);
+        return batchesOf(part, false);
+    }
+
+    private ByteBuffer batchesOf(Part part, boolean onlyCached) {
+        LogSlice slice = onlyCached
+                ? store.readCached(id, part.offset(), part.offset() + 1, 1, ByteBuffer::allocate, false)
+                : store.read(id, part.offset(), part.offset() + 1, 1, ByteBuffer::allocate);
         if (slice.isEmpty()) {
             return NOTHING;
         }

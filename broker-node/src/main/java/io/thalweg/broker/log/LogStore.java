@@ -54,7 +54,7 @@ public interface LogStore extends AutoCloseable {
     LogSlice read(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes);
 
     /**
-     * As the other, into memory of the caller.
+     * As the other, into memory of the caller. It shares the disk with replays, so it is not for a partition loop.
      *
      * @param memory gives an empty buffer of so many bytes; if it is asked again, the last buffer counts
      */
@@ -80,9 +80,23 @@ public interface LogStore extends AutoCloseable {
             LogId log, long fromOffset, long endOffsetExclusive, int maxBytes, IntFunction<ByteBuffer> memory);
 
     /**
+     * As {@link #readForClients} or {@link #read}, for a thread that also serves other readers. It may return fewer
+     * batches than fit, and waits for the disk only to look them up.
+     *
+     * @throws NotCached if the batches are not in memory
+     */
+    LogSlice readCached(
+            LogId log,
+            long fromOffset,
+            long endOffsetExclusive,
+            int maxBytes,
+            IntFunction<ByteBuffer> memory,
+            boolean forClients);
+
+    /**
      * As {@link #readForClients}, but leaves the batches in their files. The caller closes the result.
      *
-     * @return null if they must be read instead: they are small, very recent, withheld, or fail a check
+     * @return null if they must be read instead: they are small, very recent, uncached, withheld, or fail a check
      */
     default @Nullable BatchFiles openFiles(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
         return null;
@@ -170,6 +184,14 @@ public interface LogStore extends AutoCloseable {
     default long reclaim() {
         return reclaim(ReclaimControl.UNLIMITED);
     }
+
+    /**
+     * Runs the part of {@link #reclaim(ReclaimControl)} that is cheap only while new batches are cached. Call it about
+     * every second, from the thread that reclaims. It usually has nothing to do.
+     *
+     * @throws LogDamage as {@link #reclaim(ReclaimControl)} does
+     */
+    void separate(ReclaimControl control);
 
     /** Syncs and closes. No other call may be running or follow. */
     @Override

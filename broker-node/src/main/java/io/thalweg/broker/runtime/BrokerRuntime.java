@@ -266,6 +266,7 @@ public final class BrokerRuntime implements AutoCloseable {
             }
         };
         housekeeping.scheduleWithFixedDelay(() -> guarded(ifDue, onFatal), check, check, TimeUnit.NANOSECONDS);
+        collectorThread.scheduleWithFixedDelay(() -> guarded(collection::separate, onFatal), 1, 1, TimeUnit.SECONDS);
         long pause = Math.min(interval, CLEANER_INTERVAL_NANOS);
         cleanerThread.scheduleWithFixedDelay(() -> guarded(cleaner::run, onFatal), pause, pause, TimeUnit.NANOSECONDS);
     }

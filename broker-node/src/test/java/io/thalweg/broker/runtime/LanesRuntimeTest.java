@@ -48,7 +48,8 @@ final class LanesRuntimeTest {
     private static final long BULK_RATE = 4 << 20;
 
     private final DirectMetadata metadata = new DirectMetadata(CLUSTER);
-    private final LocalBroker leader = LocalBroker.startThrottled(1, new MemoryLogStore(), metadata, BULK_RATE);
+    private final MemoryLogStore store = new MemoryLogStore();
+    private final LocalBroker leader = LocalBroker.startThrottled(1, store, metadata, BULK_RATE);
     private final BrokerIdentity follower = registerFollower();
     private final HandDialledFollower hot = new HandDialledFollower(leader, CLUSTER, follower, Lane.LANE_HOT);
     private final HandDialledFollower bulk = new HandDialledFollower(leader, CLUSTER, follower, Lane.LANE_BULK);

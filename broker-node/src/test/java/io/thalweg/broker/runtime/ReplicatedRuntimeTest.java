@@ -14,7 +14,9 @@ import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
+import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.runtime.testing.LocalBroker;
@@ -25,6 +27,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -34,6 +37,7 @@ import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -316,6 +320,60 @@ final class ReplicatedRuntimeTest {
         awaitInSync(3);
         join(append(broker(1).access(), PARTITION, Acks.ALL, "after"));
         awaitSameLogs();
+    }
+
+    @Test
+    void shouldCopyAReplicaNoFasterThanItsDiskSyncs() {
+        BrokerEpoch earlier = broker(3).epoch();
+        stopBroker(3);
+        for (int i = 0; i < 20; i++) {
+            join(append(broker(1).access(), PARTITION, Acks.ALL, "x".repeat(1_000_000)));
+        }
+        CompletableFuture<Void> load = ((MemoryLogStore) store(1)).evict();
+        brokers.put(3, LocalBroker.start(3, store(3), earlier, metadata));
+        await().until(() -> load.getNumberOfDependents() > 0);
+        LogId log = new LogId(partition().uid().value());
+        long before = store(3).sizeBytes(log);
+        CompletableFuture<Void> syncs = ((MemoryLogStore) store(3)).stallSyncs();
+
+        try {
+            load.complete(null);
+            await().during(Duration.ofMillis(300))
+                    .untilAsserted(
+                            () -> assertThat(store(3).sizeBytes(log) - before).isBetween(1_000_000L, 3_100_000L));
+        } finally {
+            syncs.complete(null);
+        }
+
+        awaitInSync(3);
+        awaitSameLogs();
+    }
+
+    @Test
+    void shouldServeTheTailWhileAReaderOfOldBatchesWaitsForTheDisk() {
+        for (int i = 0; i < 5; i++) {
+            join(append(broker(1).access(), PARTITION, Acks.ALL, "x".repeat(1_000_000)));
+        }
+        long newest =
+                join(append(broker(1).access(), PARTITION, Acks.ALL, "new")).baseOffset();
+        CompletableFuture<Void> load = ((MemoryLogStore) store(1)).evict();
+        PartitionAccess access = broker(1).access();
+        AtomicInteger wakeUps = new AtomicInteger();
+        access.onCommitted(PARTITION, wakeUps::incrementAndGet);
+
+        var old = LoadPending.run(
+                () -> LoadPending.check(
+                        access.read(PARTITION, 0, OptionalLong.empty(), 1, ByteBuffer::allocate, ReadMode.COMMITTED)),
+                Runnable::run);
+
+        assertThat(committed(access, PARTITION, newest)).hasSize(1);
+        assertThat(old).isNotDone();
+        access.read(PARTITION, 0, OptionalLong.empty(), 1, ByteBuffer::allocate, ReadMode.COMMITTED);
+        assertThat(load.getNumberOfDependents()).as("after a repeated read").isOne();
+        wakeUps.set(0);
+        load.complete(null);
+        assertThat(old).isCompletedWithValueMatching(Outcome.Found.class::isInstance);
+        assertThat(wakeUps).hasPositiveValue();
     }
 
     private LocalBroker broker(int id) {

@@ -18,6 +18,7 @@ import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletionStage;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 import thalweg.shaded.kafka.common.message.FetchResponseData.PartitionData;
@@ -52,6 +53,9 @@ final class PartitionFetch {
     private int firstBatchBytes;
     /** Reported only when the fetch completes for another reason, because clients repeat a fetch without a pause. */
     private Refusal.@Nullable TierUnavailable tierFailure;
+
+    /** The load from the disk for which the last read would have had to wait. */
+    private @Nullable CompletionStage<Void> diskLoad;
 
     /** Where the client stands after the answer. */
     private long nextOffset;
@@ -194,6 +198,7 @@ final class PartitionFetch {
      * @return the bytes of the records, or {@link #DOES_NOT_FIT}
      */
     int fill(int room, boolean isFirst, short version, ReadMemory memory) {
+        diskLoad = null;
         try {
             PartitionPositions positions = positions();
             long offset = wanted.fetchOffset();
@@ -282,7 +287,13 @@ final class PartitionFetch {
         }
     }
 
-    /** Returns null if object storage has not supplied the batches. */
+    /** After {@link #fill}: the load from the disk that kept it from returning records, or null. */
+    @Nullable
+    CompletionStage<Void> diskLoad() {
+        return diskLoad;
+    }
+
+    /** Returns null if object storage or the disk has not supplied the batches. */
     private @Nullable CommittedBatches read(long offset, int maxBytes, IntFunction<ByteBuffer> memory)
             throws LedPartitions.Refused {
         Outcome<CommittedBatches> outcome =
@@ -291,6 +302,9 @@ final class PartitionFetch {
                 && refused.refusal() instanceof Refusal.ByTier) {
             if (refused.refusal() instanceof Refusal.TierUnavailable failure) {
                 tierFailure = failure;
+            } else if (refused.refusal() instanceof Refusal.Loading loading
+                    && offset >= parts.partitions().localStart(id()).orElse(0)) {
+                diskLoad = loading.progress();
             }
             return null;
         }

@@ -18,6 +18,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionStage;
 import java.util.concurrent.ScheduledFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -69,6 +70,7 @@ final class PendingFetch {
     /** A full fetch watches only if it must wait, because some clients ask for a new session in every request. */
     private boolean watches;
 
+    private @Nullable CompletionStage<Void> awaitedLoad;
     private long roomLookMillis = ROOM_LOOK_MILLIS;
 
     PendingFetch(
@@ -154,9 +156,7 @@ final class PendingFetch {
         boolean throttled = throttle.waitNanos() > 0;
         long room = call.connection().roomForAnswers();
         boolean heldBack = throttled || room <= -RESERVE_BYTES || (room <= 0 && startsWithLargeBatch());
-        if (waitIsOver || isReady(heldBack)) {
-            endsOfWaiting.forEach(Runnable::run);
-            complete(heldBack ? 0 : mostBytes(room));
+        if ((waitIsOver || isReady(heldBack)) && complete(heldBack ? 0 : mostBytes(room))) {
             return;
         }
         if (throttled) {
@@ -182,13 +182,37 @@ final class PendingFetch {
         return false;
     }
 
-    private void complete(int maxBytes) {
-        fill(maxBytes);
+    /** Returns false if the only records are still on the disk. As in Kafka, the fetch waits for them in any case. */
+    private boolean complete(int maxBytes) {
+        int bytes = fill(maxBytes);
+        if (bytes == 0 && awaitsDisk()) {
+            return false;
+        }
+        endsOfWaiting.forEach(Runnable::run);
+        throttle.charge(bytes);
+        call.connection().holdAnswer(call, bytes);
         List<EarlyRead.Range> expected = expectedNext(maxBytes);
         call.whenOver(() -> context.ahead().onAnswered(expected));
         FetchResponseData response = respond();
         slot.end(use, true);
         answer.complete(response);
+        return true;
+    }
+
+    private boolean awaitsDisk() {
+        CompletionStage<Void> first = null;
+        for (PartitionFetch partition : partitions.values()) {
+            if (partition.hasFailed() || partition.isRedirected()) {
+                return false;
+            }
+            first = first == null ? partition.diskLoad() : first;
+        }
+        if (first != null && !first.equals(awaitedLoad)) {
+            awaitedLoad = first;
+            // The session also signals, but not after it was closed.
+            first.thenRun(task::signal);
+        }
+        return first != null;
     }
 
     private void lookForRoom() {
@@ -226,7 +250,7 @@ final class PendingFetch {
         return Math.max(1, throttle.portion((int) Math.max(1, Math.min(request.maxBytes(), share))));
     }
 
-    private void fill(int mostBytes) {
+    private int fill(int mostBytes) {
         int bytes = 0;
         boolean full = false;
         for (PartitionFetch partition : partitions.values()) {
@@ -244,8 +268,7 @@ final class PendingFetch {
                 partition.failIfFollowerLags();
             }
         }
-        throttle.charge(bytes);
-        call.connection().holdAnswer(call, bytes);
+        return bytes;
     }
 
     private int fill(PartitionFetch partition, int room, boolean isFirst) {

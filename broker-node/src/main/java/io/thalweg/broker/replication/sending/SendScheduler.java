@@ -2,6 +2,7 @@ package io.thalweg.broker.replication.sending;
 
 import java.util.ArrayDeque;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Map;
@@ -13,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * send. Partitions send round robin. One partition may have at most a quarter of the lane in flight, from its grant
  * until the follower acknowledges it. Nothing is sent without credit, but a grant allows one batch larger than its
  * share, so credit may go below zero by less than a batch.
+ *
+ * <p>Partitions that {@linkplain #requestBehind are behind} send while three quarters of the credit are unused, and
+ * otherwise as many bytes as the others. However many they are, they leave credit for new records.
  *
  * <p>Use: {@link #request} for each ReadForFollower action, then {@link #next} until null. For each grant read batches,
  * give them to the replica's {@code onBatchesRead}, call {@link #sent} if a Data came out of it, and then {@link
@@ -29,6 +33,11 @@ public final class SendScheduler {
     private long credit;
     private long reserved;
     private final Set<Integer> waiting = new LinkedHashSet<>();
+    private final Set<Integer> behind = new LinkedHashSet<>();
+    /** What the partitions that are behind may still send to match the others; at most a share. */
+    private long owedBytes;
+
+    private final Set<Integer> grantedBehind = new HashSet<>();
     private final Map<Integer, Long> grants = new HashMap<>();
     private final Map<Integer, SlotTraffic> traffic = new HashMap<>();
 
@@ -48,7 +57,14 @@ public final class SendScheduler {
 
     /** The partition has something to send. Asking twice is asking once. */
     public void request(int slot) {
+        behind.remove(slot);
         waiting.add(slot);
+    }
+
+    /** As {@link #request}, for batches that are committed, so that no producer waits for them. */
+    public void requestBehind(int slot) {
+        waiting.remove(slot);
+        behind.add(slot);
     }
 
     /** Who may send next; null if nobody waits, or there is no credit. A partition has one grant at a time. */
@@ -57,7 +73,17 @@ public final class SendScheduler {
         if (available <= 0) {
             return null;
         }
-        Iterator<Integer> slots = waiting.iterator();
+        SlotGrant grant = owedBytes > 0 || available > (SHARES - 1) * shareBytes ? next(behind, available) : null;
+        if (grant == null) {
+            return next(waiting, available);
+        }
+        grantedBehind.add(grant.slot());
+        owedBytes = Math.max(-maxGrantBytes, owedBytes - grant.maxBytes());
+        return grant;
+    }
+
+    private @Nullable SlotGrant next(Set<Integer> candidates, long available) {
+        Iterator<Integer> slots = candidates.iterator();
         while (slots.hasNext()) {
             int slot = slots.next();
             long share = shareBytes - underWay(slot);
@@ -75,11 +101,15 @@ public final class SendScheduler {
     /** A Data of this many batch bytes, whose last batch ends at {@code endOffset}, goes out. */
     public void sent(int slot, long bytes, long endOffset) {
         credit -= bytes;
+        if (!grantedBehind.contains(slot)) {
+            owedBytes = Math.min(shareBytes, owedBytes + bytes);
+        }
         traffic.computeIfAbsent(slot, unused -> new SlotTraffic()).sent(bytes, endOffset);
     }
 
     /** The partition's grant is used, with or without a Data. */
     public void ended(int slot) {
+        grantedBehind.remove(slot);
         Long bytes = grants.remove(slot);
         reserved -= bytes == null ? 0 : bytes;
     }
@@ -95,6 +125,7 @@ public final class SendScheduler {
     /** The partition no longer sends on this stream, or begins anew: nothing of it is under way or wanted. */
     public void forget(int slot) {
         waiting.remove(slot);
+        behind.remove(slot);
         traffic.remove(slot);
         ended(slot);
     }

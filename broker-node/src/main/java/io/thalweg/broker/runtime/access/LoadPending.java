@@ -6,8 +6,8 @@ import java.util.concurrent.CompletionStage;
 import java.util.concurrent.Executor;
 
 /**
- * Suspends a task that needs data from object storage, or the broker's lease, so that its thread does not wait. The
- * task then runs again.
+ * Suspends a task that needs data from object storage or the disk, or the broker's lease, so that its thread does not
+ * wait. The task then runs again.
  */
 public final class LoadPending extends RuntimeException {
     private final transient CompletionStage<Void> progress;

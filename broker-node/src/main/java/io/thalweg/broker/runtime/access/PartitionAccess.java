@@ -31,8 +31,8 @@ public interface PartitionAccess {
     void append(AppendRequest request, AppendListener listener);
 
     /**
-     * Reads committed batches of a partition that this broker leads, from the one that contains {@code offset}. Blocks
-     * the calling thread while the disk is read; recent batches come from memory. Never waits for object storage, but
+     * Reads committed batches of a partition that this broker leads, from the one that contains {@code offset}. May
+     * wait for the disk to look them up. If the batches themselves must come from the disk or from object storage, it
      * responds {@link Refusal.Loading}.
      *
      * @param positionEpoch leader epoch of the record before {@code offset} if the reader knows it; a reader that saw

@@ -32,7 +32,7 @@ public sealed interface Refusal {
         R tier(ByTier refusal);
     }
 
-    /** The records exist in object storage, but cannot be returned now. The reader must keep its position. */
+    /** The records exist, but cannot be returned now. The reader must keep its position. */
     sealed interface ByTier extends Refusal {
         String message();
 
@@ -43,10 +43,10 @@ public sealed interface Refusal {
     }
 
     /**
-     * A load from object storage is in progress. Its end wakes the partition's subscribers.
+     * A load from object storage or the disk is in progress. Its end wakes the partition's subscribers.
      *
      * @param progress completes when the load ends or becomes slow
-     * @param slow whether a request that holds up other work should stop waiting
+     * @param slow whether a request that holds up other work should stop waiting; never for the disk
      */
     record Loading(CompletionStage<Void> progress, boolean slow) implements ByTier {
         @Override

@@ -12,6 +12,7 @@ import io.thalweg.broker.runtime.loop.LoopGroup;
 import io.thalweg.broker.runtime.loop.LoopTask;
 import io.thalweg.broker.runtime.loop.PartitionLoop;
 import io.thalweg.broker.runtime.loop.Turn;
+import io.thalweg.broker.runtime.loop.TurnMember;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.broker.runtime.partition.PartitionEnvironment;
 import io.thalweg.broker.runtime.sending.FollowerSenders;
@@ -25,6 +26,7 @@ final class PeerEvents implements PeerListener {
     private final FollowerSenders senders;
     private final PeerLinks peers;
     private final PartitionEnvironment environment;
+    private final BulkIntake intake = new BulkIntake();
 
     PeerEvents(HostedPartitions hosted, LoopGroup loops, PartitionEnvironment environment) {
         this.hosted = hosted;
@@ -96,27 +98,64 @@ final class PeerEvents implements PeerListener {
             release.run();
             return;
         }
-        partition.loop().post(new LoopTask() {
-            @Override
-            public void run(Turn turn) {
-                if (bytes > 0) {
-                    turn.atEnd(release);
-                } else {
-                    release.run();
-                }
-                partition.onLeaderMessage(turn, stream, message, bytes);
+        boolean bulk = stream.lane() == Lane.BULK;
+        boolean catchesUp = !bulk && isCommitted(message);
+        LoopTask deliver = turn -> {
+            if (bytes > 0) {
+                turn.atEnd(release);
+            } else {
+                release.run();
             }
+            partition.onLeaderMessage(turn, stream, message, catchesUp ? 0 : bytes);
+        };
+        PartitionLoop loop = partition.loop();
+        if (bulk) {
+            intake.offer(bytes, synced -> loop.post(new Message(thenSync(deliver, loop, synced), bytes, true)));
+        } else if (catchesUp) {
+            // Small replicas are copied on the hot lane. The late credit keeps their leader from outrunning the disk.
+            loop.post(
+                    new Message(thenSync(deliver, loop, (written, now) -> peers.release(stream, bytes)), bytes, false));
+        } else {
+            intake.onHot(bytes);
+            loop.post(new Message(deliver, bytes, false));
+        }
+    }
 
-            @Override
-            public long bytes() {
-                return bytes;
-            }
+    private static boolean isCommitted(LeaderMessage message) {
+        return message instanceof LeaderMessage.Data data
+                && !data.batches().isEmpty()
+                && data.batches().get(0).baseOffset() < data.highWatermark();
+    }
 
-            @Override
-            public boolean bulk() {
-                return stream.lane() == Lane.BULK;
-            }
-        });
+    private static LoopTask thenSync(LoopTask task, PartitionLoop loop, BulkIntake.Done synced) {
+        return turn -> {
+            task.run(turn);
+            SyncWaiter waiter = new SyncWaiter(synced, turn.monotonicMillis());
+            turn.atEnd(turn.changes().isEmpty() ? () -> waiter.onSynced(turn, 0) : () -> loop.awaitSync(waiter, true));
+        };
+    }
+
+    private record Message(LoopTask task, long bytes, boolean bulk) implements LoopTask {
+        @Override
+        public void run(Turn turn) {
+            task.run(turn);
+        }
+    }
+
+    /** It is not added to the loop, and so hears only of the sync. */
+    private record SyncWaiter(BulkIntake.Done done, long writtenMillis) implements TurnMember {
+        @Override
+        public void onSynced(Turn turn, long sequence) {
+            done.at(writtenMillis, turn.monotonicMillis());
+        }
+
+        @Override
+        public void afterWrite(Turn turn) {}
+
+        @Override
+        public Next onTick(Turn turn) {
+            return Next.LATER;
+        }
     }
 
     @Override

@@ -2,7 +2,9 @@ package io.thalweg.broker.runtime.partition;
 
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.log.NotCached;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.replication.action.ReplicaAction;
@@ -37,6 +39,8 @@ final class FollowerReads implements SendingPartition {
     /** The new replicas of a throttled move that are no holders yet. */
     private Map<BrokerId, ThrottledCopy> copies = Map.of();
 
+    /** The replica's latest request for each follower. */
+    private Map<BrokerId, SendRequest> latest = Map.of();
     /** The last read for each follower that met damage. The replica still waits for its result. */
     private Map<BrokerId, SendRequest> unreadable = Map.of();
 
@@ -78,6 +82,10 @@ final class FollowerReads implements SendingPartition {
 
     /** A follower needs batches. */
     void request(Turn turn, SendRequest request) {
+        if (!latest.containsKey(request.stream().peer())) {
+            latest = new HashMap<>(latest);
+        }
+        latest.put(request.stream().peer(), request);
         ThrottledCopy copy = copies.get(request.stream().peer());
         if (copy == null) {
             askForGrant(turn, request);
@@ -88,9 +96,13 @@ final class FollowerReads implements SendingPartition {
 
     private void askForGrant(Turn turn, SendRequest request) {
         if (!partition.isGone()) {
-            environment.senders().request(this, request);
+            environment.senders().request(this, request, isCommitted(request));
             turn.atEnd(() -> environment.senders().pump(request.stream(), turn));
         }
+    }
+
+    private boolean isCommitted(SendRequest request) {
+        return request.fromOffset() < resources.published().positions().highWatermark();
     }
 
     @Override
@@ -124,11 +136,17 @@ final class FollowerReads implements SendingPartition {
     private void readFromDisk(SendGrant grant, long end) {
         PartitionLoop loop = partition.loop();
         try {
-            LogSlice slice = environment
-                    .store()
-                    .read(resources.published().log(), grant.request().fromOffset(), end, grant.maxBytes());
+            LogId log = resources.published().log();
+            long from = grant.request().fromOffset();
+            // Commits may be waiting for uncommitted batches, so these do not queue behind replays.
+            LogSlice slice = !isCommitted(grant.request())
+                    ? environment.store().read(log, from, end, grant.maxBytes())
+                    : environment.store().readCached(log, from, end, grant.maxBytes(), ByteBuffer::allocate, false);
             List<ByteBuffer> pieces = slice.isEmpty() ? List.of() : List.of(slice.batches());
             loop.post(turn -> deliver(turn, grant, pieces, end, false));
+        } catch (NotCached miss) {
+            loop.post(turn -> abandon(turn, grant));
+            miss.whenLoaded(() -> loop.post(turn -> askAgain(turn, grant.request())));
         } catch (LogDamage damage) {
             loop.post(turn -> {
                 abandon(turn, grant);
@@ -147,7 +165,14 @@ final class FollowerReads implements SendingPartition {
         }
     }
 
-    /** Returns the credit of a failed read to the other partitions of the stream. */
+    /** An outdated request would replace the one for which the replica waits. */
+    private void askAgain(Turn turn, SendRequest request) {
+        if (request.equals(latest.get(request.stream().peer()))) {
+            askForGrant(turn, request);
+        }
+    }
+
+    /** Returns the credit of a failed or postponed read to the other partitions of the stream. */
     private void abandon(Turn turn, SendGrant grant) {
         finish(grant, List.of());
         turn.atEnd(() -> environment.senders().pump(grant.request().stream(), turn));

@@ -4,6 +4,7 @@ import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.log.NotCached;
 import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
@@ -43,6 +44,7 @@ public final class PartitionReader {
     private final PartitionEnvironment environment;
     private final PartitionTail tail;
     private final Supplier<Published> source;
+
     private volatile @Nullable CopyHoles holes;
 
     PartitionReader(HostedName name, PartitionEnvironment environment, PartitionTail tail, Supplier<Published> source) {
@@ -62,7 +64,12 @@ public final class PartitionReader {
     public Outcome<CommittedBatches> read(
             long offset, OptionalLong positionEpoch, int maxBytes, IntFunction<ByteBuffer> memory, ReadMode mode) {
         Published now = source.get();
-        Outcome<CommittedBatches> outcome = read(now, new Request(offset, positionEpoch, maxBytes, mode), memory);
+        Outcome<CommittedBatches> outcome;
+        try {
+            outcome = read(now, new Request(offset, positionEpoch, maxBytes, mode), memory);
+        } catch (NotCached miss) {
+            return new Outcome.Refused<>(environment.watchers().wakeAfter(miss, name.id()));
+        }
         if (now.leading()) {
             return outcome;
         }
@@ -390,7 +397,7 @@ public final class PartitionReader {
 
     private CommittedBatches fromStore(
             Published now, long offset, long end, int maxBytes, IntFunction<ByteBuffer> memory) {
-        LogSlice slice = logOf(now).read(offset, end, maxBytes, memory);
+        LogSlice slice = logOf(now).readCached(offset, end, maxBytes, memory);
         if (slice.isWithheld()) {
             RecordBatch gap = CopiedBatches.gap(slice.baseOffset(), slice.nextOffset(), name.seed());
             gap.stamp(slice.baseOffset(), Math.max(0, now.epochs().epochAt(slice.baseOffset())), 0);

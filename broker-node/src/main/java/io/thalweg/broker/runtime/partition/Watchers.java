@@ -1,8 +1,11 @@
 package io.thalweg.broker.runtime.partition;
 
+import io.thalweg.broker.log.NotCached;
+import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.CopyOnWriteArraySet;
 import java.util.concurrent.RejectedExecutionException;
@@ -20,6 +23,8 @@ public final class Watchers {
     public static final int MAX_PER_PARTITION = 10_000;
 
     private final Map<PartitionId, CopyOnWriteArraySet<Watcher>> watchers = new ConcurrentHashMap<>();
+    /** One for each running load, however often it is asked for. */
+    private final Map<NotCached, Refusal> loads = new ConcurrentHashMap<>();
 
     private static final class Watcher {
         private final Runnable wakeUp;
@@ -63,5 +68,21 @@ public final class Watchers {
         } catch (RuntimeException e) {
             LOG.warn("Failed to wake a reader that is waiting for records.", e);
         }
+    }
+
+    /** Wakes the partition's watchers when a load has ended, and returns the refusal for its readers. */
+    Refusal wakeAfter(NotCached miss, PartitionId partition) {
+        CompletableFuture<Void> loaded = new CompletableFuture<>();
+        Refusal loading = new Refusal.Loading(loaded, false);
+        Refusal known = loads.putIfAbsent(miss, loading);
+        if (known != null) {
+            return known;
+        }
+        miss.whenLoaded(() -> {
+            loads.remove(miss);
+            loaded.complete(null);
+            wake(partition);
+        });
+        return loading;
     }
 }

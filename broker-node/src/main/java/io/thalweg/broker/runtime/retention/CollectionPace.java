@@ -1,9 +1,11 @@
 package io.thalweg.broker.runtime.retention;
 
 import io.thalweg.broker.log.ReclaimControl;
+import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 
 /**
  * Keeps garbage collection from slowing producers down: while they write, the collector rests three times as long as it
@@ -16,13 +18,15 @@ final class CollectionPace implements ReclaimControl {
 
     private final LoopClock clock;
     private final long passNanos;
+    private final Function<LogId, Retention> retentions;
     private final CountDownLatch stopped = new CountDownLatch(1);
     private long passBegan;
     private long workBegan;
     private boolean restIsOwed;
 
     /** @param passNanos after this time a pass begins no further job, so that the next one sees the newer log starts */
-    CollectionPace(LoopClock clock, long passNanos) {
+    CollectionPace(LoopClock clock, long passNanos, Function<LogId, Retention> retentions) {
+        this.retentions = retentions;
         this.clock = clock;
         this.passNanos = passNanos;
     }
@@ -36,6 +40,11 @@ final class CollectionPace implements ReclaimControl {
     /** Ends the current pass and all later ones at their next step. */
     void stop() {
         stopped.countDown();
+    }
+
+    @Override
+    public Retention retention(LogId log) {
+        return retentions.apply(log);
     }
 
     @Override

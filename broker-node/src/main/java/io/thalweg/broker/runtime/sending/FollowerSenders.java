@@ -48,11 +48,15 @@ public final class FollowerSenders {
         senders.remove(stream);
     }
 
-    /** The partition has something for the follower; {@link #pump} gives it a grant. */
-    public void request(SendingPartition partition, SendRequest request) {
+    /**
+     * The partition has something for the follower; {@link #pump} gives it a grant.
+     *
+     * @param committed whether the first batch is committed already
+     */
+    public void request(SendingPartition partition, SendRequest request, boolean committed) {
         StreamSender sender = senders.get(request.stream());
         if (sender != null) {
-            sender.request(partition, request);
+            sender.request(partition, request, committed && request.stream().lane() == Lane.HOT);
         }
     }
 

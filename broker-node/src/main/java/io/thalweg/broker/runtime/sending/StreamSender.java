@@ -24,9 +24,13 @@ final class StreamSender {
         this.scheduler = new SendScheduler(laneBytes, maxGrantBytes);
     }
 
-    synchronized void request(SendingPartition partition, SendRequest request) {
+    synchronized void request(SendingPartition partition, SendRequest request, boolean behind) {
         wanted.put(partition.slot(), new Wanted(partition, request));
-        scheduler.request(partition.slot());
+        if (behind) {
+            scheduler.requestBehind(partition.slot());
+        } else {
+            scheduler.request(partition.slot());
+        }
     }
 
     synchronized @Nullable Granted next() {

@@ -1,6 +1,7 @@
 package io.thalweg.broker.storage.journal;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.thalweg.broker.storage.cache.FileRange;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedChannelException;
@@ -263,6 +264,12 @@ public final class Journal implements AutoCloseable {
                 Thread.currentThread().interrupt();
             }
         }
+    }
+
+    /** Returns where a batch lies, or null if the database has it. */
+    public @Nullable FileRange rangeOf(long position) {
+        Segment segment = find(position);
+        return segment == null ? null : segment.rangeOf(position);
     }
 
     private @Nullable Segment find(long position) {

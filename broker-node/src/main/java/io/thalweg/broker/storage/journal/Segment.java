@@ -1,5 +1,6 @@
 package io.thalweg.broker.storage.journal;
 
+import io.thalweg.broker.storage.cache.FileRange;
 import io.thalweg.broker.storage.table.BatchBlocks;
 import io.thalweg.broker.storage.table.TableEnd;
 import java.io.IOException;
@@ -10,6 +11,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /** A file of a live journal. Written by one thread; forced and removed by others. */
@@ -21,6 +23,8 @@ final class Segment {
 
     /** The appending thread's. */
     private long written;
+
+    private final ByteBuffer lastPage = ByteBuffer.allocate(DirectWrites.PAGE_BYTES);
 
     private volatile long size;
     private volatile long last;
@@ -112,7 +116,11 @@ final class Segment {
                 written += bytes.position() - pages.from();
             }
         }
-        write(bytes.limit(end));
+        if (madeAhead) {
+            writePadded(bytes.limit(end));
+        } else {
+            write(bytes.limit(end));
+        }
         frame.addTo(batches, place);
         last = sequence;
     }
@@ -130,6 +138,12 @@ final class Segment {
      */
     int read(long position, ByteBuffer target) throws IOException {
         return batches.read(reading(), position, target);
+    }
+
+    /** Where a batch of this file lies. */
+    FileRange rangeOf(long position) {
+        long place = batches.valuePlace(position);
+        return new FileRange(file.path(), place, place + batches.valueBytes(position));
     }
 
     private FileChannel reading() throws IOException {
@@ -179,6 +193,27 @@ final class Segment {
         while (bytes.hasRemaining()) {
             written += channel.write(bytes, written);
         }
+        size = written;
+    }
+
+    /**
+     * Writes a new last page whole, with its zeros. If the page has been evicted since the preallocation, the kernel
+     * would otherwise read it first, while all writers wait.
+     */
+    private void writePadded(ByteBuffer bytes) throws IOException {
+        int end = bytes.limit();
+        int rest = (int) ((written + bytes.remaining()) % DirectWrites.PAGE_BYTES);
+        if (rest == 0 || rest > bytes.remaining()) {
+            write(bytes);
+            return;
+        }
+        write(bytes.limit(end - rest));
+        lastPage.clear().put(bytes.limit(end)).clear();
+        Arrays.fill(lastPage.array(), rest, lastPage.capacity(), (byte) 0);
+        while (lastPage.hasRemaining()) {
+            channel.write(lastPage, written + lastPage.position());
+        }
+        written += rest;
         size = written;
     }
 

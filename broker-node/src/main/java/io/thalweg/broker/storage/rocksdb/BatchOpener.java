@@ -4,7 +4,6 @@ import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.StoredHeader;
-import io.thalweg.broker.storage.journal.Journal;
 import io.thalweg.broker.storage.table.BatchBlocks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -12,7 +11,6 @@ import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Semaphore;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -42,15 +40,14 @@ final class BatchOpener implements AutoCloseable {
     private final Database database;
     private final TableFiles tables;
     private final Semaphore descriptors = new Semaphore(MAX_OPEN_FILES);
-    private final RangeLoader loader;
+    private final RangeLoader loader = new RangeLoader();
 
     /** Batches that adjoin in a file. */
     private record Range(TableFiles.Place place, int bytes, List<IndexEntry> batches) {}
 
-    BatchOpener(Database database, TableFiles tables, LongSupplier nanoClock) {
+    BatchOpener(Database database, TableFiles tables) {
         this.database = database;
         this.tables = tables;
-        this.loader = new RangeLoader(nanoClock);
     }
 
     /** Opens the batches, or the first of them; null if they must be read in the normal way. */
@@ -98,18 +95,13 @@ final class BatchOpener implements AutoCloseable {
     }
 
     private TableFiles.@Nullable Place placeOf(IndexEntry batch) throws IOException {
-        boolean inJournal = database.readFromJournal(batch.position(), ByteBuffer.allocate(0)) != Journal.TAKEN;
-        return inJournal ? null : tables.placeOf(batch.position());
+        return database.rangeInJournal(batch.position()) != null ? null : tables.placeOf(batch.position());
     }
 
     private void add(LogHead head, Range range, FileRanges files) throws IOException {
         FileChannel file = files.open(range.place().file());
         long place = range.place().offset();
-        if (DataTable.isInRun(range.batches().get(0).position())) {
-            loader.loadSorted(file, place, range.bytes());
-        } else {
-            loader.loadInterleaved(range.place().file(), file, place, range.bytes());
-        }
+        loader.load(file, place, place + range.bytes());
         files.add(file, place, range.bytes());
         ByteBuffer bytes = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
         for (IndexEntry entry : range.batches()) {

@@ -1,9 +1,11 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
@@ -16,7 +18,7 @@ import java.util.stream.Collectors;
  *       reserved. The emptiest tables are copied, and all that are at least half garbage.
  *   <li>Nearly dead: less than 1/64 of a table is live.
  *   <li>Erasure: during a sweep, every table with a dead batch is copied.
- *   <li>Small files: eight tables below 4 MiB have a similar size.
+ *   <li>Small files: eight tables below 4 MiB, or below 32 MiB with short runs, have a similar size.
  *   <li>Sorting: 16 tables, or fewer if the broker is idle, have batches below 8 KiB of at least 16 logs that live an
  *       hour or more. The number of logs does not matter if frames take a quarter of the table.
  *   <li>Short runs: 512 MiB of tables have runs below 64 KiB that small jobs wrote.
@@ -47,7 +49,7 @@ final class CollectionPolicy {
     private static final int JOB_TABLES = 16;
     private static final int URGENT_JOB_BATCHES = 250_000;
 
-    /** The copier holds the indexes of its tables, with up to 16 bytes for each batch. */
+    /** Bounds how long a job takes, and so how long its copies are on the disk twice. */
     private static final int JOB_BATCHES = 2_000_000;
 
     private static final double MAX_FRAMING = 0.25;
@@ -58,9 +60,12 @@ final class CollectionPolicy {
     private static final int BITS_OF_SIZE_CLASS = 3;
 
     private static final int SCATTERED_LOGS = 16;
-    private static final int SMALL_BATCH_BYTES = 8 << 10;
+    static final int SMALL_BATCH_BYTES = 8 << 10;
     private static final int SHORT_RUNS_IN_TABLE = 1_024;
     private static final int WELL_SORTED_TABLES = 4;
+    private static final int UNCACHED_JOB_TABLES = 4;
+    /** Reading scattered batches takes up to about this many times their bytes. */
+    private static final int READ_PER_LIVE_BYTE = 64;
 
     private final long tableBytes;
 
@@ -92,7 +97,7 @@ final class CollectionPolicy {
     /** Frees space: the emptiest tables first, and of equal ones the newest, whose batches will live the longest. */
     Job toFreeSpace(List<TableUsage> tables, Space space) {
         long garbage = tables.stream().mapToLong(TableUsage::garbageBytes).sum();
-        long byDisk = Math.max(0, space.spareBytes() / PARTS_OF_SPARE + garbage / PARTS_OF_SPARE);
+        long byDisk = allowedByDisk(garbage, space);
         long byLive = (long) (GARBAGE_PER_LIVE_BYTE * (double) live(tables)) + TOLERATED_TABLES * tableBytes;
         long allowed = Math.min(byDisk, byLive);
         double minShare = garbage > byDisk ? MIN_GARBAGE_ON_FULL_DISK : MIN_GARBAGE;
@@ -116,6 +121,35 @@ final class CollectionPolicy {
         return new Job(urgent ? limitBatches(sources, URGENT_JOB_BATCHES) : sources, urgent);
     }
 
+    private static long allowedByDisk(long garbage, Space space) {
+        return Math.max(0, space.spareBytes() / PARTS_OF_SPARE + garbage / PARTS_OF_SPARE);
+    }
+
+    /** Returns the garbage as a share of what the size of the disk allows. */
+    static double usedAllowance(Collection<TableUsage> tables, Space space) {
+        long garbage = tables.stream().mapToLong(TableUsage::garbageBytes).sum();
+        return (double) garbage / (double) Math.max(1, allowedByDisk(garbage, space));
+    }
+
+    /**
+     * Shortens a job with uncached tables of the journal. The copier reads them once for each time that it fills its
+     * buffer, and new tables leave the cache meanwhile.
+     */
+    Job forUncached(Job job, long bufferBytes) {
+        long live = 0;
+        long read = 0;
+        int taken = 0;
+        for (TableUsage table : job.sources()) {
+            live += table.liveBytes();
+            read += Math.min(table.table().bytes(), READ_PER_LIVE_BYTE * table.liveBytes());
+            if (taken > 0 && (live > bufferBytes || read > UNCACHED_JOB_TABLES * tableBytes)) {
+                break;
+            }
+            taken++;
+        }
+        return new Job(job.sources().subList(0, taken), job.urgent());
+    }
+
     /** A job frees its sources only at its end, and reads each batch of a journal table separately. */
     private static List<TableUsage> limitBatches(List<TableUsage> tables, int maxBatches) {
         long batches = 0;
@@ -135,7 +169,8 @@ final class CollectionPolicy {
     /** Merges small tables of similar size, so that a batch is copied a logarithmic number of times. */
     Job toMerge(List<TableUsage> tables, Space space) {
         Map<Integer, List<TableUsage>> bySize = tables.stream()
-                .filter(table -> table.table().bytes() < tableBytes / SMALL_TABLES_IN_ONE && !table.expiring())
+                .filter(table -> table.table().bytes() < tableBytes / (hasShortRuns(table) ? 2 : SMALL_TABLES_IN_ONE)
+                        && !table.expiring())
                 .collect(Collectors.groupingBy(
                         table -> Long.numberOfLeadingZeros(table.table().bytes()) / BITS_OF_SIZE_CLASS));
         return bySize.values().stream()
@@ -149,22 +184,33 @@ final class CollectionPolicy {
      * Sorts tables in which a reader of one log finds small pieces only. Runs are longer the more tables a job has.
      *
      * @param idle whether so little is written that waiting for more tables would take long
+     * @param hasQuietLogs tables that are worth sorting only then, because they mostly have large batches
      */
-    Job toSort(List<TableUsage> tables, Space space, boolean idle) {
+    Job toSort(List<TableUsage> tables, Space space, boolean idle, Predicate<TableUsage> hasQuietLogs) {
         if (space.spareBytes() < JOBS_IN_SPARE * tableBytes) {
             return Job.NONE;
         }
-        List<TableUsage> mixed = tables.stream()
-                .filter(table -> table.longLived() && !table.expiring())
-                .filter(table -> table.liveExtents() >= SCATTERED_LOGS || hasMuchFraming(table))
+        List<TableUsage> mixed =
+                tables.stream().filter(CollectionPolicy::isMixed).toList();
+        List<TableUsage> scattered = tables.stream()
+                .filter(table -> isSortedWhole(table)
+                        || (idle && table.longLived() && !table.expiring() && hasQuietLogs.test(table)))
                 .toList();
-        List<TableUsage> scattered =
-                mixed.stream().filter(CollectionPolicy::hasSmallBatches).toList();
         if (scattered.size() >= JOB_TABLES || (idle && !scattered.isEmpty())) {
             return toCopy(scattered, space);
         }
         Job again = toCopy(mixed.stream().filter(this::hasShortRuns).toList(), space);
         return again.liveBytes() >= 2 * WELL_SORTED_TABLES * tableBytes ? again : Job.NONE;
+    }
+
+    static boolean isSortedWhole(TableUsage table) {
+        return isMixed(table) && hasSmallBatches(table);
+    }
+
+    private static boolean isMixed(TableUsage table) {
+        return table.longLived()
+                && !table.expiring()
+                && (table.liveExtents() >= SCATTERED_LOGS || hasMuchFraming(table));
     }
 
     private static boolean hasMuchFraming(TableUsage usage) {

@@ -7,11 +7,11 @@ import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.storage.cache.DiskReads;
 import io.thalweg.broker.storage.journal.Journal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
-import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
@@ -23,16 +23,18 @@ final class DataReader implements AutoCloseable {
     private final Database database;
     private final TableFiles tables;
     private final BatchOpener opener;
+    private final BatchLoader loader;
     private final ReadOptions options = new ReadOptions().setFillCache(false).setVerifyChecksums(false);
 
-    /**
-     * @param maxBlocks see {@link TableFiles}
-     * @param nanoClock see {@link RangeLoader}; only {@link #openFiles} uses it
-     */
-    DataReader(Database database, int maxBlocks, LongSupplier nanoClock) {
+    DataReader(Database database, DiskReads disk) {
         this.database = database;
-        this.tables = new TableFiles(database.rocks(), maxBlocks);
-        this.opener = new BatchOpener(database, tables, nanoClock);
+        this.tables = new TableFiles(database.rocks(), database.data());
+        this.opener = new BatchOpener(database, tables);
+        this.loader = new BatchLoader(database, tables, disk);
+    }
+
+    BatchLoader loader() {
+        return loader;
     }
 
     static byte[] key(long position) {

@@ -1,6 +1,7 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.storage.cache.FileRange;
 import io.thalweg.broker.storage.journal.DirectWrites;
 import io.thalweg.broker.storage.journal.Journal;
 import io.thalweg.broker.storage.journal.JournalReplay;
@@ -125,6 +126,12 @@ final class Database implements AutoCloseable {
     /** {@link Journal#read}. */
     int readFromJournal(long position, ByteBuffer target) throws IOException {
         return journal.read(position, target);
+    }
+
+    /** {@link Journal#rangeOf}. */
+    @Nullable
+    FileRange rangeInJournal(long position) {
+        return journal.rangeOf(position);
     }
 
     /** Makes a finished table file part of a family, durably. The file keeps its own name too. */

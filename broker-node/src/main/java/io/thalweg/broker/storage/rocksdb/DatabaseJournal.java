@@ -1,6 +1,7 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.storage.cache.FileRange;
 import io.thalweg.broker.storage.folder.DurableFiles;
 import io.thalweg.broker.storage.journal.DirectWrites;
 import io.thalweg.broker.storage.journal.Frame;
@@ -225,6 +226,13 @@ final class DatabaseJournal implements AutoCloseable {
     int read(long position, ByteBuffer target) throws IOException {
         Journal begun = journal;
         return begun == null ? Journal.TAKEN : begun.read(position, target);
+    }
+
+    /** {@link Journal#rangeOf}. */
+    @Nullable
+    FileRange rangeOf(long position) {
+        Journal begun = journal;
+        return begun == null ? null : begun.rangeOf(position);
     }
 
     private Journal begun() {

@@ -36,11 +36,6 @@ record Extent(LogId log, long firstOffset, long endOffset, long bytesBefore, lon
                 Math.max(bytesAfter, other.bytesAfter));
     }
 
-    /** Returns the part from an offset on, for {@link #liveBatches} only: the byte counts stay the same. */
-    Extent from(long offset) {
-        return new Extent(log, Math.max(firstOffset, offset), endOffset, bytesBefore, bytesAfter);
-    }
-
     boolean touches(Extent other) {
         return log.equals(other.log) && (endOffset == other.firstOffset || firstOffset == other.endOffset);
     }

@@ -3,12 +3,14 @@ package io.thalweg.broker.storage.rocksdb;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.StorageUsage;
+import io.thalweg.broker.storage.cache.DiskReads;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
 /**
@@ -21,8 +23,20 @@ import java.util.function.LongSupplier;
  * passes (less often above two million extents). On a full disk and for erasure, any deletion is enough.
  */
 final class GarbageCollector implements AutoCloseable {
-    /** The copier reads every batch of its tables, so it pays to load their indexes: up to 2 MiB for each. */
-    private static final int MAX_BLOCKS = 1 << 18;
+    /** Batches are separated whenever so many tables have been written. */
+    private static final int SEPARATED_TABLES = 2;
+
+    /** Separating the batches of the newest tables precedes all other jobs. */
+    private static final int NEW_TABLES = 8;
+
+    /** Spreads the separation of older tables, as after an upgrade, over time: 1 TB takes about eight hours. */
+    private static final int OLD_JOBS_PER_PASS = 4;
+
+    /** Listing new tables walks all logs, and may take one of so many parts of the time between passes. */
+    private static final int PARTS_OF_LISTING = 10;
+
+    /** A store that becomes idle ends a journal file with this part of a table, so that its batches are sorted too. */
+    private static final int ENDED_PART_OF_TABLE = 8;
 
     /** A store that was written less than this part of a table between two passes counts as idle. */
     private static final int IDLE_PART_OF_TABLE = 64;
@@ -44,6 +58,7 @@ final class GarbageCollector implements AutoCloseable {
     private final RunTableWriter output;
     private final TableRemover remover;
     private final Erasure erasure;
+    private final Separation separation;
     private final Scrubber scrubber;
     private final TimeMarkFiller timeMarks;
 
@@ -51,6 +66,11 @@ final class GarbageCollector implements AutoCloseable {
     private final Map<Long, Long> stuck = new HashMap<>();
 
     private long appendedAtPass;
+    private long appendedAtListing;
+    private long listedMillis;
+    private long listingMillis;
+    private int oldJobsLeft;
+    private boolean idle = true;
     private long reviewedMillis;
     private long diedAtRoll = Long.MIN_VALUE;
     private long positionAtRoll;
@@ -64,11 +84,18 @@ final class GarbageCollector implements AutoCloseable {
      * What the collector needs of the store.
      *
      * @param tableBytes the size of a full table
+     * @param bufferBytes the heap in which batches are sorted
      * @param sync makes durable what was written
      * @param freeBytes of the disk
      * @param closeFiles closes the tables that readers have open
      */
-    record Surroundings(long tableBytes, Runnable sync, LongSupplier freeBytes, Runnable closeFiles) {}
+    record Surroundings(
+            long tableBytes,
+            int bufferBytes,
+            DiskReads disk,
+            Runnable sync,
+            LongSupplier freeBytes,
+            Runnable closeFiles) {}
 
     GarbageCollector(
             Database database,
@@ -81,13 +108,14 @@ final class GarbageCollector implements AutoCloseable {
         this.writer = writer;
         this.settings = settings;
         this.surroundings = surroundings;
-        data = new DataReader(database, MAX_BLOCKS, () -> 0);
+        data = new DataReader(database, surroundings.disk());
         lifetimes = new Lifetimes(database, heads);
         catalog = new TableCatalog(database, heads, writer, lifetimes, () -> space().usableBytes());
         policy = new CollectionPolicy(surroundings.tableBytes());
         output = new RunTableWriter(database, writer);
         remover = new TableRemover(database, surroundings.sync());
         erasure = new Erasure(database, writer, settings.eraseAfter());
+        separation = new Separation(database, heads, catalog, lifetimes, surroundings);
         scrubber = new Scrubber(database, heads, data, catalog, surroundings.tableBytes());
         timeMarks = new TimeMarkFiller(database, heads, writer);
     }
@@ -110,14 +138,32 @@ final class GarbageCollector implements AutoCloseable {
 
     /** Runs one pass, and returns the batches that failed their checks. */
     Collection<LogDamage> run(ReclaimControl control) {
-        Pass pass = new Pass(control, () -> stopped, writer::sequence);
-        try {
+        return run(control, pass -> {
             collect(pass);
-            pass.hurryWhile(diskIsFilling());
+            BooleanSupplier hurry = diskIsFilling();
+            pass.hurryWhile(hurry);
             timeMarks.fill(pass);
             if (settings.scrubs()) {
-                scrubber.scrub(pass);
+                scrubber.scrub(pass, () -> {
+                    separateIfDue(pass);
+                    pass.hurryWhile(hurry);
+                    return !isReviewDue(pass) || review(CollectionPolicy.Job.NONE, pass, hurry);
+                });
             }
+        });
+    }
+
+    /** Runs only the {@link Separation} of new tables, if it is due. */
+    Collection<LogDamage> separate(ReclaimControl control) {
+        return isSeparationDue(control.nowMillis()) ? run(control, this::separateIfDue) : List.of();
+    }
+
+    private Collection<LogDamage> run(ReclaimControl control, Consumer<Pass> work) {
+        Pass pass = new Pass(control, () -> stopped, writer::sequence);
+        lifetimes.useSettingsOf(control);
+        reviewedMillis = pass.nowMillis();
+        try {
+            work.accept(pass);
         } catch (Pass.Ended ended) {
             return List.of();
         } finally {
@@ -128,10 +174,13 @@ final class GarbageCollector implements AutoCloseable {
 
     private void collect(Pass pass) {
         long nowMillis = pass.nowMillis();
-        boolean idle = writer.appendedBytes() - appendedAtPass < surroundings.tableBytes() / IDLE_PART_OF_TABLE;
+        boolean wasIdle = idle;
+        idle = writer.appendedBytes() - appendedAtPass < surroundings.tableBytes() / IDLE_PART_OF_TABLE;
         appendedAtPass = writer.appendedBytes();
         boolean sweeps = erasure.isDue(nowMillis);
-        if (settings.forced() || (sweeps && catalog.diedBytes() != diedAtRoll)) {
+        boolean quieted =
+                idle && !wasIdle && database.nextFramePlace() > surroundings.tableBytes() / ENDED_PART_OF_TABLE;
+        if (settings.forced() || quieted || (sweeps && catalog.diedBytes() != diedAtRoll)) {
             endJournalFile();
         }
         database.ingestFullFiles();
@@ -145,10 +194,53 @@ final class GarbageCollector implements AutoCloseable {
             erasure.beginSweep(nowMillis, catalog.usages().values());
         }
         removeDead(pass);
-        CollectionPolicy.Job job = settings.forced() ? forcedJob() : nextJob(idle);
-        while (!job.sources().isEmpty() && copy(job, pass) && pass.hasTimeLeft()) {
-            job = nextJob(idle);
+        oldJobsLeft = OLD_JOBS_PER_PASS;
+        boolean more = true;
+        if (settings.forced()) {
+            more = copy(forcedJob(), pass) && pass.hasTimeLeft();
         }
+        while (more) {
+            separateIfDue(pass);
+            more = runNextJob(pass) && pass.hasTimeLeft();
+        }
+    }
+
+    private boolean isSeparationDue(long nowMillis) {
+        return writer.appendedBytes() - appendedAtListing >= SEPARATED_TABLES * surroundings.tableBytes()
+                && Math.abs(nowMillis - listedMillis) >= PARTS_OF_LISTING * listingMillis;
+    }
+
+    private void separateIfDue(Pass pass) {
+        if (!isSeparationDue(pass.nowMillis())) {
+            return;
+        }
+        appendedAtListing = writer.appendedBytes();
+        listedMillis = pass.nowMillis();
+        pass.hurryWhile(() -> true);
+        catalog.refresh(pass);
+        listingMillis = Math.min(REVIEW_MILLIS, pass.nowMillis() - listedMillis);
+        boolean more = true;
+        for (int job = 0; job < NEW_TABLES && more; job++) {
+            more = separate(NEW_TABLES, pass);
+        }
+    }
+
+    /** Returns whether it has copied something. */
+    private boolean separate(int newestTables, Pass pass) {
+        Separation.Choice choice = separation.next(newestTables, space(), pass);
+        CollectionPolicy.Job job = choice.job();
+        if (job.sources().isEmpty()) {
+            return false;
+        }
+        boolean copied = copy(
+                new CollectionPolicy.Job(job.sources(), job.urgent() && newestTables == NEW_TABLES),
+                choice.pieces(),
+                () -> true,
+                pass);
+        if (!copied) {
+            separation.forget(job);
+        }
+        return copied;
     }
 
     /** Makes a table of the open journal file, if that has a batch. */
@@ -180,17 +272,31 @@ final class GarbageCollector implements AutoCloseable {
                 .toList();
     }
 
-    private CollectionPolicy.Job nextJob(boolean idle) {
-        List<TableUsage> tables = candidates();
+    private CollectionPolicy.Job toFreeSpace(Pass pass) {
         CollectionPolicy.Space space = space();
-        CollectionPolicy.Job job = policy.toFreeSpace(tables, space);
+        return policy.toFreeSpace(
+                candidates().stream()
+                        .filter(separation.awaitsExpiry(space, pass.nowMillis()).negate())
+                        .toList(),
+                space);
+    }
+
+    /** Returns false if there is no job, or if it has failed. */
+    private boolean runNextJob(Pass pass) {
+        CollectionPolicy.Job job = toFreeSpace(pass);
         if (job.sources().isEmpty()) {
-            job = policy.toCopy(tables.stream().filter(erasure::isPending).toList(), space);
+            job = policy.toCopy(candidates().stream().filter(erasure::isPending).toList(), space());
         }
-        if (job.sources().isEmpty()) {
-            job = policy.toMerge(tables, space);
+        if (!job.sources().isEmpty()) {
+            return copy(job, pass);
         }
-        return job.sources().isEmpty() ? policy.toSort(tables, space, idle) : job;
+        job = policy.toMerge(candidates(), space());
+        if (!job.sources().isEmpty()) {
+            return copy(job, pieces(job), () -> true, pass);
+        }
+        pass.hurryWhile(diskIsFilling());
+        return (oldJobsLeft-- > 0 && separate(Integer.MAX_VALUE, pass))
+                || copy(policy.toSort(candidates(), space(), idle, separation::isScattered), pass);
     }
 
     /** The oldest tables: those of the journal, and then in rotation those that earlier passes have written. */
@@ -198,12 +304,21 @@ final class GarbageCollector implements AutoCloseable {
         return policy.toCopy(candidates().stream().limit(FORCED_TABLES).toList(), space());
     }
 
-    /** Returns false if a file could not be written. */
-    private boolean copy(CollectionPolicy.Job job, Pass pass) {
-        long jobBytes = job.liveBytes();
-        long minFreeBytes = settings.reserveBytes() + 2 * jobBytes;
-        BooleanSupplier hurry = () -> job.urgent() || surroundings.freeBytes().getAsLong() < minFreeBytes;
-        pass.hurryWhile(hurry);
+    /** Copies all tables of a job while they are cached, and otherwise the first ones. Returns false if it did not. */
+    private boolean copy(CollectionPolicy.Job wanted, Pass pass) {
+        CollectionPolicy.Job shorter = policy.forUncached(wanted, surroundings.bufferBytes());
+        CollectionPolicy.Job job = isCheapToRead(wanted) ? wanted : shorter;
+        return !job.sources().isEmpty()
+                && copy(job, pieces(job), () -> job.equals(shorter) || isCheapToRead(job), pass);
+    }
+
+    private boolean isCheapToRead(CollectionPolicy.Job job) {
+        return job.sources().stream()
+                .map(TableUsage::table)
+                .allMatch(table -> table.hasRuns() || data.loader().isCached(table));
+    }
+
+    private List<TableCopier.Piece> pieces(CollectionPolicy.Job job) {
         List<TableCopier.Piece> pieces = new ArrayList<>();
         for (TableUsage source : job.sources()) {
             for (Extent extent : catalog.extents(source)) {
@@ -212,9 +327,32 @@ final class GarbageCollector implements AutoCloseable {
                 }
             }
         }
+        return pieces;
+    }
+
+    /**
+     * Returns false if a file could not be written.
+     *
+     * @param worthwhile is asked at each review, and ends the job when it no longer holds
+     */
+    private boolean copy(
+            CollectionPolicy.Job job, List<TableCopier.Piece> pieces, BooleanSupplier worthwhile, Pass pass) {
+        long jobBytes = pieces.stream()
+                .map(TableCopier.Piece::extent)
+                .mapToLong(extent -> extent.liveBytes(heads.head(extent.log())))
+                .sum();
+        long minFreeBytes = settings.reserveBytes() + 2 * jobBytes;
+        BooleanSupplier hurry = () -> job.urgent() || surroundings.freeBytes().getAsLong() < minFreeBytes;
+        pass.hurryWhile(hurry);
         catalog.willCopyFrom(job.sources());
         TableCopier copier = new TableCopier(
-                database, heads, data, output, pass, surroundings.tableBytes(), () -> reviewIfDue(job, pass, hurry));
+                database,
+                heads,
+                data,
+                output,
+                pass,
+                surroundings,
+                () -> !isReviewDue(pass) || (review(job, pass, hurry) && worthwhile.getAsBoolean()));
         boolean completed;
         try {
             completed = copier.copy(pieces, jobBytes);
@@ -235,11 +373,12 @@ final class GarbageCollector implements AutoCloseable {
         return completed;
     }
 
+    private boolean isReviewDue(Pass pass) {
+        return Math.abs(pass.nowMillis() - reviewedMillis) >= REVIEW_MILLIS;
+    }
+
     /** Deletes the tables that have died during a job. Returns false if the job must yield to an urgent one. */
-    private boolean reviewIfDue(CollectionPolicy.Job job, Pass pass, BooleanSupplier hurry) {
-        if (Math.abs(pass.nowMillis() - reviewedMillis) < REVIEW_MILLIS) {
-            return true;
-        }
+    private boolean review(CollectionPolicy.Job job, Pass pass, BooleanSupplier hurry) {
         pass.hurryWhile(() -> true);
         database.ingestFullFiles();
         catalog.refresh(pass);
@@ -248,7 +387,7 @@ final class GarbageCollector implements AutoCloseable {
         publishUsage(pass);
         pass.hurryWhile(hurry);
         reviewedMillis = pass.nowMillis();
-        CollectionPolicy.Job next = policy.toFreeSpace(candidates(), space());
+        CollectionPolicy.Job next = toFreeSpace(pass);
         return job.urgent() || !next.urgent() || next.sources().isEmpty();
     }
 

@@ -76,6 +76,12 @@ record IndexEntry(
                 baseOffset, nextOffset, newPosition, length, appendTimeMillis, maxCreateTimeMillis, withheld, sums);
     }
 
+    /** Stands for this batch and those that adjoin it, where only position and length matter. */
+    IndexEntry spanning(int bytes) {
+        return new IndexEntry(
+                baseOffset, nextOffset, position, bytes, appendTimeMillis, maxCreateTimeMillis, withheld, sums);
+    }
+
     static byte[] key(LogId log, long baseOffset) {
         return ByteBuffer.allocate(KEY_BYTES)
                 .putInt(log.partitionUid())

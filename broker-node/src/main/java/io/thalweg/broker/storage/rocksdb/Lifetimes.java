@@ -1,14 +1,16 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.LogHead;
+import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.record.LogId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
 
 /**
- * Estimates from their past how long the batches of logs will live, whatever deletes them: retention, trims or
- * compaction. The estimates decide what is worth copying, never what is deleted. For one thread at a time.
+ * Estimates how long the batches of logs will live, from their retention settings and from their past, which also
+ * covers trims and compaction. The estimates decide what is worth copying, never what is deleted. For one thread at a
+ * time.
  */
 final class Lifetimes {
     private static final long LONG_MILLIS = Duration.ofHours(1).toMillis();
@@ -18,7 +20,8 @@ final class Lifetimes {
 
     private final Database database;
     private final Heads heads;
-    private final Map<LogId, Lifetime> lifetimes = new HashMap<>();
+    private final Map<LogId, Long> lifetimes = new HashMap<>();
+    private ReclaimControl settings = ReclaimControl.UNLIMITED;
     private Map<LogId, Progress> progress = Map.of();
 
     /** The collector puts batches of different lifetimes into different tables. */
@@ -42,6 +45,10 @@ final class Lifetimes {
         this.heads = heads;
     }
 
+    void useSettingsOf(ReclaimControl control) {
+        settings = control;
+    }
+
     /** Observes the log starts; once in each pass. */
     void observe() {
         lifetimes.clear();
@@ -60,22 +67,33 @@ final class Lifetimes {
     }
 
     Lifetime of(LogId log) {
+        LogHead head = heads.head(log);
+        if (millis(log) < LONG_MILLIS) {
+            return Lifetime.SHORT;
+        }
+        return head == null || head.startBytes() == 0 ? Lifetime.UNLIMITED : Lifetime.LONG;
+    }
+
+    /** Returns {@link Long#MAX_VALUE} if no end is in sight. */
+    long millis(LogId log) {
         return lifetimes.computeIfAbsent(log, this::estimate);
     }
 
-    private Lifetime estimate(LogId log) {
+    private long estimate(LogId log) {
         LogHead head = heads.head(log);
-        if (head == null || head.startBytes() == 0) {
-            return Lifetime.UNLIMITED;
+        ReclaimControl.Retention retention = settings.retention(log);
+        if (head == null || (head.startBytes() == 0 && retention.bytes() == Long.MAX_VALUE)) {
+            return retention.millis();
         }
         try (IndexCursor cursor = IndexCursor.over(database)) {
             IndexEntry oldest = cursor.from(log, head.state().logStart());
             IndexEntry newest = cursor.floor(log, Math.max(0, head.end().offset() - 1));
-            return oldest != null
-                            && newest != null
-                            && newest.appendTimeMillis() - oldest.appendTimeMillis() >= LONG_MILLIS
-                    ? Lifetime.LONG
-                    : Lifetime.SHORT;
+            long span = oldest == null || newest == null
+                    ? 0
+                    : Math.max(1, newest.appendTimeMillis() - oldest.appendTimeMillis());
+            double growth =
+                    head.startBytes() > 0 ? 1 : (double) retention.bytes() / (double) Math.max(1, head.sizeBytes());
+            return Math.min(retention.millis(), (long) (growth * (double) span));
         }
     }
 }

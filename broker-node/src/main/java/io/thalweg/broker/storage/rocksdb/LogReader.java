@@ -21,19 +21,22 @@ import org.jspecify.annotations.Nullable;
  * Reads batches and performs index lookups. Thread-safe.
  *
  * <p>Batches are read directly from the journal or table file, because RocksDB would copy them twice more. RocksDB
- * reads only tables written by 0.1.0, and journal tables with more than 8,192 batches, whose block index would take too
- * much memory. A file is closed within 30 s after its last batch is deleted, which releases its space.
+ * reads only the tables that it has written itself, under 0.1.0 or in a replay. A file is closed within 30 s after its
+ * last batch is deleted, which releases its space.
  *
  * <p>A read uses one snapshot of the index, so a concurrent truncation never yields a mix of old and new batches. If a
  * check fails, the reader looks up the index rows and epoch list again under the write lock. It retries if they have
  * changed, and otherwise reports damage.
  */
 final class LogReader {
+    /** A single smaller batch takes one operation, so it is read at once. */
+    private static final int MIN_SCHEDULED_BYTES = 128 << 10;
 
     private final Database database;
     private final Heads heads;
     private final DataReader data;
     private final SerialWriter writer;
+    private final Replays replays;
 
     /** The batches that a read returns, with the head against which they are checked; null if the log has none. */
     private record Plan(@Nullable LogHead head, List<IndexEntry> batches) {
@@ -47,6 +50,11 @@ final class LogReader {
                     && head.epochs().equals(other.head.epochs());
         }
 
+        /** The batches whose bytes are read. */
+        List<IndexEntry> stored(boolean forClients) {
+            return forClients && !batches.isEmpty() && batches.get(0).withheld() ? List.of() : batches;
+        }
+
         private List<IndexEntry> upTo(long offset) {
             return batches.stream()
                     .takeWhile(entry -> entry.baseOffset() <= offset)
@@ -54,7 +62,8 @@ final class LogReader {
         }
     }
 
-    LogReader(Database database, Heads heads, DataReader data, SerialWriter writer) {
+    LogReader(Database database, Heads heads, DataReader data, SerialWriter writer, Replays replays) {
+        this.replays = replays;
         this.database = database;
         this.heads = heads;
         this.data = data;
@@ -74,6 +83,55 @@ final class LogReader {
             boolean forClients) {
         Supplier<Plan> planner = () -> plan(log, fromOffset, endOffsetExclusive, maxBytes, forClients);
         Plan plan = planner.get();
+        List<IndexEntry> batches = plan.stored(forClients);
+        boolean large =
+                batches.size() > 1 || (batches.size() == 1 && batches.get(0).length() >= MIN_SCHEDULED_BYTES);
+        if (large && !data.loader().isCached(batches)) {
+            data.loader().await(batches, Long.MAX_VALUE);
+        }
+        return read(log, plan, planner, fromOffset, endOffsetExclusive, memory, forClients);
+    }
+
+    /** As {@link #read}, but outside the budget for reads. */
+    LogSlice readAtOnce(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
+        Supplier<Plan> planner = () -> plan(log, fromOffset, endOffsetExclusive, maxBytes, false);
+        return read(log, planner.get(), planner, fromOffset, endOffsetExclusive, ByteBuffer::allocate, false);
+    }
+
+    /** As {@link #read}, but throws {@link io.thalweg.broker.log.NotCached} instead of waiting for batches. */
+    LogSlice readCached(
+            LogId log,
+            long fromOffset,
+            long endOffsetExclusive,
+            int maxBytes,
+            IntFunction<ByteBuffer> memory,
+            boolean forClients) {
+        Supplier<Plan> planner = () -> plan(log, fromOffset, endOffsetExclusive, maxBytes, forClients);
+        Replays.Index index = (from, bytes) ->
+                plan(log, from, endOffsetExclusive, bytes, forClients).stored(forClients);
+        OptionalLong loadedEnd = replays.loadedEnd(log, fromOffset, maxBytes, index);
+        Plan plan = planner.get();
+        if (loadedEnd.isPresent()) {
+            plan = new Plan(plan.head(), plan.upTo(Math.max(fromOffset, loadedEnd.getAsLong() - 1)));
+        } else if (!data.loader().isCached(plan.stored(forClients))) {
+            throw replays.miss(log, fromOffset, maxBytes, index);
+        }
+        LogSlice slice = read(log, plan, planner, fromOffset, endOffsetExclusive, memory, forClients);
+        if (slice.nextOffset() >= loadedEnd.orElse(Long.MAX_VALUE)) {
+            replays.finish(log, fromOffset);
+        }
+        return slice;
+    }
+
+    private LogSlice read(
+            LogId log,
+            Plan first,
+            Supplier<Plan> planner,
+            long fromOffset,
+            long endOffsetExclusive,
+            IntFunction<ByteBuffer> memory,
+            boolean forClients) {
+        Plan plan = first;
         while (true) {
             if (forClients && !plan.batches().isEmpty() && plan.batches().get(0).withheld()) {
                 return withheldFrom(log, plan.batches().get(0), endOffsetExclusive);
@@ -93,9 +151,11 @@ final class LogReader {
 
     @Nullable
     BatchFiles openFiles(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
-        Plan plan = plan(log, fromOffset, endOffsetExclusive, maxBytes, true);
+        Plan plan = replays.covers(log, fromOffset)
+                ? Plan.NOTHING
+                : plan(log, fromOffset, endOffsetExclusive, maxBytes, true);
         LogHead head = plan.head();
-        return head == null || plan.batches().isEmpty() || plan.batches().get(0).withheld()
+        return head == null || plan.stored(true).isEmpty() || !data.loader().isCached(plan.batches())
                 ? null
                 : data.openFiles(head, plan.batches());
     }

@@ -16,6 +16,9 @@ import io.thalweg.broker.log.StorageUsage;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.TableKey;
 import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.storage.cache.DiskReads;
+import io.thalweg.broker.storage.cache.KernelPageCache;
+import io.thalweg.broker.storage.cache.PageCache;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.journal.DirectWrites;
 import java.nio.ByteBuffer;
@@ -23,6 +26,7 @@ import java.nio.file.Path;
 import java.util.List;
 import java.util.Optional;
 import java.util.OptionalLong;
+import java.util.concurrent.Executor;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
 import java.util.function.Consumer;
@@ -34,14 +38,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The log store in RocksDB; docs/design/storage.md describes its rows and recovery. */
 public final class RocksDbLogStore implements LogStore {
-    /** A read of one old batch must not load a large index, so tables of small batches are read through RocksDB. */
-    private static final int MAX_BLOCKS = 8_192;
 
     /** Readers, writers and syncs share it; only close() takes it alone, so that nobody uses freed native memory. */
     private final ReadWriteLock life = new ReentrantReadWriteLock();
 
     private final Database database;
     private final Heads heads;
+    private final ReadThreads threads;
+    private final DiskReads disk;
     private final DataReader data;
     private final LogReader reader;
     private final SerialWriter writer;
@@ -54,13 +58,20 @@ public final class RocksDbLogStore implements LogStore {
     private boolean closed;
 
     RocksDbLogStore(Database database, StorageSettings settings) {
-        this(database, settings, CollectorSettings.DEFAULTS, database::sync, database::freeBytes, () -> 0);
+        this(
+                database,
+                settings,
+                CollectorSettings.DEFAULTS,
+                database::sync,
+                database::freeBytes,
+                () -> 0,
+                new KernelPageCache());
     }
 
     /**
      * @param beforeRemoval makes what was written durable, before files are removed that it no longer needs
      * @param freeBytes of the disk
-     * @param nanoClock tells reads from the disk from those of the page cache
+     * @param nanoClock times reads from the disk
      */
     RocksDbLogStore(
             Database database,
@@ -68,14 +79,28 @@ public final class RocksDbLogStore implements LogStore {
             CollectorSettings collection,
             Runnable beforeRemoval,
             LongSupplier freeBytes,
-            LongSupplier nanoClock) {
+            LongSupplier nanoClock,
+            PageCache cache) {
         this.database = database;
         heads = new Heads(database);
-        data = new DataReader(database, MAX_BLOCKS, nanoClock);
+        threads = new ReadThreads(settings.parallelReads());
+        disk = new DiskReads(cache, threads.readers(), settings.parallelReads(), nanoClock);
+        data = new DataReader(database, disk);
         writer = new SerialWriter(database, heads);
-        reader = new LogReader(database, heads, data, writer);
+        Executor planners = task -> threads.planners().execute(() -> unlessClosed(task));
+        reader = new LogReader(
+                database,
+                heads,
+                data,
+                writer,
+                new Replays(data.loader(), disk, planners, nanoClock, settings.readAheadBytes()));
         GarbageCollector.Surroundings surroundings = new GarbageCollector.Surroundings(
-                settings.journalSegmentBytes(), beforeRemoval, freeBytes, data::closeFiles);
+                settings.journalSegmentBytes(),
+                settings.copyBufferBytes(),
+                disk,
+                beforeRemoval,
+                freeBytes,
+                data::closeFiles);
         collector = new GarbageCollector(database, heads, writer, collection, surroundings);
     }
 
@@ -100,7 +125,8 @@ public final class RocksDbLogStore implements LogStore {
             LongSupplier nanoClock,
             Consumer<StorageFault> onFault) {
         Database database = new Database(directory, settings, direct, onFault);
-        return new RocksDbLogStore(database, settings, collection, database::sync, database::freeBytes, nanoClock);
+        return new RocksDbLogStore(
+                database, settings, collection, database::sync, database::freeBytes, nanoClock, new KernelPageCache());
     }
 
     /** Whether a directory holds a store, sound or not. */
@@ -153,14 +179,14 @@ public final class RocksDbLogStore implements LogStore {
     public long sync() {
         return whileOpen(() -> {
             long written = writer.sequence();
-            database.sync();
+            disk.sync(database::sync);
             return written;
         });
     }
 
     @Override
     public LogSlice read(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
-        return read(log, fromOffset, endOffsetExclusive, maxBytes, ByteBuffer::allocate);
+        return whileOpen(() -> reader.readAtOnce(log, fromOffset, endOffsetExclusive, maxBytes));
     }
 
     @Override
@@ -179,6 +205,17 @@ public final class RocksDbLogStore implements LogStore {
     public @Nullable BatchFiles openFiles(LogId log, long fromOffset, long endOffsetExclusive, int maxBytes) {
         return whileOpen(() -> Optional.ofNullable(reader.openFiles(log, fromOffset, endOffsetExclusive, maxBytes)))
                 .orElse(null);
+    }
+
+    @Override
+    public LogSlice readCached(
+            LogId log,
+            long fromOffset,
+            long endOffsetExclusive,
+            int maxBytes,
+            IntFunction<ByteBuffer> memory,
+            boolean forClients) {
+        return whileOpen(() -> reader.readCached(log, fromOffset, endOffsetExclusive, maxBytes, memory, forClients));
     }
 
     @Override
@@ -283,6 +320,14 @@ public final class RocksDbLogStore implements LogStore {
     }
 
     @Override
+    public void separate(ReclaimControl control) {
+        whileOpen(() -> {
+            reader.confirm(collector.separate(control));
+            return control;
+        });
+    }
+
+    @Override
     public void close() {
         collector.stop();
         life.writeLock().lock();
@@ -294,6 +339,7 @@ public final class RocksDbLogStore implements LogStore {
             try {
                 database.sync();
             } finally {
+                threads.close();
                 writer.close();
                 collector.close();
                 data.close();
@@ -301,6 +347,17 @@ public final class RocksDbLogStore implements LogStore {
             }
         } finally {
             life.writeLock().unlock();
+        }
+    }
+
+    private void unlessClosed(Runnable task) {
+        life.readLock().lock();
+        try {
+            if (!closed) {
+                task.run();
+            }
+        } finally {
+            life.readLock().unlock();
         }
     }
 

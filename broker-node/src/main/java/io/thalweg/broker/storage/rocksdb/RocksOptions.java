@@ -41,7 +41,7 @@ final class RocksOptions implements AutoCloseable {
     private static final long SYNC_STEP_BYTES = 1 << 20;
 
     private static final long FILE_BYTES = 64 << 20;
-    private static final long DATA_BLOCK_BYTES = 16 << 10;
+    static final long DATA_BLOCK_BYTES = 16 << 10;
     private static final long INDEX_BLOCK_BYTES = 4 << 10;
     private static final long INFO_LOG_BYTES = 4 << 20;
 

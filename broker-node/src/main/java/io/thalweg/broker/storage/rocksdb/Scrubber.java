@@ -2,11 +2,11 @@ package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
-import io.thalweg.broker.record.LogId;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.function.BooleanSupplier;
 
 /**
  * Reads old batches in rotation, so that damage is found while other replicas still have the records. For one thread at
@@ -18,8 +18,8 @@ final class Scrubber {
 
     private static final long PASS_MILLIS = 30_000;
 
-    /** A batch outside a run takes a read of its own, and counts as at least this large. */
-    private static final int MIN_READ_BYTES = 8 << 10;
+    /** A smaller batch counts as this large, for the CPU time that it takes. */
+    private static final int MIN_BATCH_BYTES = 2 << 10;
 
     private final Database database;
     private final Heads heads;
@@ -27,12 +27,12 @@ final class Scrubber {
     private final TableCatalog catalog;
     private final long tableBytes;
 
-    /** Where the next pass goes on: the first position of a table, an extent in its list, and an offset in that. */
+    /** The position from which the next pass goes on. */
     private long table = -1;
 
-    private int extent;
-    private long offset;
+    /** Tables are checked whole, so a pass may leave a debt or a rest to the next one. */
     private long budget;
+
     private long lastMillis;
     private long scrubbedBytes;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
@@ -49,8 +49,12 @@ final class Scrubber {
         return scrubbedBytes;
     }
 
-    /** Checks the share of one pass: a table's worth, or what it takes to check everything in a week. */
-    void scrub(Pass pass) {
+    /**
+     * Checks the share of one pass: a table's worth, or what it takes to check everything in a week.
+     *
+     * @param betweenTables may add and delete tables, and returns whether to continue
+     */
+    void scrub(Pass pass, BooleanSupplier betweenTables) {
         NavigableMap<Long, TableUsage> tables = catalog.usages();
         long sinceLast = pass.nowMillis() - lastMillis;
         // Passes are more frequent while the disk fills up, and then the disk has enough to do.
@@ -62,11 +66,14 @@ final class Scrubber {
             // A broker that is restarted often must not check the same tables every time.
             table = List.copyOf(tables.keySet()).get(Math.floorMod(pass.nowMillis() / PASS_MILLIS, tables.size()));
         }
-        budget = Math.max(tableBytes, heads.sizeBytes() / PASSES_PER_ROUND);
+        budget = Math.min(budget, tableBytes / 2) + Math.max(tableBytes, heads.sizeBytes() / PASSES_PER_ROUND);
         try {
-            for (int visited = 0; visited < tables.size() && budget > 0; visited++) {
+            for (int visited = 0; visited < tables.size() && budget > tableBytes / 2; visited++) {
                 Map.Entry<Long, TableUsage> next = tables.ceilingEntry(table);
                 scrub((next == null ? tables.firstEntry() : next).getValue(), pass);
+                if (!betweenTables.getAsBoolean()) {
+                    return;
+                }
             }
         } finally {
             buffer = ByteBuffer.allocate(0);
@@ -75,45 +82,35 @@ final class Scrubber {
     }
 
     private void scrub(TableUsage usage, Pass pass) {
-        if (table != usage.table().first()) {
-            moveTo(usage.table().first());
+        FileOrder reads = new FileOrder(data.loader());
+        for (Extent extent : catalog.extents(usage)) {
+            extent.liveBatches(database, heads, usage.table(), batches -> {
+                reads.add(extent.log(), batches);
+                if (reads.isFull()) {
+                    reads.visit(pass, group -> check(group, pass));
+                }
+                return true;
+            });
         }
-        List<Extent> extents = catalog.extents(usage);
-        budget -= MIN_READ_BYTES;
-        for (; extent < extents.size(); extent++, offset = 0) {
-            Extent whole = extents.get(extent);
-            whole.from(offset)
-                    .liveBatches(database, heads, usage.table(), batches -> check(whole.log(), batches, pass));
-            if (budget <= 0) {
-                return;
-            }
-        }
-        moveTo(table + 1);
+        reads.visit(pass, group -> check(group, pass));
+        budget -= MIN_BATCH_BYTES;
+        table = usage.table().first() + 1;
     }
 
-    private void moveTo(long position) {
-        table = position;
-        extent = 0;
-        offset = 0;
-    }
-
-    private boolean check(LogId log, List<IndexEntry> batches, Pass pass) {
-        LogHead head = heads.head(log);
-        for (int index = 0; head != null && index < batches.size() && budget > 0; index++) {
-            IndexEntry batch = batches.get(index);
-            if (buffer.capacity() < batch.length()) {
-                buffer = ByteBuffer.allocate(batch.length());
-            }
-            try {
-                data.read(log, head, batch, buffer.clear());
-            } catch (LogDamage damage) {
-                pass.suspect(damage);
-            }
-            scrubbedBytes += batch.length();
-            budget -= DataTable.isInRun(batch.position()) ? batch.length() : Math.max(MIN_READ_BYTES, batch.length());
-            offset = batch.nextOffset();
+    private void check(FileOrder.Group group, Pass pass) {
+        LogHead head = heads.head(group.log());
+        if (head == null) {
+            return;
         }
-        pass.step();
-        return budget > 0;
+        if (buffer.capacity() < group.bytes()) {
+            buffer = ByteBuffer.allocate(group.bytes());
+        }
+        try {
+            data.readAll(group.log(), head, group.batches(), buffer.clear());
+        } catch (LogDamage damage) {
+            pass.suspect(damage);
+        }
+        scrubbedBytes += group.bytes();
+        budget -= Math.max(MIN_BATCH_BYTES, group.bytes());
     }
 }

@@ -93,6 +93,11 @@ final class SerialWriter implements AutoCloseable {
     /** {@link RunRows#redirect}, unless the log start has passed all of the batches. */
     void redirect(LogId log, List<IndexEntry> copies, long lastPosition) {
         long end = copies.get(copies.size() - 1).nextOffset();
+        // Brings the index blocks into the cache, so that writers do not wait for the disk.
+        try (IndexCursor cursor = IndexCursor.below(database, log, end)) {
+            cursor.floor(log, end - 1);
+            cursor.floor(log, Math.max(0, copies.get(0).baseOffset() - 1));
+        }
         synchronized (lock) {
             LogHead head = heads.head(log);
             if (head == null || end <= head.state().logStart()) {

@@ -29,6 +29,12 @@ public record StorageSettings(
     private static final long MEBIBYTE = 1L << 20;
     private static final long LARGEST_SEGMENT_BYTES = 64 * MEBIBYTE;
     private static final long LEAST_SEGMENTS = 4;
+    private static final long MIN_CACHE_BYTES = 8 * MEBIBYTE;
+    private static final long MAX_CACHE_BYTES = 256 * MEBIBYTE;
+    private static final int CACHES_IN_HEAP = 16;
+    private static final int CACHES_READ_AHEAD = 3;
+    private static final int CPUS_PER_JOB = 4;
+    private static final int READS_PER_JOB = 8;
 
     public StorageSettings {
         requireAtLeast("dataWriteBufferBytes", dataWriteBufferBytes, MEBIBYTE);
@@ -47,8 +53,8 @@ public record StorageSettings(
         return new StorageSettings(64 * MEBIBYTE, 3, 16 * MEBIBYTE, 256 * MEBIBYTE, 32 * MEBIBYTE, 256 * MEBIBYTE, 2);
     }
 
-    /** The defaults, but for what {@link #JOURNAL_PROPERTY} says. */
-    public static StorageSettings ofProcess() {
+    /** The defaults, with a cache and threads that follow the machine, and what {@link #JOURNAL_PROPERTY} says. */
+    public static StorageSettings ofProcess(int cpus, long heapBytes) {
         StorageSettings usual = defaults();
         long journal = Long.getLong(JOURNAL_PROPERTY, usual.maxJournalBytes);
         return new StorageSettings(
@@ -56,9 +62,15 @@ public record StorageSettings(
                 usual.writeBuffers,
                 usual.indexWriteBufferBytes,
                 usual.writeBufferLimitBytes,
-                usual.blockCacheBytes,
+                Math.min(
+                        MAX_CACHE_BYTES,
+                        Math.max(
+                                MIN_CACHE_BYTES,
+                                (heapBytes / CACHES_IN_HEAP + MIN_CACHE_BYTES / 2)
+                                        / MIN_CACHE_BYTES
+                                        * MIN_CACHE_BYTES)),
                 journal,
-                usual.backgroundJobs);
+                Math.max(usual.backgroundJobs, cpus / CPUS_PER_JOB));
     }
 
     /** Bound on the memory outside the heap, but for what one write and one flush are above it. */
@@ -69,6 +81,21 @@ public record StorageSettings(
     /** Size at which a file of the journal is full: as large as is useful, but a small part of the whole. */
     long journalSegmentBytes() {
         return Math.min(LARGEST_SEGMENT_BYTES, Math.max(MEBIBYTE, maxJournalBytes / LEAST_SEGMENTS));
+    }
+
+    /** The most reads that wait for the disk at once. */
+    int parallelReads() {
+        return READS_PER_JOB * backgroundJobs;
+    }
+
+    /** The page cache that batches may take between their load and their read. */
+    long readAheadBytes() {
+        return CACHES_READ_AHEAD * blockCacheBytes;
+    }
+
+    /** The heap in which the collector sorts batches. */
+    int copyBufferBytes() {
+        return (int) Math.min(blockCacheBytes, journalSegmentBytes());
     }
 
     private static void requireAtLeast(String name, long value, long least) {

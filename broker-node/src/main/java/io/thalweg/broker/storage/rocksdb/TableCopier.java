@@ -9,7 +9,9 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.BooleanSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -17,6 +19,9 @@ import org.slf4j.LoggerFactory;
 /**
  * Copies the live batches of some tables into run tables, sorted by lifetime, log and offset. Batches are read and
  * written without the writers' lock. An instance does one job.
+ *
+ * <p>It plans runs until they fill its buffer, reads their batches into that buffer in {@link FileOrder}, and then
+ * writes the runs.
  */
 final class TableCopier {
     private static final Logger LOG = LoggerFactory.getLogger(TableCopier.class);
@@ -30,13 +35,19 @@ final class TableCopier {
     private final RunTableWriter output;
     private final Pass pass;
     private final long tableBytes;
+    private final int bufferBytes;
     private final BooleanSupplier betweenRuns;
     private final List<IndexEntry> run = new ArrayList<>();
     private final List<Long> unrecognised = new ArrayList<>();
-    private ByteBuffer content = ByteBuffer.allocate(MAX_RUN_BYTES);
+    private final FileOrder reads;
+    private final List<Run> planned = new ArrayList<>();
+    private ByteBuffer buffer = ByteBuffer.allocate(0);
     private long runBytes;
     private long copiedBytes;
     private boolean preempted;
+
+    /** @param at where its batches begin in the buffer */
+    private record Run(LogId log, List<IndexEntry> batches, int at, int bytes) {}
 
     /** An extent in its table. */
     record Piece(DataTable table, Extent extent, Lifetimes.Lifetime lifetime) {}
@@ -51,7 +62,7 @@ final class TableCopier {
             DataReader data,
             RunTableWriter output,
             Pass pass,
-            long tableBytes,
+            GarbageCollector.Surroundings surroundings,
             BooleanSupplier betweenRuns) {
         this.betweenRuns = betweenRuns;
         this.database = database;
@@ -59,7 +70,9 @@ final class TableCopier {
         this.data = data;
         this.output = output;
         this.pass = pass;
-        this.tableBytes = tableBytes;
+        this.tableBytes = surroundings.tableBytes();
+        this.bufferBytes = surroundings.bufferBytes();
+        this.reads = new FileOrder(data.loader());
     }
 
     long copiedBytes() {
@@ -84,9 +97,10 @@ final class TableCopier {
                 piece.extent().liveBatches(database, heads, piece.table(), batches -> add(log, batches, jobBytes));
                 Piece next = index + 1 < sorted.size() ? sorted.get(index + 1) : null;
                 if (next == null || !next.extent().log().equals(log)) {
-                    writeRun(log, jobBytes);
+                    endRun(log, jobBytes);
                 }
                 if (next == null || preempted || next.lifetime() != piece.lifetime()) {
+                    writePlanned(jobBytes);
                     output.finish(pass, jobBytes);
                 }
             }
@@ -106,7 +120,7 @@ final class TableCopier {
     private boolean add(LogId log, List<IndexEntry> batches, long jobBytes) {
         for (IndexEntry batch : batches) {
             if (!run.isEmpty() && !continuesRun(batch)) {
-                writeRun(log, jobBytes);
+                endRun(log, jobBytes);
             }
             run.add(batch);
             runBytes += batch.length();
@@ -122,57 +136,101 @@ final class TableCopier {
                 && runBytes + batch.length() <= MAX_RUN_BYTES;
     }
 
-    private void writeRun(LogId log, long jobBytes) {
-        LogHead head = heads.head(log);
-        // The table of a batch that has expired since the index was read may have been deleted.
-        run.removeIf(batch -> head == null || batch.nextOffset() <= head.state().logStart());
-        try {
-            if (head != null && !run.isEmpty()) {
-                read(log, head);
-                pass.step();
+    private void endRun(LogId log, long jobBytes) {
+        if (reads.bytes() + runBytes > bufferBytes || reads.isFull()) {
+            writePlanned(jobBytes);
+        }
+        if (!run.isEmpty() && !preempted) {
+            planned.add(new Run(log, List.copyOf(run), (int) reads.bytes(), (int) runBytes));
+            reads.add(log, run);
+        }
+        run.clear();
+        runBytes = 0;
+    }
+
+    private void writePlanned(long jobBytes) {
+        if (buffer.capacity() < reads.bytes()) {
+            buffer = ByteBuffer.allocate((int) Math.max(reads.bytes(), Math.min(jobBytes, bufferBytes)));
+        }
+        Set<LogId> unverified = new HashSet<>();
+        reads.visit(pass, group -> {
+            if (!read(group)) {
+                unverified.add(group.log());
             }
-            if (output.bytes() >= tableBytes) {
-                output.finish(pass, jobBytes);
+        });
+        try {
+            for (int index = 0; index < planned.size() && !preempted; index++) {
+                Run next = planned.get(index);
+                write(next, !unverified.contains(next.log()));
+                if (output.bytes() >= tableBytes) {
+                    output.finish(pass, jobBytes);
+                }
+                preempted = !betweenRuns.getAsBoolean();
             }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }
-        run.clear();
-        runBytes = 0;
-        preempted = preempted || !betweenRuns.getAsBoolean();
+        planned.clear();
     }
 
-    private void read(LogId log, LogHead head) throws IOException {
-        if (content.capacity() < runBytes) {
-            content = ByteBuffer.allocate((int) runBytes);
+    /** Returns whether the batches are in the buffer, and have passed their checks. */
+    private boolean read(FileOrder.Group group) {
+        LogHead head = heads.head(group.log());
+        if (head == null || group.first().nextOffset() <= head.state().logStart()) {
+            return false;
         }
         try {
-            data.readAll(log, head, run, content.clear());
-            append(log, run);
+            data.readAll(group.log(), head, group.batches(), buffer.slice((int) group.bytesBefore(), group.bytes()));
+            return true;
+        } catch (LogDamage damage) {
+            // The second read, in the order of the log, reports the first damaged batch.
+            return false;
+        }
+    }
+
+    private void write(Run next, boolean verified) throws IOException {
+        LogId log = next.log();
+        LogHead head = heads.head(log);
+        // The table of a batch that has expired since the index was read may have been deleted.
+        List<IndexEntry> live = next.batches().stream()
+                .dropWhile(batch ->
+                        head == null || batch.nextOffset() <= head.state().logStart())
+                .toList();
+        if (head == null || live.isEmpty()) {
+            return;
+        }
+        int bytes = live.stream().mapToInt(IndexEntry::length).sum();
+        ByteBuffer content = buffer.slice(next.at() + next.bytes() - bytes, bytes);
+        try {
+            if (!verified) {
+                data.readAll(log, head, live, content);
+            }
+            append(log, live, content.position(bytes));
         } catch (LogDamage damage) {
             pass.suspect(damage);
-            salvage(log);
+            salvage(log, live, content);
         }
+        pass.step();
     }
 
     /**
      * Copies damaged batches as they are, so that they keep no table from being deleted and still fail every check. A
      * batch of which nothing is recognised stays in its table, where it may yet be found by hand.
      */
-    private void salvage(LogId log) throws IOException {
+    private void salvage(LogId log, List<IndexEntry> batches, ByteBuffer content) throws IOException {
         content.clear();
         int from = 0;
-        for (int index = 0; index < run.size(); index++) {
-            IndexEntry entry = run.get(index);
+        for (int index = 0; index < batches.size(); index++) {
+            IndexEntry entry = batches.get(index);
             if (isRecognised(log, entry, content.slice().limit(entry.length()))) {
                 content.position(content.position() + entry.length());
             } else {
                 unrecognised.add(entry.position());
-                append(log, run.subList(from, index));
+                append(log, batches.subList(from, index), content);
                 from = index + 1;
             }
         }
-        append(log, run.subList(from, run.size()));
+        append(log, batches.subList(from, batches.size()), content);
     }
 
     private boolean isRecognised(LogId log, IndexEntry entry, ByteBuffer place) {
@@ -184,7 +242,7 @@ final class TableCopier {
         return RecordBatch.resembles(place.flip(), entry.baseOffset());
     }
 
-    private void append(LogId log, List<IndexEntry> batches) throws IOException {
+    private void append(LogId log, List<IndexEntry> batches, ByteBuffer content) throws IOException {
         if (!batches.isEmpty()) {
             copiedBytes += content.position();
             output.append(log, batches, content.flip());

@@ -1,8 +1,8 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.thalweg.broker.storage.cache.FileRange;
 import io.thalweg.broker.storage.journal.Journal;
-import io.thalweg.broker.storage.table.BatchBlock;
 import io.thalweg.broker.storage.table.BatchBlocks;
 import io.thalweg.broker.storage.table.TableIndex;
 import java.io.IOException;
@@ -13,11 +13,16 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
+import org.rocksdb.SizeApproximationFlag;
+import org.rocksdb.Slice;
 
 /**
  * Reads batches from the files of the tables without RocksDB, which would copy each of them twice more. The reader
@@ -29,8 +34,11 @@ final class TableFiles implements AutoCloseable {
 
     static final int MAX_OPEN = 32;
 
+    /** Holds the footer, the properties and, unless the batches are tiny, the top level of the index. */
+    private static final int END_BYTES = 4 << 10;
+
     private final RocksDB rocks;
-    private final int maxBlocks;
+    private final ColumnFamilyHandle dataFamily;
     private final Object listing = new Object();
 
     @GuardedBy("this")
@@ -39,8 +47,24 @@ final class TableFiles implements AutoCloseable {
     /** Tables by their first position. */
     private volatile NavigableMap<Long, DataTable> tables = new TreeMap<>();
 
-    /** @param blocks null for a run table, and for a table that only RocksDB reads */
-    private record OpenTable(FileChannel channel, @Nullable BatchBlocks blocks) {}
+    private static final class OpenTable {
+        private final FileChannel channel;
+        private volatile @Nullable TableIndex index;
+
+        OpenTable(FileChannel channel) {
+            this.channel = channel;
+        }
+
+        /** Takes no lock, so that a reader of cached batches never waits for the disk behind another one. */
+        TableIndex index() throws IOException {
+            TableIndex known = index;
+            if (known == null) {
+                known = new TableIndex(channel);
+                index = known;
+            }
+            return known;
+        }
+    }
 
     /** Where a batch starts. */
     record Place(Path file, long offset) {}
@@ -52,10 +76,9 @@ final class TableFiles implements AutoCloseable {
         }
     }
 
-    /** @param maxBlocks tables of the journal with more batches are left to RocksDB, to bound the memory */
-    TableFiles(RocksDB rocks, int maxBlocks) {
+    TableFiles(RocksDB rocks, ColumnFamilyHandle dataFamily) {
         this.rocks = rocks;
-        this.maxBlocks = maxBlocks;
+        this.dataFamily = dataFamily;
     }
 
     /**
@@ -84,14 +107,15 @@ final class TableFiles implements AutoCloseable {
     }
 
     private static int read(DataTable table, OpenTable file, long position, ByteBuffer target) throws IOException {
-        BatchBlocks blocks = file.blocks();
+
         int bytes = target.remaining();
         try {
             if (table.hasRuns()) {
-                BatchBlocks.readAt(file.channel(), position - table.first(), bytes, target);
+                BatchBlocks.readAt(file.channel, position - table.first(), bytes, target);
                 return bytes;
             }
-            return blocks == null || !blocks.has(position) ? UNKNOWN : blocks.read(file.channel(), position, target);
+            BatchBlocks blocks = file.index().blocksAround(position);
+            return blocks == null ? UNKNOWN : blocks.read(file.channel, position, target);
         } catch (ClosedChannelException e) {
             throw e;
         } catch (IOException e) {
@@ -109,16 +133,76 @@ final class TableFiles implements AutoCloseable {
         if (table.hasRuns()) {
             return new Place(table.path(), position - table.first());
         }
-        BatchBlocks blocks = open(table).blocks();
-        return blocks == null || !blocks.has(position)
-                ? null
-                : new Place(
-                        table.path(), blocks.place(position) + (long) BatchBlock.valueAt(blocks.valueBytes(position)));
+        BatchBlocks blocks = open(table).index().blocksAround(position);
+        return blocks == null ? null : new Place(table.path(), blocks.valuePlace(position));
     }
 
-    private @Nullable DataTable find(long position) {
-        DataTable known = find(tables, position);
-        if (known != null) {
+    /** Returns the end of a batch's table, if {@link #unreadIndexPart} would read that. */
+    @Nullable
+    FileRange unreadEnd(long position) {
+        return hint(
+                position,
+                table -> open(table).index != null
+                        ? null
+                        : new FileRange(table.path(), Math.max(0, table.bytes() - END_BYTES), table.bytes()));
+    }
+
+    /** Returns the part of a table's index that {@link #rangeOf} would read, if any. */
+    @Nullable
+    FileRange unreadIndexPart(long position) {
+        return hint(position, table -> {
+            TableIndex.Entry part = open(table).index().unreadPart(position);
+            return part == null ? null : new FileRange(table.path(), part.place(), part.place() + part.length());
+        });
+    }
+
+    /** Returns the bytes that a read of a batch needs; null if they are not known. */
+    @Nullable
+    FileRange rangeOf(long position, int length) {
+        return hint(position, table -> {
+            Place place = placeOf(position);
+            return place == null
+                    ? estimateRange(table, position, length)
+                    : new FileRange(place.file(), place.offset(), place.offset() + length);
+        });
+    }
+
+    /** RocksDB writes a table when it replays the journal. The size of the earlier rows tells where a block begins. */
+    private FileRange estimateRange(DataTable table, long position, int length) {
+        try (Slice first = new Slice(DataReader.key(table.first()));
+                Slice key = new Slice(DataReader.key(position))) {
+            long from = Math.min(
+                    table.bytes(),
+                    rocks.getApproximateSizes(
+                                    dataFamily, List.of(new Range(first, key)), SizeApproximationFlag.INCLUDE_FILES)[
+                            0]);
+            return new FileRange(
+                    table.path(), from, Math.min(table.bytes(), from + RocksOptions.DATA_BLOCK_BYTES + length));
+        }
+    }
+
+    private interface Lookup {
+        @Nullable
+        FileRange in(DataTable table) throws IOException;
+    }
+
+    private @Nullable FileRange hint(long position, Lookup lookup) {
+        DataTable table = find(position);
+        try {
+            return table == null ? null : lookup.in(table);
+        } catch (IOException e) {
+            // The read of the batch tells damage from a concurrent change.
+            return null;
+        }
+    }
+
+    @Nullable
+    DataTable find(long position) {
+        NavigableMap<Long, DataTable> listed = tables;
+        DataTable known = find(listed, position);
+        Long later = known == null ? listed.higherKey(position) : null;
+        // Tables of a kind are added in ascending order, so a gap means a deleted one.
+        if (known != null || (later != null && DataTable.isInRun(later) == DataTable.isInRun(position))) {
             return known;
         }
         // Listing takes long in a large store, so one reader does it for all.
@@ -142,21 +226,10 @@ final class TableFiles implements AutoCloseable {
 
     private synchronized OpenTable open(DataTable table) throws IOException {
         OpenTable known = open.get(table.path());
-        if (known != null && known.channel().isOpen()) {
+        if (known != null && known.channel.isOpen()) {
             return known;
         }
-        FileChannel channel = FileChannel.open(table.path(), StandardOpenOption.READ);
-        OpenTable file;
-        try {
-            boolean indexed = !table.hasRuns() && table.last() - table.first() < maxBlocks;
-            file = new OpenTable(channel, indexed ? TableIndex.read(channel, maxBlocks) : null);
-        } catch (ClosedChannelException | RuntimeException e) {
-            channel.close();
-            throw e;
-        } catch (IOException e) {
-            channel.close();
-            throw new Unreadable(table.path(), e);
-        }
+        OpenTable file = new OpenTable(FileChannel.open(table.path(), StandardOpenOption.READ));
         open.put(table.path(), file);
         if (open.size() > MAX_OPEN) {
             Path eldest = open.keySet().iterator().next();
@@ -168,7 +241,7 @@ final class TableFiles implements AutoCloseable {
     private static void close(@Nullable OpenTable file) {
         if (file != null) {
             try {
-                file.channel().close();
+                file.channel.close();
             } catch (IOException e) {
                 throw new IllegalStateException("a file that was only read cannot be closed", e);
             }

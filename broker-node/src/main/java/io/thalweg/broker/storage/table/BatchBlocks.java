@@ -59,6 +59,11 @@ public final class BatchBlocks {
         return (int) (block(position) >>> Integer.SIZE);
     }
 
+    /** Where its value begins. */
+    public long valuePlace(long position) {
+        return place(position) + (long) BatchBlock.valueAt(valueBytes(position));
+    }
+
     /** How long its value is. */
     public int valueBytes(long position) {
         return (int) block(position);
@@ -71,7 +76,7 @@ public final class BatchBlocks {
      */
     public int read(FileChannel file, long position, ByteBuffer target) throws IOException {
         int length = valueBytes(position);
-        readAt(file, place(position) + (long) BatchBlock.valueAt(length), Math.min(length, target.remaining()), target);
+        readAt(file, valuePlace(position), Math.min(length, target.remaining()), target);
         return length;
     }
 

@@ -16,7 +16,7 @@ public final class RunFile implements AutoCloseable {
     private static final int WRITE_BYTES = 1 << 18;
 
     /** A sync of the journal may have to wait for all unsynced bytes of this file. */
-    private static final int MAX_UNSYNCED_BYTES = 2 << 20;
+    private static final int MAX_UNSYNCED_BYTES = 1 << 20;
 
     private final FileChannel channel;
     private final long base;
@@ -42,10 +42,7 @@ public final class RunFile implements AutoCloseable {
         long position = keyOf(blocks.next() - 1);
         BatchBlock.put(block.clear(), position, run, SummedEnd.NONE, sum);
         write(block.flip());
-        if (bytes - syncedBytes >= MAX_UNSYNCED_BYTES) {
-            channel.force(false);
-            syncedBytes = bytes;
-        }
+
         return position;
     }
 
@@ -57,6 +54,10 @@ public final class RunFile implements AutoCloseable {
         int end = source.limit();
         while (source.position() < end) {
             bytes += channel.write(source.limit(Math.min(end, source.position() + WRITE_BYTES)));
+            if (bytes - syncedBytes >= MAX_UNSYNCED_BYTES) {
+                channel.force(false);
+                syncedBytes = bytes;
+            }
         }
     }
 

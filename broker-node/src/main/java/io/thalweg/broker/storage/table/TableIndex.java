@@ -5,105 +5,125 @@ import java.io.IOException;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicReferenceArray;
 import org.jspecify.annotations.Nullable;
 
-/** Finds out where the blocks of a table lie, from the index that {@link TableEnd} has written. */
+/**
+ * Finds out where the blocks of a table lie, from the index that {@link TableEnd} has written. It reads the parts of
+ * that index when they are needed, and keeps about 64 KiB of them. Thread-safe.
+ */
 public final class TableIndex {
-
     private static final int MOST_INDEX_BYTES = 1 << 20;
+    private static final int KEPT_PARTS = 64;
+    private static final Comparator<Entry> BY_POSITION = Comparator.comparingLong(Entry::position);
 
     private final FileChannel table;
     private final long size;
-    private final int maxBlocks;
-    private @Nullable BatchBlocks blocks;
-    private boolean foreign;
+    /** By their last positions. Empty if the table is not of the kind that {@link TableEnd} ends. */
+    private final List<Entry> parts;
 
-    private TableIndex(FileChannel table, int maxBlocks) throws IOException {
-        this.maxBlocks = maxBlocks;
+    private final AtomicReferenceArray<@Nullable BatchBlocks> kept = new AtomicReferenceArray<>(KEPT_PARTS);
+
+    /** An entry of an index: the last position in a block, and where that block lies. */
+    public record Entry(long position, long place, long length) {}
+
+    /** Reads the top level of the index. The channel must stay open. */
+    public TableIndex(FileChannel table) throws IOException {
         this.table = table;
         this.size = table.size();
+        this.parts = readParts();
     }
 
-    /**
-     * Reads the index of a table.
-     *
-     * @param maxBlocks bounds the memory, which is 8 bytes for each block
-     * @return where its blocks lie; null if there are too many, or if the table is not of the kind that
-     *     {@link TableEnd} ends
-     */
-    public static @Nullable BatchBlocks read(FileChannel table, int maxBlocks) throws IOException {
-        TableIndex index = new TableIndex(table, maxBlocks);
-        try {
-            index.read();
-        } catch (BufferUnderflowException e) {
-            return null;
-        }
-        return index.foreign ? null : index.blocks;
-    }
-
-    private void read() throws IOException {
+    private List<Entry> readParts() throws IOException {
         if (size < TableEnd.FOOTER_BYTES) {
-            foreign = true;
-            return;
+            return List.of();
         }
         ByteBuffer footer = bytes(size - TableEnd.FOOTER_BYTES, TableEnd.FOOTER_BYTES);
         if (footer.getLong(TableEnd.FOOTER_BYTES - Long.BYTES) != Long.reverseBytes(TableEnd.MAGIC)
                 || footer.getInt(TableEnd.FORMAT_AT) != Integer.reverseBytes(TableEnd.FORMAT)) {
-            foreign = true;
-            return;
+            return List.of();
         }
         footer.position(1);
         Block.varint(footer);
         Block.varint(footer);
-        entries(
-                Block.varint(footer),
-                Block.varint(footer),
-                (position, place, length) -> entries(place, length, this::add));
+        return entries(new Entry(0, Block.varint(footer), Block.varint(footer)));
     }
 
-    /** What an entry of an index says. */
-    @FunctionalInterface
-    private interface Entry {
-        void found(long position, long place, long length) throws IOException;
-    }
-
-    private void entries(long place, long length, Entry entry) throws IOException {
-        if (length < Integer.BYTES || length > MOST_INDEX_BYTES || place < 0 || place + length > size) {
-            foreign = true;
-            return;
+    /** Returns blocks that include the one of a position; null if only RocksDB can find that. */
+    public @Nullable BatchBlocks blocksAround(long position) throws IOException {
+        int part = partOf(position);
+        BatchBlocks blocks = keptAround(part, position);
+        if (blocks == null && part < parts.size()) {
+            blocks = blocksOf(entries(parts.get(part)));
+            kept.set(part % KEPT_PARTS, blocks);
         }
-        ByteBuffer index = bytes(place, (int) length);
+        return blocks != null && blocks.has(position) ? blocks : null;
+    }
+
+    /** Returns the part that {@link #blocksAround} would read, or null. */
+    public @Nullable Entry unreadPart(long position) {
+        int part = partOf(position);
+        return part < parts.size() && keptAround(part, position) == null ? parts.get(part) : null;
+    }
+
+    private @Nullable BatchBlocks keptAround(int part, long position) {
+        BatchBlocks blocks = kept.get(part % KEPT_PARTS);
+        return blocks != null && blocks.has(position) ? blocks : null;
+    }
+
+    private int partOf(long position) {
+        int found = Collections.binarySearch(parts, new Entry(position, 0, 0), BY_POSITION);
+        return found < 0 ? -found - 1 : found;
+    }
+
+    /** Returns nothing if the block is no index of {@link TableEnd}. */
+    private List<Entry> entries(Entry block) throws IOException {
+        if (block.length() < Integer.BYTES || block.length() > MOST_INDEX_BYTES || !isInFile(block)) {
+            return List.of();
+        }
+        ByteBuffer index = bytes(block.place(), (int) block.length());
         long restarts = Integer.reverseBytes(index.getInt(index.limit() - Integer.BYTES)) & 0xffffffffL;
-        long end = length - (restarts + 1) * Integer.BYTES;
-        while (!foreign && index.position() < end) {
-            // Not shared with the key before, a whole key, and a place.
-            if (index.get() != 0 || index.get() != BatchBlock.KEY_BYTES || index.get() < 0) {
-                foreign = true;
-                return;
+        long end = block.length() - (restarts + 1) * Integer.BYTES;
+        List<Entry> entries = new ArrayList<>();
+        try {
+            while (index.position() < end) {
+                // Not shared with the key before, a whole key, and a place.
+                boolean whole = index.get() == 0 && index.get() == BatchBlock.KEY_BYTES && index.get() >= 0;
+                long position = index.getLong();
+                whole &= index.getLong() == BatchBlock.KEY_END;
+                Entry entry = new Entry(position, Block.varint(index), Block.varint(index));
+                if (!whole || !isInFile(entry)) {
+                    return List.of();
+                }
+                entries.add(entry);
             }
-            long position = index.getLong();
-            foreign |= index.getLong() != BatchBlock.KEY_END;
-            entry.found(position, Block.varint(index), Block.varint(index));
+        } catch (BufferUnderflowException e) {
+            return List.of();
         }
-        foreign |= index.position() != end;
+        return index.position() == end ? entries : List.of();
     }
 
-    private void add(long position, long place, long length) {
-        BatchBlocks known = blocks;
-        if (known == null) {
-            known = new BatchBlocks(position);
-            blocks = known;
+    private boolean isInFile(Entry block) {
+        return block.place() >= 0
+                && block.length() >= 0
+                && block.length() <= Math.min(size, Integer.MAX_VALUE) - block.place();
+    }
+
+    private static @Nullable BatchBlocks blocksOf(List<Entry> entries) {
+        BatchBlocks blocks =
+                new BatchBlocks(entries.isEmpty() ? 0 : entries.get(0).position());
+        for (Entry entry : entries) {
+            int valueBytes = BatchBlock.valueBytes(entry.length());
+            if (entry.position() != blocks.next() || valueBytes < 0) {
+                return null;
+            }
+            blocks.add((int) entry.place(), valueBytes);
         }
-        int valueBytes = BatchBlock.valueBytes(length);
-        if (position != known.next()
-                || position - known.first() >= maxBlocks
-                || valueBytes < 0
-                || place < 0
-                || place + length > Math.min(size, Integer.MAX_VALUE)) {
-            foreign = true;
-        } else {
-            known.add((int) place, valueBytes);
-        }
+        return blocks;
     }
 
     private ByteBuffer bytes(long place, int length) throws IOException {

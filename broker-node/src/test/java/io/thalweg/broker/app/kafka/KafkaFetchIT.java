@@ -5,7 +5,9 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.app.RawClient;
 import io.thalweg.broker.app.TestCluster;
+import io.thalweg.broker.storage.cache.Eviction;
 import io.thalweg.harness.ReleaseOnly;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -14,6 +16,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.NewPartitionReassignment;
 import org.apache.kafka.clients.admin.NewTopic;
@@ -40,10 +43,12 @@ final class KafkaFetchIT {
 
     private final KafkaCluster cluster;
     private final Admin admin;
+    private final Path directory;
 
     KafkaFetchIT(@TempDir Path directory) {
         cluster = KafkaCluster.start(directory, 3, id -> Map.of("broker.rack", "rack-" + id));
         admin = cluster.admin();
+        this.directory = directory;
     }
 
     @AfterAll
@@ -85,6 +90,25 @@ final class KafkaFetchIT {
             assertThat(session.fetch(session.next(Map.of(0, 1)).setMaxBytes(1))).containsExactly("1: end 2 [0]");
             assertThat(session.fetch(session.next(Map.of(1, 1)).setMaxBytes(1))).containsExactly("2: end 2 [0]");
             assertThat(session.fetch(session.next(Map.of(2, 1)).setMaxBytes(1))).containsExactly("0: end 2 [1]");
+        }
+    }
+
+    @Test
+    void shouldWaitForTheDiskEvenWithoutAWaitTime() throws Exception {
+        Uuid id = create("cold", 1);
+        for (int batch = 0; batch < 6; batch++) {
+            produce("cold", 0, "x".repeat(900_000));
+        }
+        try (Stream<Path> files =
+                Files.find(directory, 6, (file, attributes) -> file.toString().endsWith(".journal"))) {
+            for (Path file : files.toList()) {
+                Eviction.evict(file);
+            }
+        }
+
+        try (RawSession session = session(1, BY_ID, "cold", id)) {
+            assertThat(session.fetch(session.next(Map.of(0, 0)).setMaxWaitMs(0).setMaxBytes(1)))
+                    .containsExactly("0: end 6 [0]");
         }
     }
 

@@ -8,6 +8,7 @@ import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.NotCached;
 import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.StorageFault;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -34,6 +36,9 @@ import org.jspecify.annotations.Nullable;
  * lost, a suffix of them, by {@link #crash}. Faults can be injected. Thread-safe by one lock.
  */
 public final class MemoryLogStore implements LogStore {
+    private volatile CompletableFuture<Void> syncGate = CompletableFuture.completedFuture(null);
+    private volatile CompletableFuture<Void> load = CompletableFuture.completedFuture(null);
+    private final NotCached miss = new NotCached(action -> load.thenRun(action));
     private final AtomicInteger openFiles = new AtomicInteger();
     private final MemoryLogs durable = new MemoryLogs();
     private final ArrayDeque<LogChanges> unsynced = new ArrayDeque<>();
@@ -165,7 +170,12 @@ public final class MemoryLogStore implements LogStore {
     }
 
     @Override
-    public synchronized long sync() {
+    public long sync() {
+        syncGate.join();
+        return syncNow();
+    }
+
+    private synchronized long syncNow() {
         if (failNextSync) {
             failNextSync = false;
             fault = new StorageFault("injected: sync failed");
@@ -246,6 +256,34 @@ public final class MemoryLogStore implements LogStore {
         return alike.get(0).withheld()
                 ? LogSlice.withheld(alike.get(0).baseOffset(), end)
                 : read(log, fromOffset, end, maxBytes, memory);
+    }
+
+    /** Syncs wait until the result is completed. */
+    public CompletableFuture<Void> stallSyncs() {
+        syncGate = new CompletableFuture<>();
+        return syncGate;
+    }
+
+    /** No batch is cached until the result is completed. */
+    public CompletableFuture<Void> evict() {
+        load = new CompletableFuture<>();
+        return load;
+    }
+
+    @Override
+    public LogSlice readCached(
+            LogId log,
+            long fromOffset,
+            long endOffsetExclusive,
+            int maxBytes,
+            IntFunction<ByteBuffer> memory,
+            boolean forClients) {
+        if (!load.isDone()) {
+            throw miss;
+        }
+        return forClients
+                ? readForClients(log, fromOffset, endOffsetExclusive, maxBytes, memory)
+                : read(log, fromOffset, endOffsetExclusive, maxBytes, memory);
     }
 
     @Override
@@ -388,12 +426,15 @@ public final class MemoryLogStore implements LogStore {
     @Override
     public synchronized long reclaim(ReclaimControl control) {
         reclaims++;
-        sync();
+        syncNow();
         if (moved != null) {
             verify(moved);
         }
         return 0;
     }
+
+    @Override
+    public void separate(ReclaimControl control) {}
 
     @Override
     public synchronized void close() {

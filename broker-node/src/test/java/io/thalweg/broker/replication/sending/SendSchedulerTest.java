@@ -2,10 +2,35 @@ package io.thalweg.broker.replication.sending;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
 final class SendSchedulerTest {
     private final SendScheduler scheduler = new SendScheduler(400, 80);
+
+    @Test
+    void shouldKeepCreditForNewRecordsHoweverManyPartitionsAreBehind() {
+        SendScheduler lane = new SendScheduler(1_600, 100);
+        lane.granted(1_600);
+        IntStream.range(1, 100).forEach(lane::requestBehind);
+        assertThat(sendAll(lane)).containsExactly(1, 2, 3, 4);
+
+        IntStream.range(200, 203).forEach(lane::request);
+
+        assertThat(sendAll(lane)).containsExactly(200, 201, 5, 202, 6);
+    }
+
+    private static List<Integer> sendAll(SendScheduler lane) {
+        List<Integer> slots = new ArrayList<>();
+        for (SlotGrant grant = lane.next(); grant != null; grant = lane.next()) {
+            slots.add(grant.slot());
+            lane.sent(grant.slot(), grant.maxBytes(), 1);
+            lane.ended(grant.slot());
+        }
+        return slots;
+    }
 
     @Test
     void shouldSendNothingWithoutCredit() {

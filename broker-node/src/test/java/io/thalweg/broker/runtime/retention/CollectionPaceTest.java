@@ -2,14 +2,17 @@ package io.thalweg.broker.runtime.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.Test;
 
 class CollectionPaceTest {
     private long nanos;
-    private final CollectionPace pace =
-            new CollectionPace(new LoopClock(() -> 0, () -> nanos), TimeUnit.SECONDS.toNanos(30));
+    private final CollectionPace pace = new CollectionPace(
+            new LoopClock(() -> 0, () -> nanos),
+            TimeUnit.SECONDS.toNanos(30),
+            log -> ReclaimControl.Retention.UNLIMITED);
 
     @Test
     void shouldRestThreeTimesAsLongAsItWorkedBesideWriters() {

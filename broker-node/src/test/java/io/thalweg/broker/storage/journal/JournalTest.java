@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
+import io.thalweg.broker.storage.cache.Eviction;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.ClosedByInterruptException;
@@ -171,6 +172,22 @@ final class JournalTest {
             assertThat(firsts()).containsExactly(11L, 20L);
         }
         assertThat(TestFrames.replay(folder, 10)).isEqualTo(new JournalReplay.Outcome(20, null));
+    }
+
+    @Test
+    void shouldNotReadAnEvictedFileInOrderToAppend() throws Exception {
+        try (Journal journal = Journal.begin(folder, 1, 1, 1 << 20, DirectWrites.disabled(), () -> {})) {
+            journal.makeSpare();
+            TestFrames.append(journal, 1, 3, 3_000);
+            journal.sync();
+            Eviction.evict(SegmentFile.in(folder).get(1).path());
+            long before = Eviction.threadReadBytes();
+
+            TestFrames.append(journal, 4, 200, 3_000);
+
+            assertThat(Eviction.threadReadBytes() - before).isLessThan(100_000);
+        }
+        assertThat(TestFrames.replay(folder, 0)).isEqualTo(new JournalReplay.Outcome(200, null));
     }
 
     /** The disk would write every byte twice at the time when it has the most to write. */

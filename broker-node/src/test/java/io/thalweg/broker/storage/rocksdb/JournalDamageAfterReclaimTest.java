@@ -36,7 +36,10 @@ class JournalDamageAfterReclaimTest {
             recent = busy.append(1);
             busy.state(busy.end(), busy.end(), busy.end());
 
-            long freed = opened.store().reclaim() + opened.store().reclaim();
+            long freed = opened.store().reclaim();
+            // An idle store would end the journal file.
+            busy.append(1);
+            freed += opened.store().reclaim();
 
             assertThat(freed).isPositive();
         }

@@ -34,8 +34,12 @@ final class ModelWorkload {
         this.random = random;
     }
 
-    /** Returns the first write, which creates the logs. */
-    LogChanges createLogs() {
+    /**
+     * Returns the first write, which creates the logs.
+     *
+     * @param hasSurvivor whether the second log keeps everything, and the first one enough for a {@link Separation}
+     */
+    LogChanges createLogs(boolean hasSurvivor) {
         LogChanges changes = new LogChanges();
         List<ModelLog> logs = new ArrayList<>();
         int count = 3 + random.nextInt(3);
@@ -48,6 +52,10 @@ final class ModelWorkload {
             LogId id = new LogId(index + 1);
             logs.add(ModelLog.empty(id, 0, 1));
             changes.create(id, TestLog.SEED);
+        }
+        if (hasSurvivor) {
+            retainedBatches.set(0, 80);
+            retainedBatches.set(1, 10_000);
         }
         history.add(logs);
         return changes;

@@ -1,6 +1,8 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.storage.cache.KernelPageCache;
+import io.thalweg.broker.storage.cache.PageCache;
 import io.thalweg.broker.storage.journal.DirectWrites;
 import java.nio.file.Path;
 import java.util.List;
@@ -31,11 +33,20 @@ record OpenStore(Path directory, Database database, RocksDbLogStore store, List<
 
     static OpenStore in(
             Path directory, StorageSettings settings, CollectorSettings collection, LongSupplier freeBytes) {
+        return in(directory, settings, collection, freeBytes, new KernelPageCache());
+    }
+
+    static OpenStore in(
+            Path directory,
+            StorageSettings settings,
+            CollectorSettings collection,
+            LongSupplier freeBytes,
+            PageCache cache) {
         Database database = new Database(directory, settings, DirectWrites.disabled(), fault -> {
             throw new AssertionError(fault);
         });
         RocksDbLogStore store =
-                new RocksDbLogStore(database, settings, collection, database::sync, freeBytes, System::nanoTime);
+                new RocksDbLogStore(database, settings, collection, database::sync, freeBytes, () -> 0, cache);
         try {
             return new OpenStore(directory, database, store, store.recover());
         } catch (RuntimeException e) {

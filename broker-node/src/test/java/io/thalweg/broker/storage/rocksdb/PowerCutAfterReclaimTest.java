@@ -6,6 +6,7 @@ import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
+import io.thalweg.broker.storage.cache.KernelPageCache;
 import io.thalweg.broker.storage.journal.DirectWrites;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -77,8 +78,14 @@ class PowerCutAfterReclaimTest {
             copy(DatabaseJournal.folderIn(live), DatabaseJournal.folderIn(cut));
             lost.accept(log[0]);
         };
-        try (RocksDbLogStore store =
-                new RocksDbLogStore(database, SMALL, CollectorSettings.DEFAULTS, sync, database::freeBytes, () -> 0)) {
+        try (RocksDbLogStore store = new RocksDbLogStore(
+                database,
+                SMALL,
+                CollectorSettings.DEFAULTS,
+                sync,
+                database::freeBytes,
+                () -> 0,
+                new KernelPageCache())) {
             store.recover();
             log[0] = TestLog.existing(store, TestLog.ID);
             log[0].state(SYNCED_START, BATCHES, BATCHES);

@@ -6,6 +6,7 @@ import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.storage.cache.KernelPageCache;
 import io.thalweg.broker.storage.journal.DirectWrites;
 import io.thalweg.harness.Slow;
 import java.io.File;
@@ -47,7 +48,13 @@ class RocksDbSpaceTest {
     private void open(long freeBytes) {
         database = new Database(folder, SMALL, DirectWrites.disabled(), RocksDbSpaceTest::unexpected);
         store = new RocksDbLogStore(
-                database, SMALL, CollectorSettings.DEFAULTS, database::sync, () -> freeBytes, () -> 0);
+                database,
+                SMALL,
+                CollectorSettings.DEFAULTS,
+                database::sync,
+                () -> freeBytes,
+                () -> 0,
+                new KernelPageCache());
         store.recover();
     }
 

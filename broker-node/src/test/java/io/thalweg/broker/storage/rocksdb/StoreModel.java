@@ -4,6 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.storage.cache.KernelPageCache;
+import io.thalweg.broker.storage.cache.PageCache;
+import io.thalweg.broker.storage.cache.SimulatedPageCache;
 import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -27,6 +30,8 @@ final class StoreModel implements AutoCloseable {
 
     private final CollectorSettings collection;
 
+    private final boolean hasSurvivor;
+    private final PageCache cache;
     private OpenStore current;
     private long syncedSequence;
     private int directories;
@@ -44,7 +49,9 @@ final class StoreModel implements AutoCloseable {
         workload = new ModelWorkload(random);
         freeBytes = seed % 2 == 0 ? Long.MAX_VALUE : 3L * OpenStore.MEBIBYTE;
         collection = new CollectorSettings(seed % 3 == 1 ? Duration.ofMinutes(3) : null, 0, true, seed % 3 == 2);
-        current = OpenStore.in(root.resolve("first"), OpenStore.SMALL, collection, () -> freeBytes);
+        hasSurvivor = seed % 6 == 0 || seed % 6 == 4;
+        cache = seed % 5 < 2 ? new SimulatedPageCache(4L * OpenStore.MEBIBYTE) : new KernelPageCache();
+        current = OpenStore.in(root.resolve("first"), OpenStore.SMALL, collection, () -> freeBytes, cache);
     }
 
     private List<Step> steps() {
@@ -70,7 +77,7 @@ final class StoreModel implements AutoCloseable {
     }
 
     void run(int count) {
-        current.store().write(workload.createLogs());
+        current.store().write(workload.createLogs(hasSurvivor));
         sync();
         List<Step> steps = steps();
         for (int number = 0; number < count; number++) {
@@ -159,7 +166,7 @@ final class StoreModel implements AutoCloseable {
 
     /** The store must hold a prefix of the writes that includes {@code minSequence}. */
     private void open(Path directory, long minSequence) {
-        current = OpenStore.in(directory, OpenStore.SMALL, collection, () -> freeBytes);
+        current = OpenStore.in(directory, OpenStore.SMALL, collection, () -> freeBytes, cache);
         syncedSequence = current.store().writtenSequence();
         assertThat(syncedSequence).isBetween(minSequence, workload.sequence());
         workload.rollBackTo(syncedSequence);

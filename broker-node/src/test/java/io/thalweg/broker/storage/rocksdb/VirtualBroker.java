@@ -15,6 +15,8 @@ import io.thalweg.broker.record.ChainHash;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.storage.cache.KernelPageCache;
+import io.thalweg.broker.storage.cache.PageCache;
 import java.io.File;
 import java.io.IOException;
 import java.io.UncheckedIOException;
@@ -48,6 +50,7 @@ final class VirtualBroker implements AutoCloseable, ReclaimControl {
 
     private final Path directory;
     private final long diskBytes;
+    private final PageCache cache;
     private final CollectorSettings collection;
     private final Map<Integer, Log> logs = new TreeMap<>();
     private OpenStore opened;
@@ -68,6 +71,11 @@ final class VirtualBroker implements AutoCloseable, ReclaimControl {
     }
 
     VirtualBroker(Path directory, long diskBytes, @Nullable Duration eraseAfter, boolean scrubs) {
+        this(directory, diskBytes, eraseAfter, scrubs, new KernelPageCache());
+    }
+
+    VirtualBroker(Path directory, long diskBytes, @Nullable Duration eraseAfter, boolean scrubs, PageCache cache) {
+        this.cache = cache;
         this.directory = directory;
         this.diskBytes = diskBytes;
         this.collection = new CollectorSettings(eraseAfter, RESERVE_BYTES, scrubs, false);
@@ -75,7 +83,7 @@ final class VirtualBroker implements AutoCloseable, ReclaimControl {
     }
 
     private OpenStore open() {
-        return OpenStore.in(directory, OpenStore.SMALL, collection, this::freeBytes);
+        return OpenStore.in(directory, OpenStore.SMALL, collection, this::freeBytes, cache);
     }
 
     void restart() {

@@ -12,6 +12,7 @@ import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Random;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -102,15 +103,15 @@ final class TableEndTest {
 
     /** Less than a part of the index, a whole one, and more. */
     @ParameterizedTest
-    @ValueSource(ints = {1, 127, 128, 129, 5_000})
+    @ValueSource(ints = {1, 127, 128, 129, 9_000})
     void shouldTellWhereTheBlocksLie(int count) throws Exception {
         try (FileChannel file = FileChannel.open(table(count, 3_000))) {
-            BatchBlocks blocks = TableIndex.read(file, 8_192);
+            TableIndex index = new TableIndex(file);
 
-            assertThat(blocks).isNotNull();
-            assertThat(blocks.first()).isEqualTo(FIRST);
-            assertThat(blocks.next()).isEqualTo(FIRST + count);
+            assertThat(index.blocksAround(FIRST - 1)).isNull();
+            assertThat(index.blocksAround(FIRST + count)).isNull();
             for (long position = FIRST; position < FIRST + count; position++) {
+                BatchBlocks blocks = Objects.requireNonNull(index.blocksAround(position));
                 byte[] expected = value(position, 3_000);
                 ByteBuffer found = ByteBuffer.allocate(expected.length);
                 assertThat(blocks.read(file, position, found)).isEqualTo(expected.length);
@@ -133,7 +134,7 @@ final class TableEndTest {
         }
 
         try (FileChannel file = FileChannel.open(foreign)) {
-            assertThat(TableIndex.read(file, 8_192)).isNull();
+            assertThat(new TableIndex(file).blocksAround(FIRST)).isNull();
         }
     }
 
@@ -147,9 +148,9 @@ final class TableEndTest {
             Path damaged = folder.resolve("wrong-" + at);
             Files.write(damaged, wrong);
             try (FileChannel file = FileChannel.open(damaged)) {
-                BatchBlocks blocks = TableIndex.read(file, 8_192);
-                if (blocks != null) {
-                    for (long position = blocks.first(); position < blocks.next(); position++) {
+                for (long position = FIRST; position < FIRST + 3; position++) {
+                    BatchBlocks blocks = new TableIndex(file).blocksAround(position);
+                    if (blocks != null) {
                         blocks.read(file, position, ByteBuffer.allocate(1_000));
                     }
                 }

@@ -1,0 +1,126 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.thalweg.broker.storage.cache.DiskReads;
+import io.thalweg.broker.storage.cache.FileRange;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.LongFunction;
+import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Finds batches in their files, and brings them into the page cache. Its results are hints: a reader still checks what
+ * it reads, and reports what is missing. Thread-safe.
+ */
+final class BatchLoader {
+    private static final int SAMPLES = 6;
+    /** Each takes two operations for its index, and must stay open until its batches are read. */
+    private static final int MAX_INDEXED_TABLES = TableFiles.MAX_OPEN / 2;
+
+    private final Database database;
+    private final TableFiles tables;
+    private final DiskReads disk;
+
+    /** The ranges that hold the first so many batches of a list. */
+    record Located(int batches, List<FileRange> ranges) {}
+
+    BatchLoader(Database database, TableFiles tables, DiskReads disk) {
+        this.database = database;
+        this.tables = tables;
+        this.disk = disk;
+    }
+
+    /** Judges by some of the batches, and does not wait for the disk. */
+    boolean isCached(List<IndexEntry> batches) {
+        List<IndexEntry> samples = new ArrayList<>(SAMPLES);
+        int count = Math.min(SAMPLES, batches.size());
+        for (int sample = 0; sample < count; sample++) {
+            samples.add(batches.get((batches.size() - 1) * sample / Math.max(1, count - 1)));
+        }
+        return disk.missing(indexRanges(samples, tables::unreadEnd)).isEmpty()
+                && disk.missing(indexRanges(samples, tables::unreadIndexPart)).isEmpty()
+                && disk.missing(samples.stream()
+                                .map(this::rangeOf)
+                                .filter(Objects::nonNull)
+                                .toList())
+                        .isEmpty();
+    }
+
+    /** Judges by some pages of the table. */
+    boolean isCached(DataTable table) {
+        return disk.missing(LongStream.range(0, SAMPLES)
+                        .map(sample -> table.bytes() * sample / SAMPLES)
+                        .mapToObj(place -> new FileRange(table.path(), place, place + 1))
+                        .toList())
+                .isEmpty();
+    }
+
+    /**
+     * Locates at least one batch, and more until reading them has a cost. May wait for the indexes of their tables.
+     *
+     * @param maxCost see {@link FileRange#cost}
+     */
+    Located locate(List<IndexEntry> wanted, long maxCost) {
+        List<IndexEntry> batches = inFirstTables(wanted);
+        disk.await(indexRanges(batches, tables::unreadEnd));
+        disk.await(indexRanges(batches, tables::unreadIndexPart));
+        List<FileRange> ranges = new ArrayList<>();
+        int count = 0;
+        for (long cost = 0; count < batches.size() && cost < maxCost; count++) {
+            FileRange range = rangeOf(batches.get(count));
+            int before = ranges.size();
+            if (range != null) {
+                DiskReads.add(ranges, range);
+            }
+            cost += before > 0 && ranges.size() > before
+                    ? ranges.get(before - 1).cost()
+                    : 0;
+        }
+        return new Located(count, ranges);
+    }
+
+    /** Loads the batches that {@link #locate} returns, and returns their number. */
+    @CanIgnoreReturnValue
+    int await(List<IndexEntry> batches, long maxCost) {
+        Located located = locate(batches, maxCost);
+        disk.await(located.ranges());
+        return located.batches();
+    }
+
+    private List<IndexEntry> inFirstTables(List<IndexEntry> batches) {
+        DataTable table = null;
+        int count = 0;
+        for (int index = 0; index < batches.size(); index++) {
+            IndexEntry batch = batches.get(index);
+            if ((table == null || !table.contains(batch.position())) && needsIndex(batch)) {
+                if (count++ == MAX_INDEXED_TABLES) {
+                    return batches.subList(0, index);
+                }
+                table = tables.find(batch.position());
+            }
+        }
+        return batches;
+    }
+
+    private boolean needsIndex(IndexEntry batch) {
+        return !DataTable.isInRun(batch.position()) && database.rangeInJournal(batch.position()) == null;
+    }
+
+    private List<FileRange> indexRanges(List<IndexEntry> batches, LongFunction<@Nullable FileRange> level) {
+        List<FileRange> ranges = new ArrayList<>();
+        for (IndexEntry batch : batches) {
+            FileRange range = needsIndex(batch) ? level.apply(batch.position()) : null;
+            if (range != null) {
+                DiskReads.add(ranges, range);
+            }
+        }
+        return ranges;
+    }
+
+    private @Nullable FileRange rangeOf(IndexEntry batch) {
+        FileRange inJournal = database.rangeInJournal(batch.position());
+        return inJournal != null ? inJournal : tables.rangeOf(batch.position(), batch.length());
+    }
+}

@@ -1,0 +1,247 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import com.google.errorprone.annotations.CanIgnoreReturnValue;
+import io.thalweg.broker.log.NotCached;
+import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.storage.cache.DiskReads;
+import io.thalweg.broker.storage.cache.FileRange;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.OptionalLong;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
+
+/**
+ * Loads batches for readers that must not wait for the disk. Thread-safe.
+ *
+ * <p>A read that misses the cache begins a <i>load</i>, and is repeated when that has ended. The repeated read returns
+ * the batches of the load without asking the cache again, so a failed or evicted load cannot hold a reader back. It
+ * also starts the next load, which keeps the disk busy, and offers a few more to the reads of neighboring logs.
+ *
+ * <p>Loads shrink as their number grows, so that a reader of many logs does not evict what it has yet to read.
+ */
+final class Replays {
+    private static final Logger LOG = LoggerFactory.getLogger(Replays.class);
+
+    private static final int LOADS_AHEAD = 4;
+    /** Readers wait for one that needs at most this many loads to join their scan. */
+    private static final int LOADS_TO_CATCH_UP = 64;
+    /** A smaller read is a lookup, and is not followed by loads. */
+    private static final int MIN_LOAD_BYTES = 64 << 10;
+
+    private static final int MIN_AHEAD_BYTES = 512 << 10;
+    /** About 256 operations. */
+    private static final long MAX_LOAD_COST = 8 << 20;
+    /** Scattered small batches may cost this many times the bytes that a load was given. */
+    private static final int COST_PER_BYTE = 8;
+
+    private static final int MIN_SHARES = 8;
+    private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(3);
+
+    private final BatchLoader loader;
+    private final DiskReads disk;
+    private final Executor planners;
+    private final LongSupplier nanoClock;
+    private final long limitBytes;
+
+    // Guarded by this, as are the fields of the loads.
+    private final NavigableMap<Key, Load> loads =
+            new TreeMap<>(Comparator.comparingInt(Key::log).thenComparingLong(Key::offset));
+    private long bytes;
+    private long sweptNanos;
+
+    /** Returns the batches that a read of one log would return. */
+    @FunctionalInterface
+    interface Index {
+        List<IndexEntry> batches(long fromOffset, int maxBytes);
+    }
+
+    private record Key(int log, long offset) {}
+
+    private static final class Load {
+        private final Key key;
+        private final int maxBytes;
+        private final CompletableFuture<Void> done = new CompletableFuture<>();
+        private final NotCached miss = new NotCached(action -> done.thenRun(action));
+        /** The first offset until the batches are known. */
+        private long endOffset;
+
+        private boolean readsDisk;
+        private boolean wanted;
+        private DiskReads.@Nullable Request request;
+        /** When it began or ended. */
+        private long changedNanos;
+
+        Load(Key key, int maxBytes) {
+            this.key = key;
+            this.maxBytes = maxBytes;
+            this.endOffset = key.offset();
+        }
+
+        void want() {
+            if (!wanted && request != null) {
+                request.start();
+            }
+            wanted = true;
+        }
+    }
+
+    /**
+     * @param planners threads that may wait for indexes
+     * @param limitBytes of the loads that have not been read, above which only small ones begin
+     */
+    Replays(BatchLoader loader, DiskReads disk, Executor planners, LongSupplier nanoClock, long limitBytes) {
+        this.loader = loader;
+        this.disk = disk;
+        this.planners = planners;
+        this.nanoClock = nanoClock;
+        this.limitBytes = limitBytes;
+        this.sweptNanos = nanoClock.getAsLong();
+    }
+
+    /** Whether a load has the offset. */
+    boolean covers(LogId log, long offset) {
+        return find(new Key(log.partitionUid(), offset)) != null;
+    }
+
+    /**
+     * Returns the end of the ended load that has an offset, and begins the loads after it.
+     *
+     * @return empty if there is no such load
+     * @throws NotCached if the load is still running
+     */
+    synchronized OptionalLong loadedEnd(LogId log, long offset, int maxBytes, Index index) {
+        Load load = find(new Key(log.partitionUid(), offset));
+        if (load == null) {
+            return OptionalLong.empty();
+        }
+        if (!load.done.isDone()) {
+            load.want();
+            throw load.miss;
+        }
+        if (load.readsDisk && maxBytes >= MIN_LOAD_BYTES) {
+            loadAfter(load, Math.max(MIN_AHEAD_BYTES, maxBytes), index, LOADS_AHEAD);
+            Load next = find(new Key(log.partitionUid(), load.endOffset));
+            if (next != null) {
+                next.want();
+            }
+        }
+        return OptionalLong.of(load.endOffset);
+    }
+
+    /** Forgets the load that has an offset, because it has been read to its end. */
+    synchronized void finish(LogId log, long offset) {
+        Load load = find(new Key(log.partitionUid(), offset));
+        if (load != null && load.done.isDone()) {
+            remove(load);
+        }
+    }
+
+    /** Begins a load unless one has the offset, and returns the exception for the reader. */
+    synchronized NotCached miss(LogId log, long offset, int maxBytes, Index index) {
+        Key key = new Key(log.partitionUid(), offset);
+        Load known = find(key);
+        Load load = known == null ? begin(key, maxBytes, index, 0) : known;
+        load.want();
+        return load.miss;
+    }
+
+    private synchronized @Nullable Load find(Key key) {
+        if (loads.isEmpty()) {
+            return null;
+        }
+        long nowNanos = nanoClock.getAsLong();
+        if (nowNanos - sweptNanos > KEPT_NANOS / 2) {
+            sweptNanos = nowNanos;
+            loads.values().stream()
+                    .filter(load -> (load.done.isDone() || (!load.wanted && load.request != null))
+                            && nowNanos - load.changedNanos > KEPT_NANOS)
+                    .toList()
+                    .forEach(this::remove);
+        }
+        Map.Entry<Key, Load> floor = loads.floorEntry(key);
+        return floor != null
+                        && floor.getKey().log() == key.log()
+                        && (floor.getKey().equals(key) || key.offset() < floor.getValue().endOffset)
+                ? floor.getValue()
+                : null;
+    }
+
+    private void remove(Load load) {
+        if (!load.wanted && load.request != null) {
+            load.request.cancel();
+        }
+        loads.remove(load.key);
+        bytes -= load.maxBytes;
+    }
+
+    private void loadAfter(Load load, int maxBytes, Index index, int count) {
+        if (count == 0 || load.endOffset == load.key.offset()) {
+            return;
+        }
+        Key key = new Key(load.key.log(), load.endOffset);
+        Load next = find(key);
+        if (next != null) {
+            loadAfter(next, maxBytes, index, count - 1);
+        } else if (bytes < limitBytes) {
+            begin(key, maxBytes, index, count - 1);
+        }
+    }
+
+    @CanIgnoreReturnValue
+    private Load begin(Key key, int maxBytes, Index index, int loadsAhead) {
+        long share = bytes < limitBytes ? limitBytes / (loads.size() + MIN_SHARES) : 0;
+        Load load = new Load(key, (int) Math.max(1, Math.min(maxBytes, Math.max(MIN_LOAD_BYTES, share))));
+        load.changedNanos = nanoClock.getAsLong();
+        planners.execute(() -> run(load, index, loadsAhead));
+        loads.put(key, load);
+        bytes += load.maxBytes;
+        return load;
+    }
+
+    private void run(Load load, Index index, int loadsAhead) {
+        CompletableFuture<Void> loaded = CompletableFuture.completedFuture(null);
+        try {
+            List<IndexEntry> batches = index.batches(load.key.offset(), load.maxBytes);
+            if (!batches.isEmpty()) {
+                BatchLoader.Located located =
+                        loader.locate(batches, Math.min(MAX_LOAD_COST, COST_PER_BYTE * (long) load.maxBytes));
+                List<FileRange> missing = disk.missing(located.ranges());
+                long first = batches.get(0).position();
+                IndexEntry last = batches.get(located.batches() - 1);
+                boolean sorted = DataTable.isInRun(first) || DataTable.isInRun(last.position());
+                DiskReads.Request request =
+                        disk.offer(missing, first, sorted ? 0 : LOADS_TO_CATCH_UP * (last.position() - first));
+                loaded = request.done();
+                synchronized (this) {
+                    load.request = request;
+                    if (load.wanted) {
+                        request.start();
+                    }
+                    load.endOffset = last.nextOffset();
+                    load.readsDisk = !missing.isEmpty();
+                    loadAfter(load, load.maxBytes, index, loadsAhead);
+                }
+            }
+        } catch (RuntimeException e) {
+            LOG.debug("Loading {} failed; the reader will find the cause", load.key, e);
+        } finally {
+            loaded.thenRun(() -> end(load));
+        }
+    }
+
+    private void end(Load load) {
+        synchronized (this) {
+            load.changedNanos = nanoClock.getAsLong();
+        }
+        load.done.complete(null);
+    }
+}
