@@ -212,7 +212,10 @@ public final class LeaderLoop implements AutoCloseable {
         long nowMillis = settings.monotonicMillis().getAsLong();
         predecessor.look(now, nowMillis);
         Voter leader = now.leader();
-        following = !now.leading() && (leader == null || leader.id() != settings.self());
+        // Near the election timeout, a leader that resumes and hands over must not go unnoticed.
+        boolean overdue =
+                now.silentMillis() != Leadership.FOLLOWS_NONE && now.silentMillis() > 2 * predecessor.intervalMillis();
+        following = !overdue && !now.leading() && (leader == null || leader.id() != settings.self());
         LeaderTerm term = current;
         if (term != null && (!now.leading() || now.term() != term.term())) {
             LOG.info("This voter's term {} as metadata leader has ended", term.term());
