@@ -15,7 +15,7 @@ import org.jspecify.annotations.Nullable;
  * until the follower acknowledges it. Nothing is sent without credit, but a grant allows one batch larger than its
  * share, so credit may go below zero by less than a batch.
  *
- * <p>Partitions that {@linkplain #requestBehind are behind} send while three quarters of the credit are unused, and
+ * <p>Partitions that {@linkplain #requestBehind are behind} send while half of the credit is unused, and
  * otherwise as many bytes as the others. However many they are, they leave credit for new records.
  *
  * <p>Use: {@link #request} for each ReadForFollower action, then {@link #next} until null. For each grant read batches,
@@ -73,12 +73,13 @@ public final class SendScheduler {
         if (available <= 0) {
             return null;
         }
-        SlotGrant grant = owedBytes > 0 || available > (SHARES - 1) * shareBytes ? next(behind, available) : null;
+        SlotGrant grant = owedBytes > (long) maxGrantBytes * grantedBehind.size() || available > SHARES / 2 * shareBytes
+                ? next(behind, available)
+                : null;
         if (grant == null) {
             return next(waiting, available);
         }
         grantedBehind.add(grant.slot());
-        owedBytes = Math.max(-maxGrantBytes, owedBytes - grant.maxBytes());
         return grant;
     }
 
@@ -101,9 +102,9 @@ public final class SendScheduler {
     /** A Data of this many batch bytes, whose last batch ends at {@code endOffset}, goes out. */
     public void sent(int slot, long bytes, long endOffset) {
         credit -= bytes;
-        if (!grantedBehind.contains(slot)) {
-            owedBytes = Math.min(shareBytes, owedBytes + bytes);
-        }
+        owedBytes = grantedBehind.contains(slot)
+                ? Math.max(-maxGrantBytes, owedBytes - bytes)
+                : Math.min(shareBytes, owedBytes + bytes);
         traffic.computeIfAbsent(slot, unused -> new SlotTraffic()).sent(bytes, endOffset);
     }
 

@@ -15,11 +15,11 @@ final class SendSchedulerTest {
         SendScheduler lane = new SendScheduler(1_600, 100);
         lane.granted(1_600);
         IntStream.range(1, 100).forEach(lane::requestBehind);
-        assertThat(sendAll(lane)).containsExactly(1, 2, 3, 4);
+        assertThat(sendAll(lane)).containsExactly(1, 2, 3, 4, 5, 6, 7, 8);
 
         IntStream.range(200, 203).forEach(lane::request);
 
-        assertThat(sendAll(lane)).containsExactly(200, 201, 5, 202, 6);
+        assertThat(sendAll(lane)).containsExactly(200, 201, 9, 202, 10);
     }
 
     private static List<Integer> sendAll(SendScheduler lane) {
