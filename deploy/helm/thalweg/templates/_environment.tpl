@@ -33,7 +33,7 @@
   value: {{ join "," $voters }}
 - name: THALWEG_JAVA_OPTS
   {{- /* Without a limit, the launcher would size the heap for the whole node. */}}
-  {{- if or ((.Values.resources).limits).memory (contains "-Xmx" (.Values.javaOptions | default "")) }}
+  {{- if or ((.Values.resources).limits).memory (regexMatch "-Xmx|-XX:MaxRAM" (.Values.javaOptions | default "")) }}
   value: {{ .Values.javaOptions | default "" | quote }}
   {{- else }}
   value: {{ print "-Xmx512m " (.Values.javaOptions | default "") | trim | quote }}

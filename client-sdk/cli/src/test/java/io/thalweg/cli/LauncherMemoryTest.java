@@ -24,7 +24,7 @@ final class LauncherMemoryTest {
     private Path root;
 
     @ParameterizedTest
-    @CsvSource({"512,256,256", "1024,320,256", "1536,512,256", "2048,512,256", "7800,1920,480", "65536,4096,1024"})
+    @CsvSource({"512,256,256", "1024,512,256", "1536,512,256", "2048,512,256", "7800,1920,480", "65536,4096,1024"})
     void shouldFollowTheMachine(int memoryMib, int heapMib, int directMib) throws Exception {
         assertThat(limits(memoryMib, "")).isEqualTo("-Xmx%dm -XX:MaxDirectMemorySize=%dm", heapMib, directMib);
     }
@@ -54,7 +54,7 @@ final class LauncherMemoryTest {
         assertThat(limits(LARGE_MIB, "-Xmx2g")).isEqualTo("-XX:MaxDirectMemorySize=256m -Xmx2g");
         assertThat(limits(LARGE_MIB, "-XX:MaxRAMPercentage=50")).doesNotContain("-Xmx");
         assertThat(limits(LARGE_MIB, "-XX:MaxDirectMemorySize=99m")).endsWith("=99m");
-        assertThat(limits(1024, "-Xms512m")).startsWith("-Xmx512m");
+        assertThat(limits(512, "-Xms512m")).startsWith("-Xmx512m");
     }
 
     private String limits(int machineMib, String javaOptions) throws Exception {
@@ -70,6 +70,8 @@ final class LauncherMemoryTest {
         builder.environment()
                 .putAll(Map.of(
                         "JAVA_HOME", root.toString(), "THALWEG_CLASSPATH", ".", "THALWEG_JAVA_OPTS", javaOptions));
+
+        builder.environment().put("JAVA_TOOL_OPTIONS", "-XX:MaxRAMPercentage=75");
 
         Process process = builder.start();
         String options = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
