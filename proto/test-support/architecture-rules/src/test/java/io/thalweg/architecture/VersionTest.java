@@ -44,6 +44,10 @@ final class VersionTest {
         String script = Checkout.read(".ci/set-version");
         for (String suffix : new String[] {"pom.xml", ".md"}) {
             for (Path file : Checkout.filesEndingIn(suffix)) {
+                if (file.endsWith("dependency-reduced-pom.xml")) {
+                    // An earlier build has generated it.
+                    continue;
+                }
                 for (MatchResult named :
                         OUR_VERSION.matcher(Files.readString(file)).results().toList()) {
                     assertThat(named.group(1)).as(file.toString()).isEqualTo(version);

@@ -54,6 +54,11 @@ final class PageTableTest {
     void shouldPublishOnlyWhatThePublishedTriesSupport() throws IOException {
         Path tries = HOME.resolve("docs/performance/results.tsv");
         Page page = new Page(new Results(tries), List.of());
+        Files.write(
+                directory.resolve("page.md"),
+                Files.readAllLines(HOME.resolve("docs/performance.md")).stream()
+                        .filter(line -> line.matches("##? .*"))
+                        .toList());
         page.write(directory.resolve("page.md"), "");
         new CloudPage(new Results(tries.resolveSibling(CloudPage.DATA_FILE))).write(directory.resolve("page.md"));
         page.writeReadme(directory.resolve("README.md"));
