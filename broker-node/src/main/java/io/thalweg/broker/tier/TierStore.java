@@ -42,6 +42,11 @@ public interface TierStore {
     /** Deletes an object, if it exists. */
     void delete(String key);
 
+    /** Deletes objects in any order, with few requests if the store can. After a failure, any of them may remain. */
+    default void deleteAll(List<String> keys) {
+        keys.forEach(this::delete);
+    }
+
     /** The content of an object, which need not fit in memory. */
     interface Body {
 

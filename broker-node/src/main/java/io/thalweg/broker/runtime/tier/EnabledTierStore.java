@@ -78,4 +78,14 @@ public final class EnabledTierStore implements TierStore {
     public void delete(String key) {
         store().delete(key);
     }
+
+    @Override
+    public void deleteAll(List<String> keys) {
+        store().deleteAll(keys);
+    }
+
+    @Override
+    public long size(String key) {
+        return store().size(key);
+    }
 }
