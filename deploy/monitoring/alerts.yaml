@@ -257,6 +257,7 @@ groups:
         expr: >-
           increase(thalweg_tier_damaged_reads_total[15m]) > 0
           or thalweg_tier_damaged_reads_total > 0 and process_uptime_seconds < 900
+          or thalweg_tier_damaged_partitions > 0
         labels: {severity: critical}
         annotations:
           summary: "{{ $labels.instance }} found a missing or corrupt object in the bucket."

@@ -52,6 +52,20 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: thalweg_tier_damaged_partitions{job="thalweg", instance="b1"}
+        values: 0 1
+    alert_rule_test:
+      - {alertname: ThalwegTierObjectDamaged, eval_time: 0m, exp_alerts: []}
+      - alertname: ThalwegTierObjectDamaged
+        eval_time: 1m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: thalweg, instance: b1}
+            exp_annotations:
+              summary: b1 found a missing or corrupt object in the bucket.
+              runbook: docs/operations/alerts.md#thalwegtierobjectdamaged
+
+  - interval: 1m
+    input_series:
       - series: thalweg_tier_catalog_overdue_seconds{job="thalweg", instance="b1"}
         values: 0+60x20
       - series: thalweg_tier_catalog_overdue_seconds{job="thalweg", instance="b2"}

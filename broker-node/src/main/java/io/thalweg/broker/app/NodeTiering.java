@@ -20,6 +20,7 @@ import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.LongSupplier;
 
 /** The components of tiering on one broker. They do nothing until the image has a location. */
 final class NodeTiering {
@@ -30,27 +31,28 @@ final class NodeTiering {
     private final TierPass uploads;
     private final CatalogPass catalogs;
     private final TierSweeper sweeper;
+    private volatile LongSupplier earliestMillis = () -> 0;
 
     /** Create it before the runtime, so that its threads end after the last pass. */
     NodeTiering(NodeSettings node, ImageView view, MetadataLink metadata, NodeThreads threads) {
-        settings = TierSettings.defaults(node.eraseAfter());
+        settings = TierSettings.defaults(node.eraseAfter(), node.tierDeletionDelay());
         store = new EnabledTierStore(view::image, at -> buckets.open(at.place(), at.endpoint(), at.region()));
         Executor executor = threads.uninterruptedPool("tier-upload", TierSettings.PARALLEL_SEGMENTS);
         sweeper = new TierSweeper(
-                node.broker(),
-                store,
-                threads.pool("tier-sweep", 2),
-                settings.passMillis(),
-                this::requestCommit,
-                Set.of());
-        var ports = new TierPorts(
-                store, executor, metadata, () -> UUID.randomUUID().getLeastSignificantBits(), sweeper::request);
-        uploads = new TierPass(node.broker(), settings, ports, Set.of());
+                node.broker(), store, threads.pool("tier-sweep", 2), settings, this::requestCommit, Set.of());
         catalogs = new CatalogPass(
                 node.broker(), settings, store, metadata, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        var ports = new TierPorts(
+                store,
+                executor,
+                metadata,
+                () -> UUID.randomUUID().getLeastSignificantBits(),
+                sweeper::request,
+                catalogs::ownsTier);
+        uploads = new TierPass(node.broker(), settings, ports, Set.of());
         threads.timer("tier-catalog")
                 .scheduleWithFixedDelay(
-                        () -> catalogs.run(view.image(), System.currentTimeMillis()),
+                        () -> catalogs.run(view.image(), System.currentTimeMillis(), earliestMillis.getAsLong()),
                         0,
                         settings.passMillis(),
                         TimeUnit.MILLISECONDS);
@@ -60,6 +62,7 @@ final class NodeTiering {
     }
 
     private void sweep(ClusterImage image) {
+        uploads.requestRepairs(sweeper.damage());
         sweeper.standIn(catalogs.committedLast());
         sweeper.run(image, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
     }
@@ -70,12 +73,22 @@ final class NodeTiering {
 
     /** Call it before the first image. */
     void start(BrokerRuntime runtime) {
+        earliestMillis = runtime::earliestMillis;
         runtime.readTierFrom(store);
         runtime.startUploads(uploads, settings.passMillis());
     }
 
     long catalogOverdueMillis() {
         return catalogs.overdueMillis();
+    }
+
+    long deletionFailures() {
+        return sweeper.failures() + catalogs.pruneFailures();
+    }
+
+    String deletionError() {
+        String error = catalogs.pruneError();
+        return error.isEmpty() ? sweeper.lastError() : error;
     }
 
     Buckets buckets() {
@@ -87,6 +100,6 @@ final class NodeTiering {
     }
 
     UploadFigures uploadFigures() {
-        return uploads.figures();
+        return catalogs.explain(uploads.figures());
     }
 }

@@ -5,12 +5,17 @@ import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.TierMeters;
 import io.thalweg.broker.runtime.BrokerRuntime;
 import io.thalweg.broker.runtime.tier.TierHealth;
+import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
 import io.thalweg.proto.v1.TierStatistics;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -40,7 +45,8 @@ final class TierReports {
         var meters = new TierMeters(metrics);
         meters.state(() -> image.get().tiering() != null, this::remoteBytes, this::health);
         meters.reads(runtime.remoteReads());
-        meters.sweeps(tiering.sweeper()::failures);
+        meters.sweeps(
+                tiering::deletionFailures, () -> tiering.sweeper().damage().size());
         Buckets buckets = tiering.buckets();
         for (Buckets.Operation operation : Buckets.Operation.values()) {
             meters.requests(
@@ -82,10 +88,25 @@ final class TierReports {
 
     private TierHealth health() {
         return new TierHealth(
-                tiering.uploadFigures(),
-                runtime.remoteReads().lastDamage(DAMAGE_WARNING_MILLIS),
-                tiering.sweeper().lastError(),
-                tiering.catalogOverdueMillis());
+                tiering.uploadFigures(), damage(), tiering.deletionError(), tiering.catalogOverdueMillis());
+    }
+
+    private String damage() {
+        String read = runtime.remoteReads().lastDamage(DAMAGE_WARNING_MILLIS);
+        ClusterImage current = image.get();
+        for (Map.Entry<PartitionUid, DamagedSegment> listed :
+                tiering.sweeper().damage().entrySet()) {
+            Partition partition = current.partition(listed.getKey());
+            if (read.isEmpty() && partition != null) {
+                // AdminRights hides the name in this form from callers who may not see the topic.
+                return "partition "
+                        + Objects.requireNonNull(current.topic(partition.topic()))
+                                .name() + "/" + partition.id().index() + ": "
+                        + listed.getValue().problem()
+                        + " Earlier objects may be lost too. Check the bucket's lifecycle rules, and put them back.";
+            }
+        }
+        return read;
     }
 
     private long remoteBytes() {

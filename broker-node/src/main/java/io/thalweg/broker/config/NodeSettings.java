@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param cpus the number of CPUs for which its thread pools are sized
  * @param dataDirectory its only folder
  * @param eraseAfter how long deleted records may stay in that folder; null for no limit
+ * @param tierDeletionDelay how long deleted records stay in the bucket
  * @param directWrites whether the journal may bypass the page cache
  * @param transactionMaxTimeoutMillis the longest timeout of a transaction that this broker coordinates
  */
@@ -25,5 +26,6 @@ public record NodeSettings(
         int cpus,
         Path dataDirectory,
         @Nullable Duration eraseAfter,
+        Duration tierDeletionDelay,
         boolean directWrites,
         int transactionMaxTimeoutMillis) {}

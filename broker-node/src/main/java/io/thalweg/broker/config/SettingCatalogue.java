@@ -20,6 +20,7 @@ public final class SettingCatalogue {
     static final String SESSION_TIMEOUT = "session.timeout";
     static final String COMPACTION_RATE = "compaction.bytes.per.second";
     static final String ERASE_AFTER = "storage.erase.after";
+    static final String TIER_DELETION_DELAY = "tier.deletion.delay";
     static final String DIRECT_WRITES = "storage.direct.writes";
     static final String BULK_RATE = "replication.bulk.bytes.per.second";
     static final String TRANSACTION_TIMEOUT = "transaction.max.timeout.ms";
@@ -167,6 +168,12 @@ public final class SettingCatalogue {
                     "never",
                     "a duration such as 12h or 30d, from 1s to 3650d, or never",
                     "How long deleted records may remain in the files of this broker."),
+            new Setting(
+                    TIER_DELETION_DELAY,
+                    "1d",
+                    "a duration from 0s to 7d",
+                    "How long deleted records stay in the bucket, where they can be restored. At most a fifth of"
+                            + " storage.erase.after applies. Use the same value on all brokers."),
             new Setting(
                     DIRECT_WRITES,
                     "true",

@@ -37,6 +37,7 @@ final class SettingsReader {
                 CpuSetting.read(values),
                 folder(SettingCatalogue.DATA_DIR),
                 eraseAfter(),
+                duration(SettingCatalogue.TIER_DELETION_DELAY, Duration.ZERO, Duration.ofDays(7)),
                 values.choice(SettingCatalogue.DIRECT_WRITES, new Boolean[] {true, false}),
                 transactionMaxTimeoutMillis());
         QuorumSettings quorum = new QuorumSettings(

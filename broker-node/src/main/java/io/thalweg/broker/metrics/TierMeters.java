@@ -44,7 +44,11 @@ public final class TierMeters {
         counter("thalweg.tier.damaged.reads", "Reads that found a missing or corrupt object", reads::damagedReads);
     }
 
-    public void sweeps(LongSupplier failures) {
+    public void sweeps(LongSupplier failures, LongSupplier damagedPartitions) {
+        gauge(
+                "thalweg.tier.damaged.partitions",
+                "Led partitions in which the scan has found a missing object",
+                damagedPartitions::getAsLong);
         counter("thalweg.tier.sweep.failures", "Failed attempts to delete unreferenced objects", failures);
     }
 

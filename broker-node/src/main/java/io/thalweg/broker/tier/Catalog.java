@@ -23,13 +23,13 @@ import org.jspecify.annotations.Nullable;
 public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
 
     private static final String PREFIX = "catalogs/";
-    private static final Pattern KEY = Pattern.compile(PREFIX + "[^/]+/(\\d{20})-\\d+");
+    private static final Pattern KEY = Pattern.compile(PREFIX + "[^/]+/(\\d{20})-(\\d{1,18})");
     private static final int FORMAT = 2;
     private static final int HEADER_BYTES = 2 * Integer.BYTES + 3 * Long.BYTES;
     private static final int PAGE_KEYS = 1_000;
 
     /** An operator creates this object to restore the records although the registry's object is lost. */
-    private static final String WITHOUT_SCHEMAS = "without-schemas";
+    static final String WITHOUT_SCHEMAS = "without-schemas";
 
     /** The ids of the tiers that have a catalog at this location. */
     public static List<String> tierIds(TierStore store) {
@@ -48,15 +48,22 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
     /** Returns null if the tier has no catalog. Blocks, and throws {@link TierFailure}. */
     public static @Nullable Catalog newest(TierStore store, String tierId) {
         List<String> keys = keys(store, tierId);
-        return newest(store, tierId, keys, !keys.contains(prefix(tierId) + WITHOUT_SCHEMAS));
+        List<String> catalogs = among(keys);
+        return catalogs.isEmpty()
+                ? null
+                : read(
+                        store,
+                        tierId,
+                        catalogs.get(catalogs.size() - 1),
+                        !keys.contains(prefix(tierId) + WITHOUT_SCHEMAS));
     }
 
-    static @Nullable Catalog newest(TierStore store, String tierId, List<String> listed, boolean withSchemas) {
-        List<String> keys = listed.stream().filter(KEY.asMatchPredicate()).toList();
-        if (keys.isEmpty()) {
-            return null;
-        }
-        String key = keys.get(keys.size() - 1);
+    /** The keys of complete catalogs. */
+    static List<String> among(List<String> keys) {
+        return keys.stream().filter(KEY.asMatchPredicate()).toList();
+    }
+
+    static Catalog read(TierStore store, String tierId, String key, boolean withSchemas) {
         byte[] content = store.get(key);
         ByteBuffer bytes = ByteBuffer.wrap(content);
         if (content.length < HEADER_BYTES || bytes.getInt() != checksum(content)) {
@@ -98,8 +105,8 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
         }
     }
 
-    /** The keys of a tier's catalogs, oldest first, and then of their registries. Includes the drafts of a crash. */
-    static List<String> keys(TierStore store, String tierId) {
+    /** The keys of a tier's catalogs, oldest first, and then of the objects beside them. Includes drafts. */
+    public static List<String> keys(TierStore store, String tierId) {
         return list(store, prefix(tierId));
     }
 
@@ -107,6 +114,11 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
     static long indexOf(String key) {
         Matcher parts = KEY.matcher(key);
         return parts.matches() ? Long.parseLong(parts.group(1)) : -1;
+    }
+
+    /** Returns the time in the key of a complete catalog. */
+    static long millisOf(String key) {
+        return Long.parseLong(key.substring(key.lastIndexOf('-') + 1));
     }
 
     private static List<String> list(TierStore store, String prefix) {

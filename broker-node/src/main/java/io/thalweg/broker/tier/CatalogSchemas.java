@@ -57,6 +57,10 @@ final class CatalogSchemas implements TierStore.Body {
         return keys.stream().filter(key -> revisionOf(key) < used).toList();
     }
 
+    static boolean isNewer(String key, long index) {
+        return KEY.matcher(key).matches() && revisionOf(key) > index;
+    }
+
     private static long revisionOf(String key) {
         Matcher parts = KEY.matcher(key);
         return parts.matches() ? Long.parseLong(parts.group(1)) : Long.MAX_VALUE;

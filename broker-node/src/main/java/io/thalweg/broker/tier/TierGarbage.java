@@ -5,6 +5,7 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -22,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A commit adds only objects of its own version, and uids are never reused, so garbage stays garbage in all later
  * images. Any broker may therefore delete it, however stale its image or its listing is. Keys of another form are left
  * alone. Each method handles one page of a listing, blocks, and throws {@link TierFailure}.
+ *
+ * <p>An object is deleted only if it is also garbage in the <i>kept</i> image, that of the oldest catalog. That image
+ * comes from the bucket, so it can spare an object but never condemn one.
  */
 public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRules) {
 
@@ -35,22 +39,28 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
      *
      * @param afterKey where to continue; null at the end
      * @param maxVersion the highest version among the examined objects
+     * @param deferred whether the kept root has spared garbage that a later {@link #sweepExpired} may not find
+     * @param undecided whether objects were spared because a directory of the root could not be read
+     * @param listed the keys of the page
      */
-    public record Progress(@Nullable String afterKey, long maxVersion) {}
+    public record Progress(
+            @Nullable String afterKey, long maxVersion, boolean deferred, boolean undecided, List<String> listed) {}
 
-    /** Deletes the garbage below the root's first segment. Reads no object. */
-    public Progress sweepExpired(PartitionUid uid, TierRoot root, String afterKey) {
-        return sweepBelow(root.startOffset(), uid, root, afterKey, EXPIRED_PAGE_KEYS);
+    /** Deletes the garbage below the first segments of both roots. Reads no object. */
+    public Progress sweepExpired(PartitionUid uid, TierRoot root, TierRoot kept, String afterKey) {
+        return sweepBelow(
+                Math.min(root.startOffset(), kept.startOffset()), uid, root, kept, afterKey, EXPIRED_PAGE_KEYS);
     }
 
-    /** Deletes all garbage of a partition. A directory that cannot be read ends the sweep. */
-    public Progress sweep(PartitionUid uid, TierRoot root, String afterKey) {
-        return sweepBelow(Long.MAX_VALUE, uid, root, afterKey, PAGE_KEYS);
+    /** Deletes all garbage of a partition, but nothing in the range of a lost directory. */
+    public Progress sweep(PartitionUid uid, TierRoot root, TierRoot kept, String afterKey) {
+        return sweepBelow(Long.MAX_VALUE, uid, root, kept, afterKey, PAGE_KEYS);
     }
 
     /** Deletes the objects of deleted partitions, and returns where to continue, or null at the end. */
-    public @Nullable String sweepDeleted(ClusterImage image, String afterKey) {
+    public @Nullable String sweepDeleted(ClusterImage image, ClusterImage kept, String afterKey) {
         List<String> page = store.list(keys.prefix(), afterKey, PAGE_KEYS);
+        List<String> garbage = new ArrayList<>();
         String next = afterKey;
         for (String key : page) {
             TierKeys.SegmentName name = keys.parse(key);
@@ -58,50 +68,84 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
             if (name == null) {
                 continue;
             }
-            if (name.uid().value() < image.counters().nextPartitionUid() && image.partition(name.uid()) == null) {
-                store.delete(key);
+            if (isDeleted(name.uid(), image) && isDeleted(name.uid(), kept)) {
+                garbage.add(key);
             } else {
                 // Letters sort after digits, so this skips the other segments of a live partition.
                 next = keys.partition(name.uid()) + "z";
             }
         }
+        store.deleteAll(garbage);
         return page.size() < PAGE_KEYS ? null : next;
     }
 
-    private Progress sweepBelow(long endOffset, PartitionUid uid, TierRoot root, String afterKey, int limit) {
-        TierLog log = new TierLog(root, new CachedDirectories(new SegmentReader(store, keys, uid), new HashMap<>()));
+    private static boolean isDeleted(PartitionUid uid, ClusterImage image) {
+        return uid.value() < image.counters().nextPartitionUid() && image.partition(uid) == null;
+    }
+
+    private Progress sweepBelow(
+            long endOffset, PartitionUid uid, TierRoot root, TierRoot kept, String afterKey, int limit) {
+        var parts = new CachedDirectories(new SegmentReader(store, keys, uid), new HashMap<>(), new HashMap<>());
+        var keptParts = new CachedDirectories(parts.parts(), parts.cache(), new HashMap<>());
         List<String> page = store.list(keys.partition(uid), afterKey, limit);
+        String next = page.size() < limit ? null : page.get(page.size() - 1);
+        List<String> garbage = new ArrayList<>();
         long maxVersion = 0;
+        boolean deferred = false;
         for (String key : page) {
             TierKeys.SegmentName name = keys.parse(key);
             if (name == null || !name.uid().equals(uid)) {
                 continue;
             }
             if (name.baseOffset() >= endOffset) {
-                return new Progress(null, maxVersion);
+                next = null;
+                break;
             }
             maxVersion = Math.max(maxVersion, name.version());
-            boolean decided =
-                    name.version() <= root.version() || brokenRules.contains(TierRule.SWEEP_SPARES_NEWER_VERSIONS);
-            if (decided && !isReferenced(log, key, name)) {
-                store.delete(key);
+            if (!isGarbage(new TierLog(root, parts), key, name)) {
+                continue;
+            }
+            if (isGarbage(new TierLog(kept, keptParts), key, name)) {
+                garbage.add(key);
+            } else {
+                deferred |= name.baseOffset() < kept.startOffset() || name.baseOffset() >= root.startOffset();
             }
         }
-        return new Progress(page.size() < limit ? null : page.get(page.size() - 1), maxVersion);
+        store.deleteAll(garbage);
+        return new Progress(next, maxVersion, deferred, !parts.lost().isEmpty(), page);
     }
 
-    private boolean isReferenced(TierLog log, String key, TierKeys.SegmentName name) {
-        return name.baseOffset() >= log.root().startOffset()
-                && name.baseOffset() < log.root().endOffset()
-                && key.equals(keys.segment(name.uid(), log.segmentAt(name.baseOffset())));
+    private boolean isGarbage(TierLog log, String key, TierKeys.SegmentName name) {
+        TierRoot root = log.root();
+        if (name.version() > root.version() && !brokenRules.contains(TierRule.SWEEP_SPARES_NEWER_VERSIONS)) {
+            return false;
+        }
+        try {
+            return name.baseOffset() < root.startOffset()
+                    || name.baseOffset() >= root.endOffset()
+                    || !key.equals(keys.segment(name.uid(), log.segmentAt(name.baseOffset())));
+        } catch (DamagedSegment unknown) {
+            return false;
+        }
     }
 
     /** Reads each directory once for a page of keys. */
-    private record CachedDirectories(TierParts parts, Map<TierSegment, TierDirectory> cache) implements TierParts {
+    private record CachedDirectories(
+            TierParts parts, Map<TierSegment, TierDirectory> cache, Map<TierSegment, DamagedSegment> lost)
+            implements TierParts {
 
         @Override
         public TierDirectory directory(TierSegment segment) {
-            return cache.computeIfAbsent(segment, parts::directory);
+            DamagedSegment known = lost.get(segment);
+            if (known != null) {
+                throw known;
+            }
+            try {
+                return cache.computeIfAbsent(segment, parts::directory);
+            } catch (DamagedSegment damage) {
+                lost.put(segment, damage);
+                throw damage;
+            }
         }
 
         @Override

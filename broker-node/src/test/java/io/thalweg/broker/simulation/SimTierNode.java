@@ -15,6 +15,7 @@ import io.thalweg.broker.runtime.tier.TierPass;
 import io.thalweg.broker.runtime.tier.TierPorts;
 import io.thalweg.broker.runtime.tier.TierSweeper;
 import io.thalweg.broker.runtime.tier.UploadFigures;
+import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.CatalogWriter;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
@@ -60,7 +61,7 @@ final class SimTierNode {
                 broker.id(),
                 tiering.bucket().connect(false),
                 this::execute,
-                TierPlan.PASS_MILLIS,
+                plan.settings(),
                 this::requestCommit,
                 plan.brokenRules());
         var ports = new TierPorts(
@@ -68,9 +69,10 @@ final class SimTierNode {
                 this::execute,
                 (command, served, timeout) -> propose(command),
                 () -> clock.between(0, Long.MAX_VALUE - 1),
-                sweeper::request);
+                sweeper::request,
+                () -> true);
         this.pass = new TierPass(broker.id(), plan.settings(), ports, plan.brokenRules());
-        this.catalog = new CatalogWriter(store);
+        this.catalog = new CatalogWriter(store, plan.settings().undoMillis());
         this.reader = new SimTierReader(simulation, tiering, this::execute);
     }
 
@@ -113,6 +115,7 @@ final class SimTierNode {
             }
         }
         pruneMarkers();
+        pass.requestRepairs(sweeper.damage());
         pass.run(image, leaders, tiering.time());
         sweeper.run(image, tiering.time().monotonicMillis());
         // A deposed metadata leader may still write catalogs, so every broker does.
@@ -159,10 +162,13 @@ final class SimTierNode {
     private void writeCatalog(ClusterImage image) {
         writingCatalog = false;
         try {
-            catalog.write(image, tiering.time().earliestMillis());
+            List<String> listed = Catalog.keys(tiering.bucket().connect(false), SimTiering.KEYS.tierId());
+            long now = tiering.time().monotonicMillis();
+            catalog.write(image, listed, now);
             simulation
                     .metadata()
                     .propose(broker, new TierChange.CommitCatalog(image.index()).command(), reply -> {}, () -> {});
+            catalog.prune(listed, now, now);
         } catch (TierFailure failure) {
             clock.note("broker %s writes no catalog: %s", broker.id(), failure.getMessage());
         }

@@ -28,7 +28,12 @@ record TierPlan(
     static TierPlan draw(SimClock clock, Set<TierRule> brokenRules) {
         var sizes = new SegmentSizes(100 + clock.pick(300), 400 + clock.pick(800), 2 + clock.pick(3));
         return new TierPlan(
-                new TierSettings(sizes, 200, PASS_MILLIS, clock.chance(0.4) ? Duration.ofMillis(400) : null),
+                new TierSettings(
+                        sizes,
+                        200,
+                        PASS_MILLIS,
+                        clock.chance(0.4) ? Duration.ofMillis(400) : null,
+                        Duration.ofMillis(sizes.pageEntries() == 2 ? 200 : 0)),
                 clock.chance(0.1),
                 clock.chance(0.5) ? 0.01 : 0.08,
                 clock.chance(0.3) ? clock.between(1_000, 2_000) : -1,

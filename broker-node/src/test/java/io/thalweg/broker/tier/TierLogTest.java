@@ -76,7 +76,7 @@ final class TierLogTest {
                 .allMatch(segment -> segment.layout().directoryBytes() < 40_000);
 
         large.root = new TierExpiry(large.root, 36, RetentionLimits.bySize(Long.MAX_VALUE), 0).expire(large.reader);
-        assertThat(requests(large, () -> large.garbage.sweepExpired(TieredLog.UID, large.root, "")))
+        assertThat(requests(large, () -> large.garbage.sweepExpired(TieredLog.UID, large.root, large.root, "")))
                 .as("one listing and three deletions")
                 .isEqualTo(4);
     }
@@ -152,7 +152,7 @@ final class TierLogTest {
         tier.bucket.delete(tier.keyAt(30));
         tier.bucket.delete(tier.keyAt(40));
 
-        assertThatThrownBy(() -> tier.sweep(tier.root)).hasMessageContainingAll("is missing", "to offset 48");
+        tier.sweep(tier.root);
         assertThat(tier.bucket.objects()).hasSize(8);
 
         tier.root = new TierExpiry(tier.root, 48, RetentionLimits.bySize(Long.MAX_VALUE), 0).expire(tier.reader);

@@ -90,7 +90,7 @@ final class TieredLog {
     void sweep(TierRoot by) {
         String afterKey = "";
         while (afterKey != null) {
-            afterKey = garbage.sweep(UID, by, afterKey).afterKey();
+            afterKey = garbage.sweep(UID, by, by, afterKey).afterKey();
         }
     }
 

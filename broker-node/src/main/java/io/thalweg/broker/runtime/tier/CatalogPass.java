@@ -1,7 +1,9 @@
 package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.runtime.link.MetadataLink;
+import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.CatalogWriter;
+import io.thalweg.broker.tier.OwnerMarks;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.command.TierChange;
@@ -10,6 +12,8 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Tiering;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -33,13 +37,18 @@ public final class CatalogPass {
     private final MetadataLink metadata;
     private final LongSupplier monotonicMillis;
     private final long intervalMillis;
-    private CatalogWriter writer;
+
+    private final TierOwnership ownership;
+    private final AtomicLong pruneFailures = new AtomicLong();
+    private final CatalogWriter writer;
     private long proposedIndex = -1;
     private long committedIndex = -1;
     private long committedMillis;
     private volatile boolean committedLast;
     private long nextMillis = Long.MIN_VALUE;
     private volatile long dueSinceMillis = NOT_DUE;
+    private volatile String error = "";
+    private volatile String pruneError = "";
 
     public CatalogPass(
             BrokerId self,
@@ -49,7 +58,8 @@ public final class CatalogPass {
             LongSupplier monotonicMillis) {
         this.self = self;
         this.store = store;
-        this.writer = new CatalogWriter(store);
+        this.ownership = new TierOwnership(metadata);
+        this.writer = new CatalogWriter(store, settings.undoMillis());
         this.metadata = metadata;
         this.monotonicMillis = monotonicMillis;
         Duration eraseAfter = settings.eraseAfter();
@@ -59,38 +69,107 @@ public final class CatalogPass {
                 eraseAfter == null ? Long.MAX_VALUE : eraseAfter.toMillis() / 8);
     }
 
-    public void run(ClusterImage image, long wallMillis) {
+    /** @param earliestMillis the earliest that the wall clock time can be */
+    public void run(ClusterImage image, long wallMillis, long earliestMillis) {
+        ownership.observe(image);
         Tiering tiering = image.tiering();
         if (tiering == null) {
             return;
         }
         long now = monotonicMillis.getAsLong();
+        boolean ownCommit = tiering.catalogIndex() != committedIndex && tiering.catalogIndex() == proposedIndex;
         observeCommit(tiering.catalogIndex(), now);
         if (!isWriter(image, now)) {
             dueSinceMillis = NOT_DUE;
+            pruneError = "";
             return;
         }
-        if (now < nextMillis) {
-            return;
-        }
-        nextMillis = now + intervalMillis;
-        dueSinceMillis = Math.min(dueSinceMillis, now);
+        writer.observe(image);
         try {
-            writer.write(image, wallMillis);
+            if (ownCommit) {
+                new OwnerMarks(store, image, List.of()).writeHeartbeat();
+            }
+            if (now >= nextMillis) {
+                nextMillis = now + intervalMillis;
+                dueSinceMillis = Math.min(dueSinceMillis, now);
+                write(new OwnerMarks(store, image, list(tiering)), wallMillis, earliestMillis);
+            }
         } catch (TierFailure e) {
+            error = String.valueOf(e.getMessage());
             LOG.warn(
                     "Cannot write the tier's catalog, so deletions wait and a restore would lack recent uploads: {}",
-                    e.getMessage());
-            return;
+                    error);
         } catch (RuntimeException e) {
             // An unexpected response of the bucket must not stop the broker.
             LOG.error("Cannot write the tier's catalog", e);
-            return;
+        }
+    }
+
+    private List<String> list(Tiering tiering) {
+        try {
+            return Catalog.keys(store, tiering.id().toString());
+        } catch (TierFailure e) {
+            ownership.listingFailed();
+            throw e;
+        }
+    }
+
+    private void write(OwnerMarks marks, long wallMillis, long earliestMillis) {
+        if (ownership.check(marks)) {
+            writer.write(marks.image(), marks.listed(), wallMillis);
+            proposedIndex = marks.image().index();
+            // If this proposal is lost, the next one covers it.
+            metadata.propose(new TierChange.CommitCatalog(proposedIndex).command());
+            prune(marks, earliestMillis);
         }
         dueSinceMillis = NOT_DUE;
-        proposedIndex = image.index();
-        // If this proposal is lost, the next one covers it.
-        metadata.propose(new TierChange.CommitCatalog(image.index()).command());
+        error = "";
+    }
+
+    private void prune(OwnerMarks marks, long earliestMillis) {
+        String problem = "";
+        try {
+            marks.deleteOldHeartbeats();
+            if (marks.disputes().isEmpty()) {
+                writer.prune(marks.listed(), earliestMillis, monotonicMillis.getAsLong());
+            } else {
+                problem = "Another cluster has a copy of this cluster's disks, and either may be the original. Stop the"
+                        + " copy. If this cluster is the original, then delete " + String.join(", ", marks.disputes());
+            }
+        } catch (TierFailure e) {
+            problem = String.valueOf(e.getMessage());
+        }
+        if (!problem.isEmpty()) {
+            pruneFailures.incrementAndGet();
+            if (pruneError.isEmpty()) {
+                LOG.warn("Deleted records stay in the bucket. {}", problem);
+            }
+        }
+        pruneError = problem;
+    }
+
+    /** Whether this broker may upload and release records. For any thread. */
+    public boolean ownsTier() {
+        return ownership.isOwner();
+    }
+
+    /** Counts the uploads as failing while they wait for an overdue catalog. For any thread. */
+    public UploadFigures explain(UploadFigures uploads) {
+        long overdue = overdueMillis();
+        String cause = error;
+        return ownsTier() || overdue == 0
+                ? uploads
+                : new UploadFigures(
+                        uploads.backlogBytes(), overdue, cause.isEmpty() ? "The bucket has not responded." : cause);
+    }
+
+    /** Why old catalogs, and therefore their segments, are not deleted; empty if they are. For any thread. */
+    public String pruneError() {
+        return pruneError;
+    }
+
+    public long pruneFailures() {
+        return pruneFailures.get();
     }
 
     /** How long a due catalog has not been written, or 0. For any thread. */
@@ -111,7 +190,7 @@ public final class CatalogPass {
         committedLast = index == proposedIndex;
         if (!committedLast || now - committedMillis > GRACE_INTERVALS * intervalMillis) {
             // The newest catalog may be another broker's, with a change that has since been undone.
-            writer = new CatalogWriter(store);
+            writer.rewrite();
         }
         committedIndex = index;
         committedMillis = now;

@@ -23,8 +23,7 @@ final class DeletedTopicSweep {
     /** Returns whether work is left. */
     boolean run(SweepStep step, boolean standsIn) {
         ClusterImage safe = step.safe();
-        long deleted =
-                safe.counters().nextPartitionUid() - 1L - safe.partitions().size();
+        long deleted = Math.min(countDeleted(safe), countDeleted(step.kept()));
         if (deleted != deletedPartitions) {
             deletedPartitions = deleted;
             timer.trigger();
@@ -39,8 +38,12 @@ final class DeletedTopicSweep {
             afterKey = "";
         }
         if (afterKey != null) {
-            afterKey = step.garbage().sweepDeleted(safe, afterKey);
+            afterKey = step.garbage().sweepDeleted(safe, step.kept(), afterKey);
         }
         return afterKey != null;
+    }
+
+    private static long countDeleted(ClusterImage image) {
+        return image.counters().nextPartitionUid() - 1L - image.partitions().size();
     }
 }

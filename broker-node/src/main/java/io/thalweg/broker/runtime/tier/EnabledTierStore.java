@@ -18,6 +18,9 @@ public final class EnabledTierStore implements TierStore {
     private final Function<TierLocation, TierStore> open;
     private @Nullable TierStore opened;
 
+    /** An object beside the catalogs, which is cheaper to find again than a listing of a whole day's catalogs. */
+    private volatile String witness = "";
+
     /** Creates the store; {@code open} must do no I/O. */
     public EnabledTierStore(Supplier<ClusterImage> image, Function<TierLocation, TierStore> open) {
         this.image = image;
@@ -47,15 +50,26 @@ public final class EnabledTierStore implements TierStore {
         Tiering tiering = image.get().tiering();
         if (tiering == null
                 || tiering.catalogIndex() == 0
-                || tiering.location().place().startsWith("s3://")) {
+                || tiering.location().place().startsWith("s3://")
+                || exists(witness)) {
             return;
         }
         String catalogs = Catalog.prefix(tiering.id().toString());
-        if (store().list(catalogs, "", 1).isEmpty()) {
+        List<String> listed = store().list(catalogs, "", 1);
+        if (listed.isEmpty()) {
             throw new TierFailure(
                     TierFailure.Kind.UNAVAILABLE,
                     tiering.location() + " has no catalog of this cluster. Mount the shared directory on this broker."
                             + " If its contents are lost, create the empty file " + catalogs + "mounted in it.");
+        }
+        witness = listed.get(0);
+    }
+
+    private boolean exists(String key) {
+        try {
+            return !key.isEmpty() && store().get(key, 0, 1).length > 0;
+        } catch (TierFailure e) {
+            return false;
         }
     }
 

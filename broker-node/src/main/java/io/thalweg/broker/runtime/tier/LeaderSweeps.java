@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
@@ -25,10 +26,17 @@ final class LeaderSweeps {
     /** The partition that has waited longest comes first. */
     private final Map<PartitionUid, PartitionSweep> sweeps = new LinkedHashMap<>();
 
+    private volatile Map<PartitionUid, DamagedSegment> damage = Map.of();
+
     LeaderSweeps(BrokerId self, long passMillis, Consumer<PartitionUid> requestCommit) {
         this.self = self;
         this.passMillis = passMillis;
         this.requestCommit = requestCommit;
+    }
+
+    /** For any thread. */
+    Map<PartitionUid, DamagedSegment> damage() {
+        return damage;
     }
 
     void request(PartitionUid uid) {
@@ -38,6 +46,10 @@ final class LeaderSweeps {
     /** Returns whether work may be left. A partition whose sweep fails goes last, so it cannot block the others. */
     boolean run(SweepStep step) {
         refresh(step);
+        Map<PartitionUid, DamagedSegment> found = new LinkedHashMap<>();
+        sweeps.forEach((uid, sweep) ->
+                found.computeIfAbsent(uid, unused -> sweep.scan().damage()));
+        damage = found;
         int expiredPages = 0;
         int otherPages = 0;
         for (PartitionUid uid : List.copyOf(sweeps.keySet())) {
@@ -73,7 +85,7 @@ final class LeaderSweeps {
             if (partition != null && partition.leaderEpoch().equals(led.leaderEpoch())) {
                 boolean uploads = step.safe()
                         .uploadsToTier(Objects.requireNonNull(step.safe().topic(led.topic())));
-                sweeps.put(led.uid(), new PartitionSweep(partition, uploads, passMillis, step.nowMillis()));
+                sweeps.put(led.uid(), new PartitionSweep(partition, uploads, passMillis, step));
             }
         }
         for (PartitionUid uid : List.copyOf(requests)) {

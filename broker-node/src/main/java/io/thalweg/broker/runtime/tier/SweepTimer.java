@@ -23,6 +23,10 @@ final class SweepTimer {
         delayPasses = FIRST_REPEAT_PASSES;
     }
 
+    void repeatSoon(long nowMillis) {
+        dueMillis = Math.min(dueMillis, nowMillis + FIRST_REPEAT_PASSES * passMillis);
+    }
+
     /** Returns whether a listing is due, and if so schedules the next one. */
     boolean take(long nowMillis) {
         if (nowMillis < dueMillis) {

@@ -36,7 +36,7 @@ public record TierHealth(UploadFigures uploads, String damage, String sweepError
                     uploads.lastError()));
         }
         if (!damage.isEmpty()) {
-            warnings.add("a read has found a missing or corrupt object: " + damage);
+            warnings.add("the bucket has a missing or corrupt object: " + damage);
         }
         if (!sweepError.isEmpty()) {
             warnings.add("deleted records stay in the bucket: " + sweepError);

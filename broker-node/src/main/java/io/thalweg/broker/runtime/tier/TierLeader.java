@@ -6,6 +6,7 @@ import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.ExpirySchedule;
 import io.thalweg.broker.tier.TierExpiry;
+import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.TierProposal;
@@ -37,6 +38,8 @@ final class TierLeader {
     private long tierEnd;
     private long localStart;
     private boolean repairing;
+    private @Nullable DamagedSegment scanned;
+    private boolean scannedIsNew;
     private long nextRepairMillis = Long.MIN_VALUE;
 
     /** The records below this offset have expired by the topic's retention, as found in the local log. */
@@ -79,6 +82,12 @@ final class TierLeader {
 
     long backlogBytes() {
         return uploads ? backlog.bytes() : 0;
+    }
+
+    /** Takes the finding of the {@link DamageScan}. Each finding causes at most one repair. */
+    void onScan(@Nullable DamagedSegment damage) {
+        scannedIsNew |= !Objects.equals(damage, scanned);
+        scanned = damage;
     }
 
     /** As {@link TierPass#mayExpire}. */
@@ -139,6 +148,9 @@ final class TierLeader {
         TierRoot root = partition.tier();
         LogicalLog log = led.log();
         long now = time.monotonicMillis();
+        long storedStart = log.layout().storedStart();
+        boolean gap = !root.isEmpty() && storedStart > root.endOffset();
+        tailExpiredTo = gap ? Math.max(tailExpiredTo, storedStart) : tailExpiredTo;
         checkExpiredTail(root, log, topic.config(), time);
         long logStart = logStart(partition, log.layout());
         change.pollProposal(root, image.index(), now);
@@ -154,7 +166,7 @@ final class TierLeader {
                 && !log.layout().hasWithheld()
                 && (!UploadBacklog.expiresLocally(topic.config()) || led.diskPressure());
         if (uploads || !root.isEmpty()) {
-            backlog.measure(log, Math.max(logStart, tierEnd));
+            backlog.measure(log, Math.max(logStart, gap ? storedStart : tierEnd));
         }
         if (!change.isReady(now)) {
             return null;
@@ -166,7 +178,7 @@ final class TierLeader {
                     new TierProposal(partition.uid(), partition.leaderEpoch(), next, expired ? logStart : 0), now);
             return null;
         }
-        DueJob due = uploads ? dueUpload(keys, partition, led, topic.config(), time) : null;
+        DueJob due = uploads && !gap ? dueUpload(keys, partition, led, topic.config(), time) : null;
         // Uploads and expiries alternate, so that one that keeps failing cannot block the other.
         if (!root.isEmpty() && (due == null || lastExpiry == null)) {
             RetentionLimits limits =
@@ -174,20 +186,32 @@ final class TierLeader {
             DueJob expiry = dueExpiry(keys, partition, new TierExpiry(root, logStart, limits, backlog.bytes()), now);
             due = expiry == null ? due : expiry;
         }
-        if (due == null) {
+        if (due == null && gap) {
+            throw unexplainedGap(storedStart);
+        } else if (due == null) {
             change.idle();
         }
         return due;
     }
 
     /**
-     * The log start to commit with the next root. The stored start counts unless segments reach up to it. It can be
-     * above the tier end if this replica applied a retention that the uploading leader had not seen.
+     * The log start to commit with the next root. The stored start counts only once no segment is needed. It can be
+     * above the tier end if this replica applied a retention that the uploading leader had not seen, but also if the
+     * voters were rolled back.
      */
     private long logStart(Partition partition, LogLayout layout) {
         TierRoot root = partition.tier();
-        boolean continues = !root.isEmpty() && layout.storedStart() <= root.endOffset();
-        return Math.max(Math.max(partition.trimmedTo(), expiredTo), continues ? layout.trimmedTo() : layout.earliest());
+        long deletedTo = Math.max(Math.max(partition.trimmedTo(), expiredTo), layout.trimmedTo());
+        return !root.isEmpty() && deletedTo < root.endOffset() ? deletedTo : Math.max(deletedTo, layout.earliest());
+    }
+
+    private TierFailure unexplainedGap(long storedStart) {
+        return new TierFailure(
+                TierFailure.Kind.UNAVAILABLE,
+                "The tier ends at offset " + tierEnd + ", and the disk starts at " + storedStart
+                        + ", which the retention does not explain. Were the voters rolled back? Save the tier's records"
+                        + " with `thalweg backup restore --prefix`. Then trim the partition to offset " + storedStart
+                        + ", which deletes them and resumes the uploads.");
     }
 
     private @Nullable DueJob dueUpload(
@@ -229,6 +253,7 @@ final class TierLeader {
             // Other partitions may have started repairs in this pass.
             if (jobs.mayRepair()) {
                 repairing = true;
+                scannedIsNew = false;
                 lastExpiry = null;
                 change.start(
                         jobs.repair(keys, partition, led.log(), release.beginRepair(partition.tier(), logStart, led)),
@@ -240,6 +265,9 @@ final class TierLeader {
     }
 
     private @Nullable DamagedSegment damageOfLocalRecords() {
+        if (scannedIsNew && scanned != null && scanned.nextOffset() > localStart) {
+            return scanned;
+        }
         DamagedSegment ofChange = change.damage();
         return ofChange != null && ofChange.nextOffset() > localStart ? ofChange : release.damage();
     }

@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.link.Proposed;
+import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.Command;
@@ -57,6 +58,7 @@ public final class TierPass {
     private final Map<PartitionId, TierLeader> leaders = new LinkedHashMap<>();
     private final Set<PartitionUid> commitRequests = ConcurrentHashMap.newKeySet();
     private volatile UploadFigures figures = UploadFigures.NONE;
+    private volatile Map<PartitionUid, DamagedSegment> listedDamage = Map.of();
 
     /** Creates the pass; {@code brokenRules} is empty in production. */
     public TierPass(BrokerId self, TierSettings settings, TierPorts ports, Set<TierRule> brokenRules) {
@@ -89,6 +91,7 @@ public final class TierPass {
             if (requested.contains(partition.uid())) {
                 leader.change().abandon();
             }
+            leader.onScan(listedDamage.get(partition.uid()));
             try {
                 due.addAll(leader.step(image, keys, partition, led, time));
             } catch (RuntimeException failure) {
@@ -97,7 +100,7 @@ public final class TierPass {
         }
         due.sort(ORDER);
         for (DueJob job : due) {
-            if (jobs.hasCapacity(now)) {
+            if (ports.owned().getAsBoolean() && jobs.hasCapacity(now)) {
                 job.start().run();
             }
         }
@@ -124,6 +127,11 @@ public final class TierPass {
     /** Raises a led partition's root version, so that an earlier leader's uploads become deletable. Thread-safe. */
     public void requestCommit(PartitionUid uid) {
         commitRequests.add(uid);
+    }
+
+    /** Uploads these segments again if their records are still on disk. Thread-safe. */
+    public void requestRepairs(Map<PartitionUid, DamagedSegment> damage) {
+        listedDamage = damage;
     }
 
     /** The figures of the last pass. Thread-safe. */

@@ -10,12 +10,14 @@ import org.jspecify.annotations.Nullable;
  * @param minSegmentBytes a smaller backlog stays on disk, however old it is
  * @param passMillis the interval of {@link TierPass#run}; all other delays are multiples of it
  * @param eraseAfter how long deleted records may stay in the bucket; null for no limit
+ * @param deletionDelay how long they should stay there, so that a deletion can be undone
  */
 public record TierSettings(
         SegmentSizes sizes,
         long minSegmentBytes,
         long passMillis,
-        @Nullable Duration eraseAfter) {
+        @Nullable Duration eraseAfter,
+        Duration deletionDelay) {
 
     /** System property that replaces the segment size, for tests. */
     public static final String SEGMENT_BYTES_PROPERTY = "thalweg.tier.segment.bytes";
@@ -30,14 +32,20 @@ public record TierSettings(
     private static final long DEFAULT_PASS_MILLIS = 500;
 
     /** The production settings, unless the system properties replace them. */
-    public static TierSettings defaults(@Nullable Duration eraseAfter) {
+    public static TierSettings defaults(@Nullable Duration eraseAfter, Duration deletionDelay) {
         int segmentBytes = Integer.getInteger(SEGMENT_BYTES_PROPERTY, SegmentSizes.DEFAULT.segmentBytes());
         int blockBytes = segmentBytes / BLOCKS_PER_SEGMENT;
         return new TierSettings(
                 new SegmentSizes(blockBytes, segmentBytes, SegmentSizes.DEFAULT.pageEntries()),
                 blockBytes,
                 Long.getLong(PASS_MILLIS_PROPERTY, DEFAULT_PASS_MILLIS),
-                eraseAfter);
+                eraseAfter,
+                deletionDelay);
+    }
+
+    /** An erasure needs half of its time for the rewrite, and up to a quarter for catalogs. */
+    public long undoMillis() {
+        return Math.min(deletionDelay.toMillis(), eraseAfter == null ? Long.MAX_VALUE : eraseAfter.toMillis() / 5);
     }
 
     /** The delay after consecutive failures: 1 s after the first, and at most 8 s, by default. */

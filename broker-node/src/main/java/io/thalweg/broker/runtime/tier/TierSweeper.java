@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.broker.tier.DamagedSegment;
+import io.thalweg.broker.tier.OldestCatalog;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierGarbage;
 import io.thalweg.broker.tier.TierKeys;
@@ -10,12 +12,14 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -25,7 +29,8 @@ import org.slf4j.LoggerFactory;
  * finds whatever a crash has left.
  *
  * <p>The sweeper holds an image until the committed catalog has reached its index, and only then deletes by it. So the
- * newest catalog is always restorable, and a deletion follows its cause within two catalog intervals.
+ * newest catalog is always restorable, and a deletion follows its cause within two catalog intervals, plus the time
+ * for which it can be undone.
  *
  * <p>{@link #run} is for one thread and never blocks; the other methods are thread-safe. At most two tasks run at once.
  */
@@ -39,7 +44,11 @@ public final class TierSweeper {
     /** The pause after a step that has failed or found nothing to do. */
     private static final int PAUSE_PASSES = 20;
 
+    /** How often the oldest catalog is read in the time for which a deletion can be undone. */
+    private static final int REFRESHES = 24;
+
     private final TierStore store;
+    private final @Nullable OldestCatalog oldest;
     private final Executor executor;
     private final long passMillis;
     private final Set<TierRule> brokenRules;
@@ -60,12 +69,13 @@ public final class TierSweeper {
             BrokerId self,
             TierStore store,
             Executor executor,
-            long passMillis,
+            TierSettings settings,
             Consumer<PartitionUid> requestCommit,
             Set<TierRule> brokenRules) {
         this.store = store;
         this.executor = executor;
-        this.passMillis = passMillis;
+        this.passMillis = settings.passMillis();
+        this.oldest = settings.undoMillis() == 0 ? null : new OldestCatalog(store, settings.undoMillis() / REFRESHES);
         this.brokenRules = brokenRules;
         this.leaderSweeps = new LeaderSweeps(self, passMillis, requestCommit);
         var deletedTopics = new DeletedTopicSweep(self, passMillis);
@@ -87,8 +97,10 @@ public final class TierSweeper {
         if (safe != null) {
             TierGarbage garbage =
                     new TierGarbage(store, new TierKeys(tiering.id().toString()), brokenRules);
-            SweepStep step = new SweepStep(garbage, safe, image, nowMillis);
-            lanes.forEach(lane -> advance(lane, step));
+            ClusterImage covered = safe;
+            Supplier<SweepStep> step = () -> new SweepStep(
+                    garbage, covered, oldest == null ? covered : oldest.image(image, nowMillis), image, nowMillis);
+            lanes.forEach(lane -> advance(lane, step, nowMillis));
         }
     }
 
@@ -102,6 +114,11 @@ public final class TierSweeper {
         if (!brokenRules.contains(TierRule.SWEEP_AFTER_FAILED_UPLOAD)) {
             leaderSweeps.request(uid);
         }
+    }
+
+    /** The last segment of each led partition that a listing has found to be missing. */
+    public Map<PartitionUid, DamagedSegment> damage() {
+        return leaderSweeps.damage();
     }
 
     /** The number of failed steps since the broker started. */
@@ -118,7 +135,7 @@ public final class TierSweeper {
                 .orElse("");
     }
 
-    private void advance(Lane lane, SweepStep step) {
+    private void advance(Lane lane, Supplier<SweepStep> step, long nowMillis) {
         CompletableFuture<Boolean> task = lane.task;
         if (task != null && task.isDone()) {
             lane.task = null;
@@ -127,10 +144,10 @@ public final class TierSweeper {
                 failed(failure, lane.error.isEmpty());
             }
             lane.error = failure == null ? "" : String.valueOf(failure.getMessage());
-            lane.resumeMillis = step.nowMillis() + (failure == null && task.join() ? 0 : PAUSE_PASSES * passMillis);
+            lane.resumeMillis = nowMillis + (failure == null && task.join() ? 0 : PAUSE_PASSES * passMillis);
         }
-        if (lane.task == null && step.nowMillis() >= lane.resumeMillis) {
-            lane.task = CompletableFuture.supplyAsync(() -> lane.work.test(step), executor);
+        if (lane.task == null && nowMillis >= lane.resumeMillis) {
+            lane.task = CompletableFuture.supplyAsync(() -> lane.work.test(step.get()), executor);
         }
     }
 

@@ -34,7 +34,11 @@ public final class DirectMetadata {
     }
 
     public DirectMetadata(UUID clusterId) {
-        image = ClusterImage.empty(clusterId);
+        this(ClusterImage.empty(clusterId));
+    }
+
+    public DirectMetadata(ClusterImage image) {
+        this.image = image;
     }
 
     public synchronized ClusterImage image() {

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.rpc.admin.LaggingMetadata;
 import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.CatalogWriter;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.SchemaChange;
@@ -19,7 +20,9 @@ import io.thalweg.metadata.model.schema.CompressedText;
 import io.thalweg.metadata.model.schema.SchemaConfig;
 import io.thalweg.metadata.model.schema.SchemaType;
 import io.thalweg.metadata.model.schema.StoredSchema;
+import java.time.Duration;
 import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -35,30 +38,38 @@ final class CatalogPassTest {
     private final MemoryTierStore store = new MemoryTierStore();
     private long now;
     private final CatalogPass first = pass(1);
+    private final CatalogPass second = pass(2);
 
     @BeforeEach
     void enable() {
+        run(first);
+        run(second);
         metadata.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
         metadata.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
         run(first);
     }
 
     @Test
-    void shouldCommitAnUnchangedClusterWithoutARequest() {
+    void shouldCommitAnUnchangedClusterWithOnlyAHeartbeat() {
         run(first);
+        run(first);
+        run(first);
+        List<String> before = catalogs();
         int requests = store.requests();
         long index = metadata.image().index();
 
         run(first);
 
         assertThat(committed()).isEqualTo(index);
-        assertThat(store.requests()).isEqualTo(requests);
+        assertThat(store.requests()).as("a PUT, a LIST and a DELETE").isEqualTo(requests + 3);
+        assertThat(before).containsAll(catalogs());
     }
 
     @Test
     void shouldCommitOnlyWhatIsStored() {
         long before = committed();
         createTopic("orders");
+        first.run(metadata.image(), now, now);
         store.setDown(true);
         run(first);
         run(first);
@@ -76,7 +87,6 @@ final class CatalogPassTest {
 
     @Test
     void shouldTakeOverFromAFencedBrokerThatKeepsWriting() {
-        CatalogPass second = pass(2);
         createTopic("stale");
         ClusterImage stale = metadata.image();
         run(second);
@@ -87,26 +97,27 @@ final class CatalogPassTest {
             createTopic(topic);
             run(second);
         }
-        assertThat(store.objects()).hasSize(2);
+        assertThat(catalogs()).hasSize(2);
 
-        first.run(stale, now);
+        first.run(stale, now, now);
 
         assertThat(newest().topics()).hasSize(4);
         assertThat(newest().index()).isEqualTo(committed());
     }
 
     @Test
-    void shouldPermitNoDeletionsInAClusterThatWasStartedFromASnapshot() {
+    void shouldRecognizeACopyOfAClusterThatWritesNoHeartbeats() {
         run(first);
+        store.objects().keySet().retainAll(catalogs());
         List<String> catalogs = List.copyOf(store.objects().keySet());
         var copy = new LaggingMetadata(2, FeatureLevel.TIERING);
         copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
         copy.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
-        var pass = new CatalogPass(new BrokerId(1), TierSettings.defaults(null), store, copy, () -> now);
+        var pass = new CatalogPass(new BrokerId(1), TierSettings.defaults(null, Duration.ZERO), store, copy, () -> now);
 
         for (int i = 0; i < 20; i++) {
             now += INTERVAL_MILLIS;
-            pass.run(copy.image(), now);
+            pass.run(copy.image(), now, now);
             copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
         }
 
@@ -117,12 +128,12 @@ final class CatalogPassTest {
 
         store.objects().lastEntry().getValue()[10] ^= 1;
         now += INTERVAL_MILLIS;
-        pass.run(copy.image(), now);
+        pass.run(copy.image(), now, now);
         assertThat(requireNonNull(copy.image().tiering()).catalogIndex()).isZero();
 
         store.objects().clear();
         now += INTERVAL_MILLIS;
-        pass.run(copy.image(), now);
+        pass.run(copy.image(), now, now);
         assertThat(requireNonNull(copy.image().tiering()).catalogIndex()).isPositive();
     }
 
@@ -157,14 +168,17 @@ final class CatalogPassTest {
             run(first);
         }
         assertThat(registries()).hasSize(2);
-        var latest = store.objects().lowerEntry(registries().get(0));
+        var latest = store.objects().floorEntry(Collections.max(catalogs()));
         store.delete(latest.getKey());
         assertThat(newest().schemas().versionCount()).isEqualTo(2);
         store.put(latest.getKey(), latest.getValue());
+        CatalogPass restarted = pass(1);
+        run(restarted);
+        run(restarted);
         int puts = store.requests(MemoryTierStore.Request.PUT);
 
         createTopic("orders");
-        run(pass(1));
+        run(restarted);
 
         assertThat(store.requests(MemoryTierStore.Request.PUT)).isEqualTo(puts + 1);
         assertThat(registries()).hasSize(1);
@@ -178,10 +192,13 @@ final class CatalogPassTest {
         ClusterImage stale = metadata.image();
         register("b");
         run(first);
-        var delayed = store.objects().lowerEntry(registries().get(0));
+        var delayed = store.objects().floorEntry(Collections.max(catalogs()));
         store.delete(delayed.getKey());
 
-        pass(1).run(stale, now);
+        var writer = new CatalogWriter(store, 0);
+        List<String> listed = Catalog.keys(store, TIER.toString());
+        writer.write(stale, listed, now);
+        writer.prune(listed, now, now);
         assertThat(newest()).isEqualTo(stale);
         store.put(delayed.getKey(), delayed.getValue());
 
@@ -211,6 +228,21 @@ final class CatalogPassTest {
         assertThat(newest().schemas().versionCount()).isOne();
     }
 
+    @Test
+    void shouldReplaceALostCatalogOfAnIdleCluster() {
+        run(first);
+        run(first);
+        store.deleteAll(catalogs());
+
+        run(first);
+
+        assertThat(newest().index()).isEqualTo(committed());
+    }
+
+    private List<String> catalogs() {
+        return store.list(Catalog.prefix(TIER.toString()) + "0", "", 10);
+    }
+
     private void register(String subject) {
         UUID hash = new UUID(1, subject.hashCode());
         var schema = new StoredSchema(SchemaType.AVRO, CompressedText.of(subject), List.of(), hash, hash, 0);
@@ -223,12 +255,13 @@ final class CatalogPassTest {
     }
 
     private CatalogPass pass(int broker) {
-        return new CatalogPass(new BrokerId(broker), TierSettings.defaults(null), store, metadata, () -> now);
+        return new CatalogPass(
+                new BrokerId(broker), TierSettings.defaults(null, Duration.ZERO), store, metadata, () -> now);
     }
 
     private void run(CatalogPass pass) {
         now += INTERVAL_MILLIS;
-        pass.run(metadata.image(), now);
+        pass.run(metadata.image(), now, now);
     }
 
     private void createTopic(String name) {

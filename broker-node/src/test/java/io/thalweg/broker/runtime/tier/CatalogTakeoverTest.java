@@ -14,6 +14,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TopicId;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -29,17 +30,20 @@ final class CatalogTakeoverTest {
     private long now = -1_000_000;
     private int running;
     private int cutOffUpTo;
+    private int catalogPuts;
     private final MemoryTierStore store = new MemoryTierStore() {
         @Override
         public void put(String key, Body body) {
             if (running <= cutOffUpTo) {
                 throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "no route to the bucket");
             }
+            catalogPuts += key.contains("owner-") ? 0 : 1;
             super.put(key, body);
         }
     };
     private final List<CatalogPass> passes = IntStream.rangeClosed(1, 3)
-            .mapToObj(id -> new CatalogPass(new BrokerId(id), TierSettings.defaults(null), store, metadata, () -> now))
+            .mapToObj(id -> new CatalogPass(
+                    new BrokerId(id), TierSettings.defaults(null, Duration.ZERO), store, metadata, () -> now))
             .toList();
 
     @BeforeEach
@@ -51,9 +55,7 @@ final class CatalogTakeoverTest {
 
     @Test
     void shouldStandInByRankUntilTheFirstBrokerWritesAgain() {
-        assertThat(store.requests(MemoryTierStore.Request.PUT))
-                .as("the catalog, and the record of its commit")
-                .isEqualTo(2);
+        assertThat(catalogPuts).as("the catalog, and the record of its commit").isEqualTo(2);
 
         cutOffUpTo = 1;
         assertCatalogedWithin(95, 2);
@@ -100,7 +102,7 @@ final class CatalogTakeoverTest {
             now += 1_000;
             for (int broker : brokers) {
                 running = broker;
-                passes.get(broker - 1).run(metadata.image(), 1);
+                passes.get(broker - 1).run(metadata.image(), 1, 1);
             }
         }
     }

@@ -202,7 +202,8 @@ final class TierDeletionTest {
     @Test
     void shouldSweepADeletedTopicOnAHigherBrokerOnlyWhileItStandsIn() {
         Node node = new Node(Map.of(), null);
-        var second = new TierSweeper(new BrokerId(2), node.broker.bucket, Runnable::run, 0, uid -> {}, Set.of());
+        var second = new TierSweeper(
+                new BrokerId(2), node.broker.bucket, Runnable::run, node.broker.settings, uid -> {}, Set.of());
         var metadata = node.broker.metadata;
         node.plant(1, 0, 1);
         metadata.apply(new Command.DeleteTopic(node.log.partition().id().topic()));
@@ -212,7 +213,7 @@ final class TierDeletionTest {
         assertThat(node.objectOffsets()).hasSize(1);
 
         second.standIn(true);
-        IntStream.range(2, 5).forEach(now -> second.run(metadata.image(), now));
+        IntStream.range(2, 5).forEach(now -> second.run(metadata.image(), now * DAY));
 
         assertThat(node.objectOffsets()).isEmpty();
     }
@@ -236,7 +237,7 @@ final class TierDeletionTest {
                     new BrokerId(1),
                     broker.bucket,
                     Runnable::run,
-                    TieredBroker.PASS_MILLIS,
+                    broker.settings,
                     broker.pass::requestCommit,
                     Set.of());
         }

@@ -17,6 +17,8 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.command.TrimProposal;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
@@ -42,6 +44,7 @@ import java.util.Random;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /** A {@link TierPass} with real metadata, and with logs, a bucket, an executor and a clock that the test controls. */
@@ -57,12 +60,14 @@ final class TieredBroker {
     private static final BrokerId SELF = new BrokerId(1);
     private static final TopicId TOPIC = new TopicId(new UUID(7, 7));
 
-    final MemoryTierStore bucket = new MemoryTierStore();
-    final DirectMetadata metadata = new DirectMetadata(new UUID(1, 1));
+    final MemoryTierStore bucket;
+    final DirectMetadata metadata;
     final List<PartitionUid> abandoned = new ArrayList<>();
     final List<Led> partitions = new ArrayList<>();
     final TierPass pass;
-    MetadataLink link = metadata.linkOf(1);
+    final TierSettings settings;
+    MetadataLink link;
+    BooleanSupplier owned = () -> true;
     boolean pressure;
     long nowMillis = 1_790_000_000_000L;
 
@@ -83,32 +88,62 @@ final class TieredBroker {
     }
 
     TieredBroker(int partitionCount, Map<String, String> topicSettings, @Nullable Duration eraseAfter) {
-        metadata.connect(1, (image, changes) -> {});
+        this(
+                partitionCount,
+                topicSettings,
+                settings(eraseAfter, Duration.ZERO),
+                new MemoryTierStore(),
+                ClusterImage.empty(new UUID(1, 1)),
+                1);
+    }
+
+    /** Starts a process with empty logs. The topic is created if the image has no tier. */
+    TieredBroker(
+            int partitionCount,
+            Map<String, String> topicSettings,
+            TierSettings settings,
+            MemoryTierStore bucket,
+            ClusterImage image,
+            long seed) {
+        this.settings = settings;
+        this.bucket = bucket;
+        metadata = new DirectMetadata(image);
+        link = metadata.linkOf(1);
+        Broker before = image.broker(SELF);
+        metadata.connect(1, (next, changes) -> {});
         CommandReply reply = metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
                 SELF,
-                new UUID(2, 2),
+                new UUID(2, seed),
                 new UUID(3, 3),
                 new TreeMap<>(),
                 "",
-                RestartKind.LOSSY,
-                BrokerEpoch.NONE,
+                before == null ? RestartKind.LOSSY : RestartKind.CLEAN,
+                before == null ? BrokerEpoch.NONE : before.epoch(),
                 0,
                 List.of(),
                 FeatureLevel.SUPPORTED)));
         identity = new BrokerIdentity(SELF, ((CommandReply.Accepted) reply).brokerEpoch());
         metadata.apply(new Command.ActivateBroker(identity));
-        metadata.apply(new TierChange.Enable(new TierLocation("/bucket", "", ""), new UUID(4, 4)).command());
-        Map<String, String> all = new HashMap<>(topicSettings);
-        all.put("min.insync.replicas", "1");
-        metadata.apply(new Command.CreateTopic(
-                TOPIC, "orders", false, all, Collections.nCopies(partitionCount, List.of(SELF))));
+        if (image.tiering() == null) {
+            metadata.apply(new TierChange.Enable(new TierLocation("/bucket", "", ""), new UUID(4, 4)).command());
+            Map<String, String> all = new HashMap<>(topicSettings);
+            all.put("min.insync.replicas", "1");
+            metadata.apply(new Command.CreateTopic(
+                    TOPIC, "orders", false, all, Collections.nCopies(partitionCount, List.of(SELF))));
+        }
         for (int index = 0; index < partitionCount; index++) {
             partitions.add(new Led(new PartitionId(TOPIC, index)));
         }
-        var sizes = new SegmentSizes(BATCH_BYTES, SEGMENT_BATCHES * BATCH_BYTES, 4);
+
         MetadataLink current = (command, wait, timeout) -> link.propose(command, wait, timeout);
-        var ports = new TierPorts(bucket, tasks::add, current, new Random(1)::nextLong, abandoned::add);
-        pass = new TierPass(SELF, new TierSettings(sizes, 2L * BATCH_BYTES, PASS_MILLIS, eraseAfter), ports, Set.of());
+        var ports = new TierPorts(
+                bucket, tasks::add, current, new Random(seed)::nextLong, abandoned::add, () -> owned.getAsBoolean());
+        pass = new TierPass(SELF, settings, ports, Set.of());
+    }
+
+    static TierSettings settings(@Nullable Duration eraseAfter, Duration deletionDelay) {
+        var sizes = new SegmentSizes(BATCH_BYTES, SEGMENT_BATCHES * BATCH_BYTES, 4);
+        return new TierSettings(sizes, 2L * BATCH_BYTES, PASS_MILLIS, eraseAfter, deletionDelay);
     }
 
     /** Runs passes, each followed by all its tasks. */
@@ -156,6 +191,10 @@ final class TieredBroker {
             for (int i = 0; i < count; i++) {
                 batches.appendAt(1, nowMillis);
             }
+        }
+
+        long end() {
+            return batches.end();
         }
 
         long chain() {

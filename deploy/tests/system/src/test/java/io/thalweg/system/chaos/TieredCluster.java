@@ -42,6 +42,7 @@ final class TieredCluster implements AutoCloseable {
                 .withKafkaPort();
         for (BrokerProcess broker : brokers.all()) {
             broker.setVariable("THALWEG_JAVA_OPTS", javaOptions);
+            broker.setVariable("THALWEG_TIER_DELETION_DELAY", "0s");
             broker.setVariable("AWS_ACCESS_KEY_ID", "");
             broker.setVariable("AWS_PROFILE", "");
             broker.setVariable(

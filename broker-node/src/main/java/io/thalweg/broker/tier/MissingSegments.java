@@ -1,0 +1,52 @@
+package io.thalweg.broker.tier;
+
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
+
+/** Compares a root with a listing of its partition. Blocks, and throws {@link TierFailure}. */
+public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, TierRoot root) {
+    /**
+     * Returns the last segment that a page should list but that cannot be read, or null. A listing does not show that
+     * an object is archived, so the oldest segment is read too.
+     */
+    public @Nullable DamagedSegment lastIn(String afterKey, TierGarbage.Progress page) {
+        var reader = new SegmentReader(store, keys, uid);
+        Set<String> listed = Set.copyOf(page.listed());
+        String lastKey = page.afterKey();
+        TierKeys.SegmentName start = keys.parse(afterKey);
+        Deque<TierSegment> suspects = new ArrayDeque<>();
+        try {
+            new TierLog(root, reader).visit(start == null ? 0 : start.baseOffset(), segment -> {
+                String key = keys.segment(uid, segment);
+                if (lastKey != null && key.compareTo(lastKey) > 0) {
+                    return false;
+                }
+                if (key.compareTo(afterKey) > 0 && (!listed.contains(key) || segment.equals(root.first()))) {
+                    suspects.addFirst(segment);
+                }
+                return true;
+            });
+            // The listing may be stale.
+            suspects.forEach(reader::verifyTrailer);
+            return null;
+        } catch (DamagedSegment damage) {
+            return damage;
+        }
+    }
+
+    /** Returns why the segment that now has the end of a damaged one cannot be read, or null. */
+    public @Nullable DamagedSegment recheck(DamagedSegment damage) {
+        long end = damage.nextOffset();
+        if (end <= root.startOffset()) {
+            return null;
+        }
+        TierFailure found = SegmentCheck.of(root, new SegmentReader(store, keys, uid), end - 1, root.endOffset(), 1)
+                .damage();
+        return found instanceof DamagedSegment segment ? segment : null;
+    }
+}
