@@ -28,14 +28,20 @@ record CommandRun(int exitCode, String out, String err) {
         return withInput("", args);
     }
 
-    static CommandRun withInput(String input, String... args) {
-        return withInput(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), args);
+    /** Runs a command as a person who types this answer. */
+    static CommandRun onTerminal(String answer, String... args) {
+        return run(new ByteArrayInputStream(answer.getBytes(StandardCharsets.UTF_8)), true, args);
     }
 
-    private static CommandRun withInput(InputStream input, String... args) {
+    static CommandRun withInput(String input, String... args) {
+        return run(new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8)), false, args);
+    }
+
+    private static CommandRun run(InputStream input, boolean interactive, String... args) {
         var out = new ByteArrayOutputStream();
         var err = new ByteArrayOutputStream();
-        var terminal = Terminal.of(input, out, new PrintStream(err, true, StandardCharsets.UTF_8), false, false);
+        var terminal = Terminal.of(input, out, new PrintStream(err, true, StandardCharsets.UTF_8), false, interactive)
+                .withInput(interactive);
         int exitCode = Main.run(terminal, Map.of(), args);
         return new CommandRun(exitCode, out.toString(StandardCharsets.UTF_8), err.toString(StandardCharsets.UTF_8));
     }

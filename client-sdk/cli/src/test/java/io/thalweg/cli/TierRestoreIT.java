@@ -217,6 +217,42 @@ final class TierRestoreIT {
     }
 
     @Test
+    void shouldAskBeforeAWrongRetentionAndUndoItAndADeletion() {
+        String tier = fresh.run("cluster tiering status")
+                .ended(0)
+                .json()
+                .get("tierId")
+                .asString();
+        fresh.run("topic create typo --partitions 1 --config retention.ms=-1 --config local.retention.ms=0")
+                .ended(0);
+        CommandRun.withInput(("x".repeat(1_000) + "\n").repeat(40), fresh.command("produce typo --compression none"))
+                .ended(0);
+        await().atMost(PATIENCE).until(() -> uploaded(tier, "typo") == 40);
+        NavigableMap<Long, String> written = fresh.records("typo", 0);
+
+        alterOnTerminal("no", "--reset retention.ms").ended(4, "set local.retention.ms instead");
+        alterOnTerminal("", "--config retention.ms=-1 --config local.retention.ms=1")
+                .ended(0);
+        alterOnTerminal("yes", "--config retention.bytes=1GB").ended(0, "local.retention.bytes");
+        fresh.run("topic alter typo --config retention.ms=1s").ended(0);
+        await().atMost(PATIENCE).until(() -> cataloged(tier, "typo").tier().isEmpty());
+        String undo = "backup restore --topic typo --deleted-since 1d --tier " + tier;
+        fresh.run(undo + " --prefix undone-", bucket).ended(0);
+        assertThat(fresh.records("undone-typo", 0)).isEqualTo(written);
+
+        fresh.run("topic delete typo").ended(0);
+        await().atMost(PATIENCE).until(() -> uploaded(tier, "typo") == 0);
+        fresh.run(undo, bucket).ended(0);
+        assertThat(fresh.records("typo", 0)).hasSize(40).isEqualTo(written);
+    }
+
+    private static CommandRun alterOnTerminal(String answer, String change) {
+        return CommandRun.onTerminal(
+                answer,
+                CopiedCluster.arguments("topic alter typo --timeout=5m " + change + " --profile", fresh.name()));
+    }
+
+    @Test
     void shouldKeepOrdinaryBackupsAndMirrorsComplete() {
         fresh.run("backup restore --without-groups --prefix copy-", folder.resolve("elsewhere"))
                 .ended(0);

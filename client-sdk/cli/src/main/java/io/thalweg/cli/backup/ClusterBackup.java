@@ -14,8 +14,10 @@ import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import java.time.Instant;
@@ -39,6 +41,7 @@ public final class ClusterBackup {
     private final TransferSizes sizes = new TransferSizes(System::nanoTime);
     private final SourceCluster source;
     private final ClusterSchemas schemas;
+    private final Admin admin;
     private final String clusterId;
     private final Backups backups;
     private final Terminal terminal;
@@ -47,6 +50,7 @@ public final class ClusterBackup {
     public ClusterBackup(ThalwegClient client, Backups backups, Terminal terminal) {
         this.source = new SourceCluster(client);
         this.schemas = new ClusterSchemas(client.schemas());
+        this.admin = client.admin();
         this.clusterId = client.clusterId();
         this.backups = backups;
         this.terminal = terminal;
@@ -71,6 +75,22 @@ public final class ClusterBackup {
                 .forEach(log -> tierEnds.put(log.name(), log.end()));
     }
 
+    /** The catalog may be that of a copy of this cluster, or from before a rollback. */
+    private void limitToOwnUploads(TopicShape shape) {
+        if (shape.logs().stream().noneMatch(tierEnds::containsKey)) {
+            return;
+        }
+        try {
+            Workers.await(admin.describeTiers(shape.name()))
+                    .forEach((index, tiers) -> tierEnds.computeIfPresent(
+                            shape.log(index), (log, end) -> Math.min(end, tiers.remoteEnd())));
+        } catch (ThalwegException e) {
+            if (e.reason() != ErrorReason.TOPIC_NOT_FOUND) {
+                throw e;
+            }
+        }
+    }
+
     /** @param full take nothing over from the last backup */
     public Manifest run(TopicChoice choice, boolean withAccess, boolean full) {
         Instant began = Instant.now();
@@ -86,6 +106,7 @@ public final class ClusterBackup {
         if (previous != null) {
             noteOmissions(previous, shapes, withAccess);
         }
+        shapes.forEach(this::limitToOwnUploads);
         var groups = source.groups(shapes);
         var settings = source.groupSettings(groups.keySet(), choice);
         var queues = source.withStates(source.queues(shapes, choice), shapes, terminal::note);

@@ -8,6 +8,7 @@ import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -110,6 +111,46 @@ public final class RestoreSource {
         return new RestoreSource(backups, matching, tier, id == null);
     }
 
+    /** The selected topics of a tier, with the records that were deleted since a time. Backups are not used. */
+    public static RestoreSource withDeleted(
+            Backups backups,
+            @Nullable String tierId,
+            Instant since,
+            Predicate<String> selected,
+            Consumer<String> notes) {
+        List<TieredCluster> tiers = TieredCluster.find(backups, tierId);
+        if (tiers.size() != 1) {
+            throw new CommandFailure(
+                    ExitCode.NOT_FOUND,
+                    "BACKUP_NOT_FOUND",
+                    "--deleted-since needs one tier, but " + backups.store() + " has "
+                            + (tiers.isEmpty() ? "no such catalog" : tiers),
+                    "use the location of `thalweg cluster tiering status`, and its id with --tier");
+        }
+        TieredCluster tier = tiers.get(0).withDeleted(since, selected, notes);
+        Instant oldest = Instant.ofEpochMilli(tier.history().first().writtenMillis());
+        notes.accept("reading " + tier + " back to " + oldest
+                + (oldest.isAfter(since) ? "; earlier deletions cannot be undone" : ""));
+        var source = new RestoreSource(backups, null, tier, true);
+        source.omissions.replaceAll((topic, unused) -> new TreeSet<>(
+                Set.of("topic " + topic + " has only the records that were uploaded, and no group offsets or queues")));
+        source.manifest.logs().forEach(source::omitGaps);
+        return source;
+    }
+
+    private void omitGaps(Manifest.Log log) {
+        long end = log.tieredFrom();
+        for (TierReplay replay : replays(log)) {
+            if (replay.startOffset() > end) {
+                omit(
+                        log.name().partition().topic(),
+                        "offsets " + end + " to " + (replay.startOffset() - 1) + " of " + log.name()
+                                + " were deleted before a catalog had them");
+            }
+            end = replay.endOffset();
+        }
+    }
+
     /** Describes each tier in a store. */
     public static List<String> tiers(Backups backups) {
         return TieredCluster.find(backups, null).stream()
@@ -136,12 +177,13 @@ public final class RestoreSource {
                 .toList();
     }
 
-    /** The size of the selected topics. Records that are in both the backup and the tier may count twice. */
+    /** The size of the selected topics. Records that are in several sources or roots may count twice. */
     public long bytes(Manifest selected) {
         return selected.bytes()
                 + selected.logs().stream()
                         .filter(Manifest.Log::needsTier)
-                        .mapToLong(log -> replay(log).bytes())
+                        .flatMap(log -> replays(log).stream())
+                        .mapToLong(TierReplay::bytes)
                         .sum();
     }
 
@@ -168,7 +210,26 @@ public final class RestoreSource {
         if (from >= to) {
             return;
         }
-        TierReplay replay = replay(log);
+        long offset = from;
+        for (TierReplay replay : replays(log)) {
+            read(
+                    log,
+                    replay,
+                    Math.max(offset, replay.startOffset()),
+                    Math.min(to, replay.endOffset()),
+                    chunks,
+                    skipped);
+            offset = Math.max(offset, replay.endOffset());
+        }
+    }
+
+    private static void read(
+            Manifest.Log log,
+            TierReplay replay,
+            long from,
+            long to,
+            Consumer<byte[]> chunks,
+            @Nullable Consumer<String> skipped) {
         long offset = from;
         while (offset < to) {
             try {
@@ -193,7 +254,7 @@ public final class RestoreSource {
         }
     }
 
-    private TierReplay replay(Manifest.Log log) {
-        return requireNonNull(requireNonNull(tier).replay(log.name()));
+    private List<TierReplay> replays(Manifest.Log log) {
+        return requireNonNull(tier).replays(log.name());
     }
 }

@@ -1,11 +1,10 @@
 package io.thalweg.cli.backup;
 
-import static java.util.Objects.requireNonNull;
-
 import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.rpc.access.AccessExport;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.CatalogHistory;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierReplay;
 import io.thalweg.broker.tier.TierStore;
@@ -29,11 +28,12 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** A cluster as the newest catalog of its tier describes it. Thread-safe. */
-record TieredCluster(TierStore store, Catalog catalog) {
+/** A cluster as the newest catalog of its tier describes it, with the topics of a history. Thread-safe. */
+record TieredCluster(TierStore store, Catalog catalog, CatalogHistory history) {
 
     /** @param tierId null for all clusters that tier to the store */
     static List<TieredCluster> find(Backups backups, @Nullable String tierId) {
@@ -42,16 +42,37 @@ record TieredCluster(TierStore store, Catalog catalog) {
             return Catalog.tierIds(store).stream()
                     .filter(id -> tierId == null || id.equals(tierId))
                     .flatMap(id -> Stream.ofNullable(Catalog.newest(store, id)))
-                    .map(catalog -> new TieredCluster(store, catalog))
+                    .map(catalog -> new TieredCluster(store, catalog, new CatalogHistory(store, catalog)))
                     .toList();
         } catch (TierFailure e) {
-            rethrowOutage(e);
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    Backups.DAMAGED,
-                    "cannot read a catalog: " + e.getMessage(),
-                    "use a command of the cluster's version; if the object is corrupt, move it away to use the previous catalog");
+            throw unreadable(e);
         }
+    }
+
+    /** The selected topics, with the records that were deleted since a time. */
+    TieredCluster withDeleted(Instant since, Predicate<String> selected, Consumer<String> notes) {
+        try {
+            return new TieredCluster(
+                    store,
+                    catalog,
+                    CatalogHistory.since(
+                            store,
+                            catalog.tierId(),
+                            since.toEpochMilli(),
+                            selected,
+                            damage -> notes.accept("skipping a catalog: " + damage.getMessage())));
+        } catch (TierFailure e) {
+            throw unreadable(e);
+        }
+    }
+
+    private static CommandFailure unreadable(TierFailure e) {
+        rethrowOutage(e);
+        return new CommandFailure(
+                ExitCode.FAILED,
+                Backups.DAMAGED,
+                "cannot read a catalog: " + e.getMessage(),
+                "use a command of the cluster's version; if the object is corrupt, move it away to use the previous catalog");
     }
 
     /** Unless an object is damaged, throws the store's own exception, which has a remedy. */
@@ -72,10 +93,14 @@ record TieredCluster(TierStore store, Catalog catalog) {
     /** Returns null if the catalog has no such partition. */
     @Nullable
     TierReplay replay(LogName log) {
-        Partition partition = catalog.image()
-                .partition(new PartitionId(
-                        new TopicId(log.topicId()), log.partition().partition()));
-        return partition == null ? null : new TierReplay(store, catalog.tierId(), partition);
+        List<TierReplay> replays = replays(log);
+        return replays.isEmpty() ? null : replays.get(replays.size() - 1);
+    }
+
+    /** As {@link CatalogHistory#replays}. */
+    List<TierReplay> replays(LogName log) {
+        return history.replays(
+                new PartitionId(new TopicId(log.topicId()), log.partition().partition()));
     }
 
     /** The catalog in the form of a backup whose records are all in the tier. */
@@ -88,10 +113,7 @@ record TieredCluster(TierStore store, Catalog catalog) {
                 "tier-" + catalog.tierId(),
                 clusterId(),
                 written(),
-                image.topics().stream()
-                        .filter(topic -> !topic.internal())
-                        .map(this::topic)
-                        .toList(),
+                history.topics().stream().map(this::topic).toList(),
                 Map.of(),
                 Map.of(),
                 access,
@@ -100,14 +122,23 @@ record TieredCluster(TierStore store, Catalog catalog) {
     }
 
     void readSchemas(Consumer<SchemaSource.Part> parts) {
-        if (catalog.image().schemas().revision() > 0) {
-            SchemaExport.pages(catalog.image().schemas()).map(SchemaParts::of).forEachOrdered(parts);
+        readSchemas(catalog.image(), parts);
+        // The schemas of a deleted topic may have been deleted with it.
+        if (history.first().image().schemas().revision()
+                != catalog.image().schemas().revision()) {
+            readSchemas(history.first().image(), parts);
+        }
+    }
+
+    private static void readSchemas(ClusterImage image, Consumer<SchemaSource.Part> parts) {
+        if (image.schemas().revision() > 0) {
+            SchemaExport.pages(image.schemas()).map(SchemaParts::of).forEachOrdered(parts);
         }
     }
 
     private Manifest.Topic topic(Topic topic) {
-        int replicas = topic.partitions().stream()
-                .map(uid -> requireNonNull(catalog.image().partition(uid)))
+        List<Partition> partitions = history.partitions(topic.id());
+        int replicas = partitions.stream()
                 .mapToInt(partition -> (partition.reassignment() == null
                                 ? partition.replicas()
                                 : partition.reassignment().goal())
@@ -115,13 +146,14 @@ record TieredCluster(TierStore store, Catalog catalog) {
                 .min()
                 .orElse(1);
         var shape = new TopicShape(
-                topic.name(), topic.id().value(), topic.partitions().size(), replicas, ImageAnswers.settings(topic));
+                topic.name(), topic.id().value(), partitions.size(), replicas, ImageAnswers.settings(topic));
         return new Manifest.Topic(shape, shape.logs().stream().map(this::log).toList());
     }
 
     private Manifest.Log log(LogName name) {
-        TierReplay replay = requireNonNull(replay(name));
-        return new Manifest.Log(name, replay.startOffset(), replay.endOffset(), replay.endOffset(), -1, List.of());
+        List<TierReplay> replays = replays(name);
+        long end = replays.get(replays.size() - 1).endOffset();
+        return new Manifest.Log(name, replays.get(0).startOffset(), end, end, -1, List.of());
     }
 
     @Override

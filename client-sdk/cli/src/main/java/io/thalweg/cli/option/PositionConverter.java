@@ -30,7 +30,7 @@ public final class PositionConverter implements ITypeConverter<Position> {
         };
     }
 
-    private static Instant time(String text) {
+    static Instant time(String text) {
         try {
             if (text.indexOf('T') < 0) {
                 return LocalDate.parse(text).atStartOfDay(ZoneOffset.UTC).toInstant();

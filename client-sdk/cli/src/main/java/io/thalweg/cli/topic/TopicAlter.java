@@ -8,6 +8,7 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.AlteredTopic;
 import io.thalweg.client.api.admin.TopicAlteration;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -16,6 +17,7 @@ import java.util.TreeMap;
 import java.util.concurrent.Callable;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -64,6 +66,9 @@ final class TopicAlter implements Callable<Integer> {
     @Option(names = "--force", description = "apply the change even if it loses or blocks a queue's jobs")
     private boolean force;
 
+    @Option(names = "--yes", description = "do not prompt on a terminal before lowering a tiered topic's retention")
+    private boolean yes;
+
     TopicAlter(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -76,6 +81,9 @@ final class TopicAlter implements Callable<Integer> {
         }
         TopicAlteration change = new TopicAlteration(name, config, Set.copyOf(reset), partitions);
         try (var client = cluster.connect("topic-alter")) {
+            if (terminal.inIsTerminal() && terminal.errIsTerminal() && !yes && !dryRun && !output.json()) {
+                confirmRetention(client.admin(), change);
+            }
             AlteredTopic altered = cluster.await(send(client.admin(), change));
             if (!output.json()) {
                 altered.warnings().forEach(terminal::note);
@@ -83,6 +91,29 @@ final class TopicAlter implements Callable<Integer> {
             output.print(terminal, () -> json(name, altered, dryRun), () -> text(name, altered, dryRun));
         }
         return 0;
+    }
+
+    private void confirmRetention(Admin admin, TopicAlteration change) {
+        if (Stream.concat(config.keySet().stream(), reset.stream()).noneMatch(RetentionCheck::isRetention)) {
+            return;
+        }
+        long bytes = cluster.await(admin.describeTiers(name)).values().stream()
+                .mapToLong(PartitionTiers::remoteBytes)
+                .sum();
+        if (bytes == 0) {
+            return;
+        }
+        AlteredTopic planned =
+                cluster.await(force ? admin.validateForcedAlteration(change) : admin.validateAlteration(change));
+        List<String> lowered =
+                RetentionCheck.lowered(cluster.await(admin.describeTopic(name)).config(), planned.config());
+        if (!lowered.isEmpty()) {
+            terminal.confirm(
+                    "A lower " + lowered.get(0) + " also deletes records of " + name + " in the bucket, which has "
+                            + Amount.bytes(bytes) + " of them. To free only the disks, set local." + lowered.get(0)
+                            + " instead.",
+                    "a lower retention deletes tiered records");
+        }
     }
 
     private CompletableFuture<AlteredTopic> send(Admin admin, TopicAlteration change) {

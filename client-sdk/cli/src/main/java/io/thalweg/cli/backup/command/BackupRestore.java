@@ -15,6 +15,7 @@ import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.option.PastTimeConverter;
 import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
@@ -29,6 +30,7 @@ import java.time.Instant;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -42,6 +44,9 @@ final class BackupRestore implements Callable<Integer> {
 
     private final Terminal terminal;
 
+    @CommandLine.Spec
+    private CommandLine.Model.CommandSpec spec = CommandLine.Model.CommandSpec.create();
+
     @Mixin
     private final StoreOptions store = new StoreOptions();
 
@@ -53,6 +58,14 @@ final class BackupRestore implements Callable<Integer> {
             paramLabel = "ID",
             description = "the tier ID, if several clusters have tiered to the store")
     private @Nullable String tier;
+
+    @Option(
+            names = "--deleted-since",
+            paramLabel = "TIME",
+            converter = PastTimeConverter.class,
+            description = "restore from a tier, including the topics and records that were deleted since this time,"
+                    + " such as 2h or 2026-11-22T08:00:00Z")
+    private @Nullable Instant deletedSince;
 
     @Option(
             names = "--skip-damaged",
@@ -92,16 +105,24 @@ final class BackupRestore implements Callable<Integer> {
 
     @Override
     public Integer call() {
+        if (id != null && deletedSince != null) {
+            throw new CommandLine.ParameterException(spec.commandLine(), "Specify either --id or --deleted-since.");
+        }
         var backups = new Backups(store.open());
-        RestoreSource source = RestoreSource.find(backups, id, tier, this::isTarget, terminal::note);
+        RestoreSource source = deletedSince == null
+                ? RestoreSource.find(backups, id, tier, this::isTarget, terminal::note)
+                : RestoreSource.withDeleted(backups, tier, deletedSince, topics::has, terminal::note);
         Manifest whole = source.manifest();
-        if (id == null) {
+        if (id == null && deletedSince == null) {
             Omissions.ofRestore(backups, whole, topics::has).ifPresent(terminal::note);
         }
         topics.requireIn(whole.topicNames(), "backup " + whole.id());
         Manifest manifest = whole.only(topics::has);
         // Whoever brings back single topics does not want deleted users and revoked tokens back.
-        ExportedAccess access = withoutAccess || !topics.named().isEmpty() || !prefix.isEmpty() ? null : whole.access();
+        ExportedAccess access =
+                withoutAccess || deletedSince != null || !topics.named().isEmpty() || !prefix.isEmpty()
+                        ? null
+                        : whole.access();
         requireContent(source, manifest, access);
         warnOfRetention(manifest);
         try (var client = cluster.connect("restore");
@@ -117,7 +138,7 @@ final class BackupRestore implements Callable<Integer> {
             boolean complete;
             try (Progress progress = terminal.progress("restore", source.bytes(manifest))) {
                 complete = new Restore(source, client, target, report, progress::to, terminal::note, skipDamaged)
-                        .run(manifest, options.withGroups(), schemas);
+                        .run(manifest, options.withGroups() && deletedSince == null, schemas);
             }
             // Last, so that applications get in only when all is there.
             if (access != null && complete) {
@@ -173,11 +194,21 @@ final class BackupRestore implements Callable<Integer> {
 
     /** The same for a repeated command, also if it leaves out more. */
     private TargetCluster.Job job(Manifest manifest) {
-        String choice = Integer.toHexString(Objects.hash(prefix, topics.named()));
+        String choice = Integer.toHexString(Objects.hash(prefix, topics.named()))
+                + (deletedSince == null ? "" : "-" + deletedSince.getEpochSecond());
         return new TargetCluster.Job("restore-" + manifest.id() + "-" + choice, prefix, allowShift);
     }
 
     private void warnOfRetention(Manifest manifest) {
+        if (deletedSince != null) {
+            // An age would select other catalogs later.
+            terminal.note("to resume this restore, use --deleted-since " + deletedSince);
+            if (!options.overrides("retention.ms")) {
+                terminal.note("the topics get their earlier retention, which may delete the records again; use"
+                        + " --config retention.ms=-1 --config retention.bytes=-1 to keep them");
+            }
+            return;
+        }
         Duration age = Duration.between(manifest.began(), Instant.now());
         if (age.toHours() > 0 && !options.overrides("retention.ms")) {
             terminal.note("the backup is " + age.toHours() + " h old, and retention will delete records that have since"

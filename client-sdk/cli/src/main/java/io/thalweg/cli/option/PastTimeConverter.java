@@ -1,0 +1,30 @@
+package io.thalweg.cli.option;
+
+import java.time.Duration;
+import java.time.Instant;
+import picocli.CommandLine.ITypeConverter;
+import picocli.CommandLine.TypeConversionException;
+
+/** Reads an age such as {@code 2h}, or a time in the past as {@link PositionConverter} does. */
+public final class PastTimeConverter implements ITypeConverter<Instant> {
+    @Override
+    public Instant convert(String text) {
+        if (text.matches("\\d{1,4}d")) {
+            return Instant.now().minus(Duration.ofDays(Long.parseLong(text.replace("d", ""))));
+        }
+        if (!text.contains("-")) {
+            return Instant.now().minus(new DurationConverter().convert(text));
+        }
+        Instant time;
+        try {
+            time = PositionConverter.time(text);
+        } catch (TypeConversionException e) {
+            throw new TypeConversionException(
+                    "'" + text + "' is not an age such as 2h, or a time such as 2026-11-22T08:00:00Z");
+        }
+        if (time.isAfter(Instant.now())) {
+            throw new TypeConversionException(time + " is in the future; a time without an offset is in UTC");
+        }
+        return time;
+    }
+}
