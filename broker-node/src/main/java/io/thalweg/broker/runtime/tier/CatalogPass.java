@@ -44,6 +44,7 @@ public final class CatalogPass {
     private long proposedIndex = -1;
     private long committedIndex = -1;
     private long committedMillis;
+    private long confirmedEpoch;
     private volatile boolean committedLast;
     private long nextMillis = Long.MIN_VALUE;
     private volatile long dueSinceMillis = NOT_DUE;
@@ -71,7 +72,7 @@ public final class CatalogPass {
 
     /** @param earliestMillis the earliest that the wall clock time can be */
     public void run(ClusterImage image, long wallMillis, long earliestMillis) {
-        ownership.observe(image);
+        ownership.observe(image, self);
         Tiering tiering = image.tiering();
         if (tiering == null) {
             return;
@@ -79,7 +80,9 @@ public final class CatalogPass {
         long now = monotonicMillis.getAsLong();
         boolean ownCommit = tiering.catalogIndex() != committedIndex && tiering.catalogIndex() == proposedIndex;
         observeCommit(tiering.catalogIndex(), now);
-        if (!isWriter(image, now)) {
+        if (confirmsNewBroker(image)) {
+            nextMillis = now;
+        } else if (!isWriter(image, now)) {
             dueSinceMillis = NOT_DUE;
             pruneError = "";
             return;
@@ -194,6 +197,24 @@ public final class CatalogPass {
         }
         committedIndex = index;
         committedMillis = now;
+    }
+
+    /** A broker's uploads wait for a commit after its start, so the first of the others makes one without delay. */
+    private boolean confirmsNewBroker(ClusterImage image) {
+        List<Broker> active = image.brokers().stream().filter(Broker::active).toList();
+        long newest = active.stream()
+                .mapToLong(broker -> broker.epoch().value())
+                .max()
+                .orElse(0);
+        boolean first = active.stream()
+                .filter(broker -> broker.epoch().value() <= committedIndex)
+                .limit(1)
+                .anyMatch(broker -> broker.id().equals(self));
+        if (!first || !ownership.isOwner() || newest <= Math.max(committedIndex, confirmedEpoch)) {
+            return false;
+        }
+        confirmedEpoch = newest;
+        return true;
     }
 
     private boolean isWriter(ClusterImage image, long now) {

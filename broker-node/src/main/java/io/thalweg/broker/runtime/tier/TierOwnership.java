@@ -6,6 +6,8 @@ import io.thalweg.broker.tier.OwnerMarks;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Tiering;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
@@ -44,13 +46,15 @@ final class TierOwnership {
         return owner;
     }
 
-    void observe(ClusterImage image) {
-        if (image.brokers().isEmpty()) {
+    void observe(ClusterImage image, BrokerId self) {
+        Broker broker = image.broker(self);
+        if (broker == null) {
             return;
         }
         Tiering tiering = image.tiering();
         if (startIndex < 0) {
-            startIndex = tiering == null ? 0 : image.index();
+            // A broker receives images only after it has registered.
+            startIndex = tiering == null ? 0 : broker.epoch().value();
         }
         if (tiering != null && tiering.catalogIndex() != committedIndex) {
             committedIndex = tiering.catalogIndex();

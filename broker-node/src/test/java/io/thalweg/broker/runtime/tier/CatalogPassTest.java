@@ -38,12 +38,9 @@ final class CatalogPassTest {
     private final MemoryTierStore store = new MemoryTierStore();
     private long now;
     private final CatalogPass first = pass(1);
-    private final CatalogPass second = pass(2);
 
     @BeforeEach
     void enable() {
-        run(first);
-        run(second);
         metadata.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
         metadata.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
         run(first);
@@ -87,6 +84,7 @@ final class CatalogPassTest {
 
     @Test
     void shouldTakeOverFromAFencedBrokerThatKeepsWriting() {
+        CatalogPass second = pass(2);
         createTopic("stale");
         ClusterImage stale = metadata.image();
         run(second);
@@ -172,13 +170,11 @@ final class CatalogPassTest {
         store.delete(latest.getKey());
         assertThat(newest().schemas().versionCount()).isEqualTo(2);
         store.put(latest.getKey(), latest.getValue());
-        CatalogPass restarted = pass(1);
-        run(restarted);
-        run(restarted);
+
         int puts = store.requests(MemoryTierStore.Request.PUT);
 
         createTopic("orders");
-        run(restarted);
+        run(pass(1));
 
         assertThat(store.requests(MemoryTierStore.Request.PUT)).isEqualTo(puts + 1);
         assertThat(registries()).hasSize(1);

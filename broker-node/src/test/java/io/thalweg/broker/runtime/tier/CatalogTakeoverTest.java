@@ -10,15 +10,19 @@ import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
-import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -41,10 +45,7 @@ final class CatalogTakeoverTest {
             super.put(key, body);
         }
     };
-    private final List<CatalogPass> passes = IntStream.rangeClosed(1, 3)
-            .mapToObj(id -> new CatalogPass(
-                    new BrokerId(id), TierSettings.defaults(null, Duration.ZERO), store, metadata, () -> now))
-            .toList();
+    private final List<CatalogPass> passes = Arrays.asList(pass(1), pass(2), pass(3));
 
     @BeforeEach
     void enable() {
@@ -78,6 +79,37 @@ final class CatalogTakeoverTest {
         run(1, 1);
 
         assertThat(newest().index()).isEqualTo(index);
+    }
+
+    @Test
+    void shouldLetARestartedBrokerUploadAsSoonAsARunningOneHasCheckedTheBucket() {
+        var id = new BrokerId(1);
+        metadata.elsewhere(new Command.RegisterBroker(new BrokerRegistration(
+                id,
+                new UUID(9, 9),
+                new UUID(1, 1),
+                new TreeMap<>(),
+                "",
+                RestartKind.LOSSY,
+                BrokerEpoch.NONE,
+                0,
+                List.of(),
+                FeatureLevel.TIERING)));
+        metadata.elsewhere(new Command.ActivateBroker(
+                requireNonNull(metadata.image().broker(id)).identity()));
+        passes.set(0, pass(1));
+
+        run(5, 1);
+        assertThat(passes.get(0).ownsTier()).isFalse();
+
+        run(2, 1, 2, 3);
+        assertThat(passes.get(0).ownsTier()).isTrue();
+        assertCatalogedWithin(35, 1);
+    }
+
+    private CatalogPass pass(int id) {
+        return new CatalogPass(
+                new BrokerId(id), TierSettings.defaults(null, Duration.ZERO), store, metadata, () -> now);
     }
 
     private void assertCatalogedWithin(int seconds, int writer) {
