@@ -4,16 +4,22 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.UUID;
 import java.util.function.IntPredicate;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
-/** Reads the prefix that registry serializers write before a key or value: a zero byte and a big-endian 32-bit id. */
+/**
+ * Reads the prefix that registry serializers write before a key or value: a zero byte and a big-endian 32-bit id. A
+ * header can replace the prefix. It has the same bytes, or the byte 1 and a GUID.
+ */
 public final class SchemaIds {
 
     /** The bytes do not start with a schema id. */
     public static final int NONE = -1;
 
     private static final int PREFIX_BYTES = 1 + Integer.BYTES;
+    private static final int GUID_BYTES = 1 + 2 * Long.BYTES;
     private static final List<ByteBuffer> GUID_HEADERS =
             List.of(UTF_8.encode("__key_schema_id"), UTF_8.encode("__value_schema_id"));
 
@@ -21,9 +27,13 @@ public final class SchemaIds {
      * A key or value that is not accepted.
      *
      * @param index of the record in its batch
-     * @param id the id that it has, or {@link #NONE}
+     * @param id the id or GUID that it has, if any
      */
-    public record Violation(int index, boolean inKey, int id) {}
+    public record Violation(
+            int index, boolean inKey, @Nullable String id) {}
+
+    /** Tests the schemas of keys, or of values. */
+    public record Accepted(IntPredicate ids, Predicate<UUID> guids) {}
 
     private SchemaIds() {}
 
@@ -35,24 +45,32 @@ public final class SchemaIds {
      * @throws MalformedBatchException if the records cannot be read
      */
     public static @Nullable Violation firstViolation(
-            RecordBatch batch, @Nullable IntPredicate keyIds, @Nullable IntPredicate valueIds) {
+            RecordBatch batch, @Nullable Accepted keyIds, @Nullable Accepted valueIds) {
         int lastKeyId = NONE;
         int lastValueId = NONE;
         try (RecordWalk walk = RecordWalk.of(batch)) {
             for (int index = 0; walk.next(); index++) {
                 if (keyIds != null && walk.hasKey()) {
                     int id = read(walk.bytes(), walk.keyAt(), walk.keyLength());
-                    if (id == NONE || (id != lastKeyId && !keyIds.test(id))) {
-                        return new Violation(index, true, id);
+                    if (id != NONE && (id == lastKeyId || keyIds.ids().test(id))) {
+                        lastKeyId = id;
+                    } else {
+                        Violation violation = checkHeader(walk, index, true, id, keyIds);
+                        if (violation != null) {
+                            return violation;
+                        }
                     }
-                    lastKeyId = id;
                 }
                 if (valueIds != null && walk.hasValue()) {
                     int id = read(walk.bytes(), walk.valueAt(), walk.valueLength());
-                    if (id == NONE || (id != lastValueId && !valueIds.test(id))) {
-                        return new Violation(index, false, id);
+                    if (id != NONE && (id == lastValueId || valueIds.ids().test(id))) {
+                        lastValueId = id;
+                    } else {
+                        Violation violation = checkHeader(walk, index, false, id, valueIds);
+                        if (violation != null) {
+                            return violation;
+                        }
                     }
-                    lastValueId = id;
                 }
             }
         }
@@ -75,6 +93,28 @@ public final class SchemaIds {
             }
         }
         return false;
+    }
+
+    private static @Nullable Violation checkHeader(
+            RecordWalk walk, int index, boolean inKey, int prefixId, Accepted accepted) {
+        ByteBuffer bytes = walk.bytes();
+        int position = 0;
+        int length = 0;
+        for (HeaderWalk header = walk.walkHeaders(); header.next(); ) {
+            if (GUID_HEADERS.get(inKey ? 0 : 1).equals(bytes.slice(header.nameAt(), header.nameLength()))) {
+                position = header.valueAt();
+                length = header.valueLength();
+            }
+        }
+        if (length >= GUID_BYTES && bytes.get(position) == 1) {
+            var guid = new UUID(bytes.getLong(position + 1), bytes.getLong(position + 1 + Long.BYTES));
+            return accepted.guids().test(guid) ? null : new Violation(index, inKey, guid.toString());
+        }
+        int id = read(bytes, position, length);
+        if (id == NONE) {
+            return new Violation(index, inKey, prefixId == NONE ? null : Integer.toString(prefixId));
+        }
+        return accepted.ids().test(id) ? null : new Violation(index, inKey, Integer.toString(id));
     }
 
     private static boolean hasGuid(RecordWalk walk) {

@@ -78,8 +78,8 @@ final class BatchFuzzTest implements FuzzRules {
 
     private static void readSchemaIds(RecordBatch batch) {
         try {
-            SchemaIds.firstViolation(batch, id -> true, null);
-            SchemaIds.firstViolation(batch, null, id -> true);
+            SchemaIds.firstViolation(batch, new SchemaIds.Accepted(id -> true, guid -> true), null);
+            SchemaIds.firstViolation(batch, null, new SchemaIds.Accepted(id -> true, guid -> true));
         } catch (MalformedBatchException e) {
             assertThat(e.getMessage()).isNotEmpty();
         }

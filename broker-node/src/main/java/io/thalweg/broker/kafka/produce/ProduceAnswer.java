@@ -1,6 +1,7 @@
 package io.thalweg.broker.kafka.produce;
 
 import io.thalweg.broker.kafka.KafkaCall;
+import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.record.KafkaHeader;
@@ -158,6 +159,10 @@ final class ProduceAnswer {
             this.topicName = topicName;
             this.result = result;
             this.sequence = sequence;
+        }
+
+        KafkaConnection connection() {
+            return call.connection();
         }
 
         /**

@@ -113,7 +113,7 @@ final class ProduceApi {
             ProducerTable.allowAnySequence(append.batch());
         }
         boolean atLimit = openAppends.open(append);
-        appender.append(append, outcome -> {
+        appender.append(append, slot.connection(), outcome -> {
             openAppends.close(append);
             completed.run();
             slot.answer(append.partition(), outcome);

@@ -63,8 +63,12 @@ public final class Appender {
         return new Appender(parts, new BatchIntake(parts.view(), wallMillis), nanos);
     }
 
-    /** Calls {@code answer} once, now or later, on a thread that must not be blocked. */
-    void append(ProduceCall call, TopicCheck rights, Consumer<Outcome> answer) {
+    /**
+     * Calls {@code answer} once, now or later, on a thread that must not be blocked.
+     *
+     * @param writer identifies the stream or connection, whose batches keep their order within a partition
+     */
+    void append(ProduceCall call, TopicCheck rights, Object writer, Consumer<Outcome> answer) {
         AppendRequest request;
         try {
             rights.require(call.request().getTopicId(), call.request().getTopic());
@@ -77,12 +81,12 @@ public final class Appender {
             refuse(e.failure(), answer);
             return;
         }
-        append(request, answer);
+        append(request, writer, answer);
     }
 
     /** As the other, for a request that is checked. */
-    public void append(AppendRequest request, Consumer<Outcome> answer) {
-        submit(request, outcome -> {
+    public void append(AppendRequest request, Object writer, Consumer<Outcome> answer) {
+        submit(request, writer, outcome -> {
             Failure failure = outcome.failure();
             if (failure != null) {
                 parts.listener().onError(failure.reason());
@@ -97,7 +101,8 @@ public final class Appender {
      */
     public CompletableFuture<ProduceResponse> appendForwarded(AppendRequest request) {
         CompletableFuture<ProduceResponse> result = new CompletableFuture<>();
-        submit(request, outcome -> {
+        // Each forwarded batch comes from a call of its own, and concurrent calls have no order.
+        submit(request, result, outcome -> {
             Failure failure = outcome.failure();
             if (failure != null) {
                 result.completeExceptionally(new RejectedException(failure));
@@ -108,7 +113,7 @@ public final class Appender {
         return result;
     }
 
-    private void submit(AppendRequest request, Consumer<Outcome> answer) {
+    private void submit(AppendRequest request, Object writer, Consumer<Outcome> answer) {
         RecordBatch batch = request.batch();
         ClusterImage image = parts.view().image();
         Failure misplaced = batch.isTransactional() ? checkTransactional(request, image) : null;
@@ -121,8 +126,8 @@ public final class Appender {
             answer.accept(Outcome.failed(Failure.of(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, message)));
         } else if (parts.budget().take(batch.length())) {
             Topic topic = image.topic(request.partition().topic());
-            Completion completion = new Completion(request, topic, answer, nanos.getAsLong());
-            parts.rewrites().run(request.partition(), completion.isSlow(), completion);
+            Completion completion = new Completion(request, writer, topic, answer, nanos.getAsLong());
+            parts.rewrites().run(request.partition(), writer, completion.isSlow(), completion);
         } else {
             answer.accept(Outcome.failed(parts.budget().exhausted()));
         }
@@ -158,6 +163,7 @@ public final class Appender {
     private final class Completion implements Runnable, AppendListener {
 
         private final AppendRequest request;
+        private final Object writer;
         private final TopicConfig config;
         private final Consumer<Outcome> answer;
         private final long startNanos;
@@ -171,8 +177,14 @@ public final class Appender {
         private int growthBytes;
         private boolean logAppendTime;
 
-        Completion(AppendRequest request, @Nullable Topic topic, Consumer<Outcome> answer, long startNanos) {
+        Completion(
+                AppendRequest request,
+                Object writer,
+                @Nullable Topic topic,
+                Consumer<Outcome> answer,
+                long startNanos) {
             this.request = request;
+            this.writer = writer;
             this.config = topic == null ? TopicConfig.DEFAULT : topic.config();
             RecordBatch batch = request.batch();
             this.validating =
@@ -214,13 +226,15 @@ public final class Appender {
          * acknowledges a duplicate, and rejects any other batch.
          */
         private boolean checkSchemaIds(Topic topic) throws RejectedException {
-            var problem = parts.schemaIds().check(topic, request.batch(), refresh != null && refresh.getNow(false));
+            var problem = refresh == null
+                    ? parts.schemaIds().check(topic, request.batch())
+                    : parts.schemaIds().recheck(topic, request.batch(), refresh.getNow(false));
             if (problem == null) {
                 return true;
             }
             if (problem.needsRefresh() && refresh == null) {
                 refresh = parts.schemaIds().refreshAfter(refreshesAtArrival);
-                parts.rewrites().suspend(request.partition(), this, refresh);
+                parts.rewrites().suspend(request.partition(), writer, this, refresh);
                 return false;
             }
             if (!request.batch().hasProducer()) {

@@ -35,7 +35,7 @@ final class BatchCopier {
 
     BatchCopier(ProduceParts parts, Appender appender) {
         this.parts = parts;
-        this.waves = new CopyWaves(appender::append, parts.budget());
+        this.waves = new CopyWaves((request, answer) -> appender.append(request, request, answer), parts.budget());
     }
 
     void copy(CopyBatchesRequest request, StreamObserver<CopyBatchesResponse> client) {

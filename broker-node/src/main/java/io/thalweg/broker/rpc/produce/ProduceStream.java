@@ -74,7 +74,7 @@ final class ProduceStream implements StreamObserver<ProduceCall> {
             }
         };
         if (withinQuota) {
-            appender.append(call, rights, answering);
+            appender.append(call, rights, this, answering);
         } else {
             appender.refuseOverQuota(answering);
         }

@@ -4,6 +4,7 @@ import com.google.errorprone.annotations.concurrent.GuardedBy;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -17,7 +18,8 @@ import org.slf4j.LoggerFactory;
 /**
  * One queue for each partition whose batches are being rewritten on worker threads. A partition's tasks run one at a
  * time and in order, and partitions take turns. A batch that needs no rewriting also waits in the queue if there is
- * one, so that it overtakes none. The {@link AppendBudget} bounds what waits.
+ * one, so that it overtakes none. A suspended task holds up only the later tasks of its own writer. The
+ * {@link AppendBudget} bounds what waits.
  *
  * <p>Producers are slowed down by the size that they sent. A queue therefore pauses while its uncommitted batches have
  * grown by too much, or the leader would have to refuse them. Thread-safe.
@@ -31,10 +33,14 @@ public final class RewriteQueues {
     /** A worker may hold a decompressed record of 16 MiB, its new encoding, and the result. */
     private static final long WORKER_BYTES = 48 << 20;
 
+    private record Task(Object writer, Runnable work) {}
+
     private static final class Waiting {
-        private final Deque<Runnable> tasks = new ArrayDeque<>();
+        private final Deque<Task> tasks = new ArrayDeque<>();
+        /** By writer: its suspended task, and its later tasks whose turn has come. */
+        private final Map<Object, Deque<Task>> suspended = new HashMap<>();
+
         private boolean running;
-        private int suspended;
         private long growthBytes;
     }
 
@@ -53,22 +59,35 @@ public final class RewriteQueues {
         return (int) Math.max(1, Math.min(cpus / 2, heapBytes / 4 / WORKER_BYTES));
     }
 
-    /** Runs the task on this thread, unless it is slow or the partition has a queue. */
-    void run(PartitionId partition, boolean slow, Runnable task) {
-        if (!slow && !queues.containsKey(partition)) {
+    /**
+     * Runs the task on this thread, unless it is slow or must wait for other tasks.
+     *
+     * @param writer identifies the stream or connection; calls for one writer and partition must not overlap
+     */
+    void run(PartitionId partition, Object writer, boolean slow, Runnable task) {
+        if (!slow && (!queues.containsKey(partition) || isIdleFor(partition, writer))) {
             task.run();
             return;
         }
-        change(partition, queue -> queue.tasks.add(task));
+        change(partition, queue -> queue.tasks.add(new Task(writer, task)));
     }
 
-    /** Called by a running task: runs it again when the future completes, and before the partition's later tasks. */
-    void suspend(PartitionId partition, Runnable task, CompletableFuture<?> until) {
-        change(partition, queue -> {
-            queue.tasks.addFirst(task);
-            queue.suspended++;
-        });
-        until.whenComplete((result, problem) -> change(partition, queue -> queue.suspended--));
+    private boolean isIdleFor(PartitionId partition, Object writer) {
+        synchronized (lock) {
+            Waiting queue = queues.get(partition);
+            return queue == null || (!queue.running && queue.growthBytes == 0 && !queue.suspended.containsKey(writer));
+        }
+    }
+
+    /** Called by a running task: runs it again when the future completes, and before the writer's later tasks. */
+    void suspend(PartitionId partition, Object writer, Runnable task, CompletableFuture<?> until) {
+        Deque<Task> held = new ArrayDeque<>();
+        held.add(new Task(writer, task));
+        change(partition, queue -> queue.suspended.put(writer, held));
+        until.whenComplete((result, problem) -> change(partition, queue -> {
+            queue.suspended.remove(writer, held);
+            held.descendingIterator().forEachRemaining(queue.tasks::addFirst);
+        }));
     }
 
     /** Counts bytes by which a batch has grown; negative when that batch has its outcome. */
@@ -90,15 +109,21 @@ public final class RewriteQueues {
 
     @GuardedBy("lock")
     private @Nullable Runnable next(PartitionId partition, Waiting queue) {
-        if (queue.running || queue.suspended > 0 || queue.growthBytes > MAX_GROWTH_BYTES) {
+        if (queue.running || queue.growthBytes > MAX_GROWTH_BYTES) {
             return null;
         }
-        Runnable next = queue.tasks.poll();
-        queue.running = next != null;
-        if (next == null && queue.growthBytes == 0) {
+        for (Task next = queue.tasks.poll(); next != null; next = queue.tasks.poll()) {
+            Deque<Task> held = queue.suspended.get(next.writer());
+            if (held == null) {
+                queue.running = true;
+                return next.work();
+            }
+            held.add(next);
+        }
+        if (queue.suspended.isEmpty() && queue.growthBytes == 0) {
             queues.remove(partition);
         }
-        return next;
+        return null;
     }
 
     private void start(PartitionId partition, Runnable task) {

@@ -143,7 +143,7 @@ final class RoutedProduce {
         RecordBatch all =
                 BatchBuilder.ofRecordSet(BatchIntake.seed(batches.get(0).partition()), records, 0);
         SchemaIdCheck ids = parts.schemaIds();
-        SchemaIdCheck.Problem problem = ids.check(topic, all, false);
+        SchemaIdCheck.Problem problem = ids.check(topic, all);
         if (problem == null || !problem.needsRefresh()) {
             return outcome(problem);
         }
@@ -152,7 +152,7 @@ final class RoutedProduce {
         }
         return ids.refreshAfter(ids.refreshes()).thenCompose(refreshed -> {
             parts.budget().giveBack(all.length());
-            return outcome(ids.check(topic, all, refreshed));
+            return outcome(ids.recheck(topic, all, refreshed));
         });
     }
 

@@ -5,16 +5,21 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.SchemaIds;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.schema.SchemaGuids;
+import io.thalweg.metadata.codec.SchemaExport;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.SchemaImage;
 import io.thalweg.metadata.model.SchemaValidation;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.IntPredicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -27,7 +32,7 @@ public final class SchemaIdCheck {
     /** The detail of a failure that has the index of the invalid record. */
     public static final String RECORD_INDEX = "recordIndex";
 
-    /** Short, because the partition's later batches also wait. */
+    /** Short, because the writer's later batches also wait. */
     private static final long REFRESH_TIMEOUT_MILLIS = 1_000;
 
     /** @param needsRefresh whether a newer image could accept the batch; the failure is then retriable */
@@ -35,6 +40,10 @@ public final class SchemaIdCheck {
 
     private record Refresh(long number, CompletableFuture<Boolean> succeeded) {}
 
+    /** The GUIDs of one revision of a subject. */
+    private record Guids(long revision, Map<UUID, Integer> ids) {}
+
+    private final Map<String, Guids> guidsBySubject = new ConcurrentHashMap<>();
     private final ImageView view;
     private final Supplier<CompletableFuture<ClusterImage>> freshImages;
     private final AtomicReference<Refresh> latest =
@@ -65,34 +74,67 @@ public final class SchemaIdCheck {
         return shared.succeeded();
     }
 
+    /** Returns null if the topic accepts the batch. Decompresses the batch if necessary. */
+    @Nullable
+    Problem check(Topic topic, RecordBatch batch) {
+        return inspect(topic, batch, false, false);
+    }
+
     /**
-     * Returns null if the topic accepts the batch. Decompresses the batch if necessary.
+     * Checks again after a refresh. Only this check computes GUIDs, which can take too long for a request thread.
      *
      * @param refreshed whether a refresh has succeeded that began after the batch arrived
      */
     @Nullable
-    Problem check(Topic topic, RecordBatch batch, boolean refreshed) {
+    Problem recheck(Topic topic, RecordBatch batch, boolean refreshed) {
+        return inspect(topic, batch, refreshed, true);
+    }
+
+    private @Nullable Problem inspect(Topic topic, RecordBatch batch, boolean refreshed, boolean mayHash) {
         SchemaValidation validation = topic.config().schemaValidation();
         try {
             SchemaIds.Violation violation = SchemaIds.firstViolation(
                     batch,
-                    validation.keys() ? idsOf(topic.name() + "-key") : null,
-                    validation.values() ? idsOf(topic.name() + "-value") : null);
+                    validation.keys() ? idsOf(topic.name() + "-key", mayHash) : null,
+                    validation.values() ? idsOf(topic.name() + "-value", mayHash) : null);
             return violation == null ? null : describe(topic, violation, refreshed);
         } catch (MalformedBatchException e) {
             return new Problem(Failure.invalid("The schema ids of the batch cannot be read: " + e.getMessage()), false);
         }
     }
 
-    private IntPredicate idsOf(String subject) {
+    private SchemaIds.Accepted idsOf(String subject, boolean mayHash) {
         var schemas = view.image().schemas();
-        return id -> schemas.hasId(subject, id);
+        return new SchemaIds.Accepted(id -> schemas.hasId(subject, id), guid -> {
+            Guids known = guidsBySubject.get(subject);
+            if (mayHash
+                    && (known == null
+                            || known.revision() != schemas.subject(subject).revision())) {
+                known = hash(schemas, subject);
+            }
+            return known != null && schemas.hasId(subject, known.ids().getOrDefault(guid, SchemaIds.NONE));
+        });
+    }
+
+    private Guids hash(SchemaImage schemas, String subject) {
+        var guids = new Guids(schemas.subject(subject).revision(), new HashMap<>());
+        schemas.versions(subject)
+                .forEach(version -> guids.ids()
+                        .put(
+                                SchemaGuids.of(SchemaExport.version(schemas, version, true)
+                                        .getSchema()),
+                                version.id()));
+        guidsBySubject
+                .keySet()
+                .removeIf(name -> schemas.versions(name).findAny().isEmpty());
+        guidsBySubject.put(subject, guids);
+        return guids;
     }
 
     private static Problem describe(Topic topic, SchemaIds.Violation violation, boolean refreshed) {
         String part = violation.inKey() ? "key" : "value";
         String subject = topic.name() + "-" + part;
-        boolean hasId = violation.id() != SchemaIds.NONE;
+        boolean hasId = violation.id() != null;
         if (hasId && !refreshed) {
             String message = "The broker cannot confirm that subject " + subject + " has schema id " + violation.id()
                     + ", because the metadata quorum does not respond; send the batch again later.";

@@ -78,7 +78,7 @@ final class UnaryProduce {
                         }
                     });
         } else {
-            appender.append(call, rights, this::answer);
+            appender.append(call, rights, this, this::answer);
         }
     }
 

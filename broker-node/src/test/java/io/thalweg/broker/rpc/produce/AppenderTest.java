@@ -8,6 +8,7 @@ import io.thalweg.broker.record.BatchRewrite;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordHeader;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.rpc.Failure;
@@ -240,6 +241,61 @@ final class AppenderTest {
     }
 
     @Test
+    void shouldDelayOnlyTheWriterOfAnUnknownId() {
+        Appender appender = validating("value");
+        register("t-value", 1);
+        List<RecordBatch> delayed = List.of(withIds(2), withIds(1), withIds(1, 1));
+        RecordBatch plain = withIds(1, 1, 1);
+        RecordBatch compressed = new BatchBuilder(BatchIntake.seed(PARTITION))
+                .codec(Codec.ZSTD)
+                .add(new byte[1_000], new byte[] {0, 0, 0, 0, 1}, 5)
+                .build();
+
+        delayed.forEach(batch -> append(appender, "new", batch));
+        append(appender, "other", plain);
+        assertThat(stored).containsExactly(plain);
+        append(appender, "other", compressed);
+        work();
+        assertThat(stored).containsExactly(plain, compressed);
+
+        stored.clear();
+        register("t-value", 2);
+        refreshes.get(0).complete(view.image());
+        work();
+        assertThat(stored).isEqualTo(delayed);
+    }
+
+    /** The GUID is that of the empty text. */
+    @ParameterizedTest
+    @CsvSource({
+        "value, 01d41d8cd98f00b204e9800998ecf8427e00, 2, 1",
+        "value, 01d41d8cd98f00b204e9800998ecf84200, 0, 2",
+        "value, 0000000001, 2, 0",
+        "value, 0000000002, 0, 2",
+        "value, 01d41d, 0, 0",
+        "key, 0000000001, 0, 0"
+    })
+    void shouldCheckAnIdInAHeader(String part, String hex, int accepted, int refreshCount) {
+        Appender appender = validating("value");
+        register("t-value", 1);
+        var header = new RecordHeader(
+                "__" + part + "_schema_id", ByteBuffer.wrap(HexFormat.of().parseHex(hex)), false);
+        var record = new PlainRecord(null, ByteBuffer.allocate(1), List.of(header), 5);
+
+        for (int round = 0; round < 2; round++) {
+            append(
+                    appender,
+                    new BatchBuilder(BatchIntake.seed(PARTITION)).add(record).build());
+            refreshes.forEach(refresh -> refresh.complete(view.image()));
+            work();
+        }
+
+        assertThat(stored).hasSize(accepted);
+        assertThat(errors).hasSize(2 - accepted);
+        assertThat(refreshes).hasSize(refreshCount);
+    }
+
+    @Test
     void shouldRejectABatchThatIsTooLargeToCheck() {
         append(validating("value"), batch(17 << 20));
         work();
@@ -283,8 +339,14 @@ final class AppenderTest {
     }
 
     private void append(Appender appender, RecordBatch batch) {
+        append(appender, "only", batch);
+    }
+
+    private void append(Appender appender, String writer, RecordBatch batch) {
         appender.append(
-                new AppendRequest(PARTITION, batch, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS), outcome -> {
+                new AppendRequest(PARTITION, batch, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS),
+                writer,
+                outcome -> {
                     Failure failure = outcome.failure();
                     if (failure != null) {
                         errors.add(failure.reason());

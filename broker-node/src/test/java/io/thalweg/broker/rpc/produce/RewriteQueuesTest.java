@@ -55,7 +55,7 @@ final class RewriteQueuesTest {
     @Test
     void shouldPauseWhileUncommittedBatchesHaveGrownByTooMuch() {
         long growth = RewriteQueues.MAX_GROWTH_BYTES + 1;
-        queues.run(FIRST, true, () -> queues.grow(FIRST, growth));
+        queues.run(FIRST, this, true, () -> queues.grow(FIRST, growth));
         run(FIRST, true, "next");
         work();
         assertThat(ran).isEmpty();
@@ -67,7 +67,7 @@ final class RewriteQueuesTest {
     }
 
     private void run(PartitionId partition, boolean slow, String name) {
-        queues.run(partition, slow, () -> ran.add(name));
+        queues.run(partition, this, slow, () -> ran.add(name));
     }
 
     private void work() {
