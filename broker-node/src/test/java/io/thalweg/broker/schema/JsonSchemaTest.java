@@ -135,6 +135,18 @@ final class JsonSchemaTest {
     }
 
     @Test
+    void shouldLetAPropertyMoveToAPatternThatAcceptsItsValues() {
+        String writer = "{'additionalProperties':false,'properties':{'x-a':{'type':'integer'}}}";
+        String reader = "{'additionalProperties':false,'patternProperties':{'^x-':{'type':'number'}}}";
+
+        assertThat(problems(JSON, reader, writer)).isEqualTo("ok");
+        assertThat(problems(JSON, reader.replace("number", "string"), writer)).contains("patternProperties");
+        assertThat(problems(JSON, reader.replace("^x-", "^x-[0-9]"), writer)).contains("only the writer");
+        assertThat(problems(JSON, reader.replace("false", "true"), writer.replace("false", "true")))
+                .contains("patternProperties");
+    }
+
+    @Test
     void shouldNeverAcceptAReaderThatRejectsADocumentOfTheWriter() {
         List<JsonNode> documents = Stream.of("null", "true", "0", "1", "1.5", "2", "''", "'a'", "'bb'", "[]", "{}")
                 .flatMap(value -> Stream.of("@", "[@]", "[1,@]", "{'a':@}", "{'b':@}", "{'a':1,'b':@}")

@@ -7,7 +7,6 @@ import io.thalweg.proto.v1.CheckSchemaRequest;
 import io.thalweg.proto.v1.DeleteSchemasRequest;
 import io.thalweg.proto.v1.FindSchemaRequest;
 import io.thalweg.proto.v1.GetSchemaRequest;
-import io.thalweg.proto.v1.GetSchemaResponse;
 import io.thalweg.proto.v1.RegisterSchemaRequest;
 import io.thalweg.proto.v1.SchemaDefinition;
 import io.thalweg.proto.v1.SchemaReference;
@@ -39,7 +38,16 @@ final class SchemaRoutes {
     private static CompletableFuture<SchemaVersion> get(RestCall call, GetSchemaRequest.Builder request) {
         request.setIncludeDeleted(call.flag("deleted")).setSerialized(call.serialized());
         return call.send(SchemaServiceGrpc.getGetSchemaMethod(), request.build())
-                .thenApply(GetSchemaResponse::getVersion);
+                .thenApply(response -> positional(call, response.getVersion()));
+    }
+
+    private static SchemaVersion positional(RestCall call, SchemaVersion version) {
+        SchemaDefinition schema = version.getSchema();
+        return call.serialized() && schema.getType().equals("PROTOBUF")
+                ? version.toBuilder()
+                        .setSchema(schema.toBuilder().setText(SerializedForm.positional(schema.getText())))
+                        .build()
+                : version;
     }
 
     static CompletableFuture<?> find(RestCall call) {
@@ -50,7 +58,10 @@ final class SchemaRoutes {
                 .setNormalize(call.flag("normalize"))
                 .setIncludeDeleted(call.flag("deleted"))
                 .setSerialized(call.serialized());
-        return described(call, call.send(SchemaServiceGrpc.getFindSchemaMethod(), request.build()));
+        return described(
+                call,
+                call.send(SchemaServiceGrpc.getFindSchemaMethod(), request.build())
+                        .thenApply(version -> positional(call, version)));
     }
 
     static CompletableFuture<?> register(RestCall call) {

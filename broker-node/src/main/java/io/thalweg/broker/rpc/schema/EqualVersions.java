@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
 
 /** Searches a subject for the version that equals a candidate. The closest match wins, and then the newest. */
@@ -48,7 +49,7 @@ record EqualVersions(
     Optional<SubjectVersion> lookUp(boolean normalize) {
         Optional<SubjectVersion> found = find(normalize);
         if (candidate.parseError() != null || !candidate.countsMapEntries()) {
-            return found;
+            return found.or(this::reorderedJson);
         } else if (!normalize) {
             // A descriptor finds the file that it was compiled from.
             return found.or(() -> candidate.isDescriptor() ? find(true) : Optional.empty());
@@ -58,6 +59,22 @@ record EqualVersions(
         UUID marked = candidate.hash(candidate.parsed().normalized() + Candidate.COUNTING_WRITERS);
         return found.or(() -> find(false)
                 .filter(version -> !image.schema(version).normalizedHash().equals(marked)));
+    }
+
+    /** For a request that would otherwise fail. Its sender may come from a registry with the setting "normalize". */
+    Optional<SubjectVersion> reorderedJson() {
+        return matchEqual && candidate.type() == SchemaType.JSON ? reordered(candidate.parsed()) : Optional.empty();
+    }
+
+    /** Returns sentences to append if a lookup failed only because of message indexes; otherwise empty. */
+    String advice(boolean normalize) {
+        return !candidate.countsMapEntries()
+                ? ""
+                : find(!normalize)
+                        .map(version -> " Version " + version.number()
+                                + " differs only in its message indexes. To use it, set normalize.schemas=" + !normalize
+                                + " in the serializer.")
+                        .orElse("");
     }
 
     private Optional<SubjectVersion> exact(String text) {
@@ -75,32 +92,33 @@ record EqualVersions(
         return versions(each -> hashes.contains(each.normalizedHash())).findFirst();
     }
 
-    /** Covers what the stored hashes miss: inlined references, and the normalized layout of 0.4.0. */
+    /** Covers what the stored hashes miss: inlined references, other spellings, and the normalized layout of 0.4.0. */
     private Optional<SubjectVersion> reparsed(ParsedSchema form) {
         boolean mayInline = matchEqual
                 && candidate.type() == SchemaType.AVRO
                 && candidate.links().isEmpty();
-        if (!mayInline && !form.hadOtherNormalForm()) {
+        boolean mayDiffer = form.hadOtherNormalForm() || (matchEqual && form.hasOtherSpellings());
+        if (!mayInline && !mayDiffer) {
             return Optional.empty();
         }
-        String wanted = form.normalized();
+
+        Optional<String> wanted = comparisonForm(() -> form);
         long limit = checker.parsedChars() + MAX_PARSED_CHARS;
-        return versions(each -> each.type() == candidate.type() && mayInline != candidate.hasReferencesOf(each))
+        return versions(each ->
+                        each.type() == candidate.type() && (candidate.hasReferencesOf(each) ? mayDiffer : mayInline))
                 .limit(MAX_PARSED_VERSIONS)
                 .takeWhile(version -> checker.parsedChars() < limit)
-                .filter(version -> hasNormalForm(version, wanted))
+                .filter(version -> wanted.isPresent()
+                        && wanted.equals(comparisonForm(() -> checker.parse(Candidate.source(image, version.id())))))
                 .findFirst();
     }
 
-    private boolean hasNormalForm(SubjectVersion version, String wanted) {
+    private static Optional<String> comparisonForm(Supplier<ParsedSchema> schema) {
         try {
-            return checker.parse(Candidate.source(image, version.id()))
-                    .inlined()
-                    .normalized()
-                    .equals(wanted);
+            return Optional.of(schema.get().comparisonForm());
         } catch (SchemaException e) {
             if (e.kind() == SchemaException.Kind.INVALID || e.kind() == SchemaException.Kind.TOO_LARGE) {
-                return false;
+                return Optional.empty();
             }
             throw e;
         }

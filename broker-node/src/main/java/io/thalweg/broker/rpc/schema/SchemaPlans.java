@@ -90,12 +90,18 @@ final class SchemaPlans {
                 after -> added(after, after.find(name, schema.hash()).orElse(null)));
     }
 
-    private static Optional<SubjectVersion> existing(RegisterSchemaRequest request, Candidate candidate) {
-        return request.hasId() && candidate.parseError() != null
-                ? Optional.empty()
-                : candidate
-                        .in(request.getSubject(), request.getMatchEqual(), false)
-                        .find(request.getNormalize());
+    private Optional<SubjectVersion> existing(RegisterSchemaRequest request, Candidate candidate) {
+        if (request.hasId() && candidate.parseError() != null) {
+            return Optional.empty();
+        }
+        String name = request.getSubject();
+        EqualVersions equal = candidate.in(name, request.getMatchEqual(), false);
+        return equal.find(request.getNormalize())
+                .or(() -> equal.reorderedJson()
+                        .filter(version -> image.mode(name) != SchemaConfig.Mode.READWRITE
+                                || !candidate
+                                        .problems(name, image.compatibility(name))
+                                        .isEmpty()));
     }
 
     private Plan<SchemaVersion> registerWithId(RegisterSchemaRequest request, Candidate candidate) {

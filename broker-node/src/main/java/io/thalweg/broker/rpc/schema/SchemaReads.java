@@ -129,13 +129,14 @@ final class SchemaReads {
     SchemaVersion find(FindSchemaRequest request, SchemaChecker checker) {
         String subject = request.getSubject();
         SchemaRequests.latest(image, subject, request.getIncludeDeleted());
-        Optional<SubjectVersion> equal = new Candidate(access, checker, request.getSchema())
-                .in(subject, request.getMatchEqual(), request.getIncludeDeleted())
-                .lookUp(request.getNormalize());
+        EqualVersions search = new Candidate(access, checker, request.getSchema())
+                .in(subject, request.getMatchEqual(), request.getIncludeDeleted());
+        Optional<SubjectVersion> equal = search.lookUp(request.getNormalize());
         access.requireUnlessReferenced(Operation.DESCRIBE, subject, equal.stream());
         SchemaVersion found = equal.map(this::message)
-                .orElseThrow(
-                        () -> rejected(SchemaError.SCHEMA_NOT_FOUND, "Schema not found in subject '" + subject + "'."));
+                .orElseThrow(() -> rejected(
+                        SchemaError.SCHEMA_NOT_FOUND,
+                        "Schema not found in subject '" + subject + "'." + search.advice(request.getNormalize())));
         return request.getSerialized() ? serialized(found, checker) : found;
     }
 
@@ -144,10 +145,9 @@ final class SchemaReads {
         var requested = SchemaRequests.config(request.getCompatibility(), "").compatibility();
         var level = Objects.requireNonNullElse(requested, image.compatibility(subject));
         Candidate candidate = new Candidate(access, checker, request.getSchema());
-        boolean registered = candidate
-                .in(subject, request.getMatchEqual(), false)
-                .find(request.getNormalize())
-                .isPresent();
+        EqualVersions equal = candidate.in(subject, request.getMatchEqual(), false);
+        boolean registered =
+                equal.find(request.getNormalize()).or(equal::reorderedJson).isPresent();
         List<String> problems;
         if (request.getVersion() == 0) {
             problems = registered ? List.of() : candidate.problems(subject, level);

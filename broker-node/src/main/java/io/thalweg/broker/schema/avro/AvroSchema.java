@@ -6,6 +6,7 @@ import io.thalweg.broker.schema.format.Incompatibility;
 import io.thalweg.broker.schema.format.ParsedSchema;
 import io.thalweg.broker.schema.format.SchemaException;
 import io.thalweg.broker.schema.json.JsonText;
+import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -40,14 +41,12 @@ public final class AvroSchema implements ParsedSchema {
     private final Schema schema;
     private final String text;
     private final Supplier<String> normalizer;
-    private final Deadline deadline;
     private @Nullable String normalized;
 
-    private AvroSchema(Schema schema, String text, Supplier<String> normalizer, Deadline deadline) {
+    private AvroSchema(Schema schema, String text, Supplier<String> normalizer) {
         this.schema = schema;
         this.text = text;
         this.normalizer = normalizer;
-        this.deadline = deadline;
     }
 
     /** Parses a schema, given the texts of all direct and indirect references, dependencies first. */
@@ -67,8 +66,7 @@ public final class AvroSchema implements ParsedSchema {
             return new AvroSchema(
                     schema,
                     printed,
-                    () -> parse(JsonText.sorted(tree), references, deadline).text(),
-                    deadline);
+                    () -> parse(JsonText.sorted(tree), references, deadline).text());
         } catch (SchemaException e) {
             throw e;
         } catch (RuntimeException e) {
@@ -128,12 +126,41 @@ public final class AvroSchema implements ParsedSchema {
     }
 
     @Override
-    public ParsedSchema inlined() {
+    public boolean hasOtherSpellings() {
+        return text.contains("\"aliases\"") || (text.contains("\"default\"") && hasFloats(text));
+    }
+
+    private static boolean hasFloats(String type) {
+        return type.contains("\"float\"") || type.contains("\"double\"");
+    }
+
+    @Override
+    public String comparisonForm() {
         try {
-            return parse(schema.toString(), Map.of(), deadline);
+            JsonNode tree = JsonText.read(schema.toString());
+            respell(tree);
+            return JsonText.sorted(tree);
         } catch (AvroRuntimeException e) {
             throw SchemaException.tooDeep();
         }
+    }
+
+    /** Other registries normalize a type or field by sorting its aliases, and by printing the double 1 as 1.0. */
+    private static void respell(JsonNode node) {
+        if (!(node instanceof ObjectNode object)) {
+            node.forEach(AvroSchema::respell);
+            return;
+        }
+        if (object.get("aliases") instanceof ArrayNode aliases) {
+            object.putArray("aliases")
+                    .addAll(aliases.valueStream()
+                            .sorted(Comparator.comparing(JsonNode::toString))
+                            .toList());
+        }
+        if (object.path("default").isNumber() && hasFloats(object.path("type").toString())) {
+            object.put("default", object.get("default").decimalValue().stripTrailingZeros());
+        }
+        List.of("type", "fields", "items", "values").forEach(name -> respell(object.path(name)));
     }
 
     @Override

@@ -33,9 +33,17 @@ public interface ParsedSchema {
         return this;
     }
 
-    /** Returns the schema with its referenced types inline, if the format allows that. */
-    default ParsedSchema inlined() {
-        return this;
+    /** Whether an equal schema with the same references can have another {@link #normalized} text. */
+    default boolean hasOtherSpellings() {
+        return false;
+    }
+
+    /**
+     * Returns a text that equal schemas share, with referenced types inline if the format allows that. No hash of it is
+     * stored, so it may change between releases.
+     */
+    default String comparisonForm() {
+        return normalized();
     }
 
     /** Returns the text for {@code format=serialized}, which differs only for Protobuf: a descriptor in base64. */

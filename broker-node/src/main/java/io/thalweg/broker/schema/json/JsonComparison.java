@@ -42,6 +42,7 @@ final class JsonComparison {
             "$ref $dynamicRef $recursiveRef allOf anyOf oneOf if dependencies dependentSchemas contains".split(" "));
 
     private static final List<String> UNIONS = List.of("anyOf", "oneOf");
+    private static final Pattern LITERAL = Pattern.compile("\\^?([\\w-]*)(?:\\.\\*)?");
     private static final Pattern LITERAL_PREFIX = Pattern.compile("\\^([\\w-]+)(?![?*{])");
 
     /** The claim that the reader accepts those values of the writer that have one of the types. */
@@ -239,7 +240,7 @@ final class JsonComparison {
                         readPatterns.propertyNames(),
                         pattern -> writtenPatterns.has(pattern)
                                 ? Optional.empty()
-                                : problem(path, "the reader adds '" + pattern + "' to 'patternProperties'")))
+                                : compareNewPattern(pattern, readPatterns.get(pattern), writer, path)))
                 .or(() -> first(
                         writtenPatterns.propertyNames(),
                         pattern -> compare(
@@ -249,10 +250,25 @@ final class JsonComparison {
                 .or(() -> compare(otherProperties(reader), otherProperties(writer), path + ".(additionalProperties)"));
     }
 
+    /** A new pattern must accept the values of every property whose name it may match. */
+    private Optional<Incompatibility> compareNewPattern(String pattern, JsonNode read, JsonNode writer, String path) {
+        List<JsonNode> affected =
+                new ArrayList<>(writer.path("patternProperties").values());
+        affected.add(otherProperties(writer));
+        writer.path("properties").properties().stream()
+                .filter(property -> mayMatch(pattern, property.getKey()))
+                .forEach(property -> affected.add(property.getValue()));
+        return first(affected, written -> compare(read, written, path))
+                .flatMap(ignored -> problem(path, "the reader adds '" + pattern + "' to 'patternProperties'"));
+    }
+
     private Optional<Incompatibility> compareProperty(String name, JsonNode reader, JsonNode writer, String path) {
         JsonNode read = reader.path("properties").get(name);
         JsonNode written = writer.path("properties").get(name);
         if (read == null) {
+            if (reader.path("patternProperties").propertyNames().stream().anyMatch(each -> mustMatch(each, name))) {
+                return Optional.empty(); // The patterns are compared separately.
+            }
             return compare(otherProperties(reader), written, path)
                     .flatMap(ignored -> problem(
                             path,
@@ -280,6 +296,12 @@ final class JsonComparison {
     private static boolean mayMatch(String pattern, String name) {
         Matcher prefix = LITERAL_PREFIX.matcher(pattern);
         return pattern.contains("|") || !prefix.lookingAt() || name.startsWith(prefix.group(1));
+    }
+
+    private static boolean mustMatch(String pattern, String name) {
+        Matcher literal = LITERAL.matcher(pattern);
+        return literal.matches()
+                && (pattern.startsWith("^") ? name.startsWith(literal.group(1)) : name.contains(literal.group(1)));
     }
 
     private Optional<Incompatibility> compareArrays(JsonNode reader, JsonNode writer, String path) {

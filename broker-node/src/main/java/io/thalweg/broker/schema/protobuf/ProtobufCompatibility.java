@@ -30,7 +30,11 @@ final class ProtobufCompatibility {
     private final Set<Pair> seen = new HashSet<>();
     private final Deque<Pair> pending = new ArrayDeque<>();
 
-    private ProtobufCompatibility() {}
+    private final Set<FileDescriptor> ownFiles;
+
+    private ProtobufCompatibility(FileDescriptor reader, FileDescriptor writer) {
+        ownFiles = Set.copyOf(List.of(reader, writer));
+    }
 
     static List<Incompatibility> check(FileDescriptor reader, FileDescriptor writer, Deadline deadline) {
         if (!reader.getPackage().equals(writer.getPackage())) {
@@ -39,7 +43,7 @@ final class ProtobufCompatibility {
                     "the reader has '%s', but the writer has '%s'"
                             .formatted(reader.getPackage(), writer.getPackage())));
         }
-        ProtobufCompatibility check = new ProtobufCompatibility();
+        ProtobufCompatibility check = new ProtobufCompatibility(reader, writer);
         check.matchMessages(reader.getMessageTypes(), writer.getMessageTypes());
         while (!check.pending.isEmpty()) {
             Pair pair = check.pending.removeFirst();
@@ -92,8 +96,9 @@ final class ProtobufCompatibility {
 
     private void compareTypes(FieldDescriptor read, FieldDescriptor written) {
         // A map's entry type is named after the field, which may be renamed.
-        boolean sameEncoding =
-                (read.isMapField() && written.isMapField()) || encoding(read).equals(encoding(written));
+        boolean sameEncoding = (read.isMapField() && written.isMapField())
+                || encoding(read).equals(encoding(written))
+                || isMovedImport(read, written);
         // Repeated numbers can be packed, and a reader of a single number skips a packed field.
         if (!sameEncoding || read.isPackable() != written.isPackable()) {
             report(
@@ -103,6 +108,26 @@ final class ProtobufCompatibility {
         } else if (read.getType() == FieldDescriptor.Type.MESSAGE) {
             enqueue(read.getMessageType(), written.getMessageType());
         }
+    }
+
+    /** An imported message may move to another package, if it keeps its name and the names of its fields. */
+    private boolean isMovedImport(FieldDescriptor read, FieldDescriptor written) {
+        return isImported(read)
+                && isImported(written)
+                && read.getMessageType()
+                        .getName()
+                        .equals(written.getMessageType().getName())
+                && fieldNames(read.getMessageType()).equals(fieldNames(written.getMessageType()));
+    }
+
+    private boolean isImported(FieldDescriptor field) {
+        return field.getType() == FieldDescriptor.Type.MESSAGE
+                && !ownFiles.contains(field.getMessageType().getFile());
+    }
+
+    private static Map<Integer, String> fieldNames(Descriptor message) {
+        return message.getFields().stream()
+                .collect(Collectors.toMap(FieldDescriptor::getNumber, FieldDescriptor::getName));
     }
 
     /** Returns the same value for the types that Protobuf's language guide calls compatible. */

@@ -59,12 +59,37 @@ public final class SerializedForm {
         }
     }
 
-    /** Puts the entries of {@code map} fields last, so that each message has the same position as in the text. */
+    /** If no entry counts, each keeps its place, so that a reader can tell what a counting writer would have meant. */
     static String write(LinkedFile file) {
+        if (!file.countsEntries()) {
+            return encode(file.descriptor().toProto().toByteString());
+        }
         FileDescriptorProto.Builder proto =
                 file.descriptor().toProto().toBuilder().clearMessageType();
         file.descriptor().getMessageTypes().forEach(message -> proto.addMessageType(inTextOrder(message, file)));
-        return encode((file.countsEntries() ? withComment(proto) : proto.build()).toByteString());
+        return encode(withComment(proto).toByteString());
+    }
+
+    /** Puts uncounted entries last, for clients that take a message's position in the descriptor as its index. */
+    public static String positional(String base64) {
+        FileDescriptorProto file = read(base64);
+        return countsEntries(file)
+                ? base64
+                : encode(file.toBuilder()
+                        .clearMessageType()
+                        .addAllMessageType(entriesLast(file.getMessageTypeList()))
+                        .build()
+                        .toByteString());
+    }
+
+    private static List<DescriptorProto> entriesLast(List<DescriptorProto> types) {
+        return types.stream()
+                .sorted(Comparator.comparing(type -> type.getOptions().getMapEntry()))
+                .map(type -> type.toBuilder()
+                        .clearNestedType()
+                        .addAllNestedType(entriesLast(type.getNestedTypeList()))
+                        .build())
+                .toList();
     }
 
     private static DescriptorProto inTextOrder(Descriptor message, LinkedFile file) {

@@ -261,7 +261,7 @@ final class RegistryPortIT {
                 message TagsEntry { option map_entry = true; string key = 1; string value = 2; } message Credit {} }
                 """, PROTOBUF);
         int counting = register("indexes", explicit);
-        other.send("POST /subjects/indexes?normalize=true", explicit).fails(40403, "");
+        other.send("POST /subjects/indexes?normalize=true", explicit).fails(40403, "normalize.schemas=false");
         assertThat(id(other.send("POST /subjects/indexes?normalize=true&deleted=true", explicit)))
                 .isEqualTo(counting);
         int skipping = id(http.send("POST /subjects/indexes/versions?normalize=true", explicit));
@@ -280,6 +280,7 @@ final class RegistryPortIT {
                 .isEqualTo(skipping);
         register("only-skipping", schema(text("/schemas/ids/" + skipping), PROTOBUF));
         assertThat(id(other.send("POST /subjects/only-skipping", serialized))).isEqualTo(skipping);
+        other.send("POST /subjects/only-skipping", explicit).fails(40403, "normalize.schemas=true");
     }
 
     private FileDescriptorProto descriptor(int id) throws IOException {
@@ -393,6 +394,21 @@ final class RegistryPortIT {
         }
         http.send("POST /subjects/import5000/versions", avro("Other", "", "'id':6000"))
                 .fails(42205, "6000");
+    }
+
+    @Test
+    void shouldMatchAReorderedJsonSchemaInsteadOfFailing() {
+        String reordered = schema("{'type':'integer','minimum':5}", JSON);
+        int id = register("sorted", schema("{'minimum':5,'type':'integer'}", JSON));
+
+        assertThat(id(other.send("POST /subjects/sorted", reordered))).isEqualTo(id);
+        http.send("PUT /mode/sorted", "{'mode':'READONLY'}").ok();
+        assertThat(register("sorted", reordered)).isEqualTo(id);
+        http.send("DELETE /mode/sorted").ok();
+        int wider = register("sorted", schema("{'minimum':4,'type':'integer'}", JSON));
+        assertThat(register("sorted", reordered)).isEqualTo(id);
+        assertThat(register("sorted", schema("{'type':'integer','minimum':4}", JSON)))
+                .isNotEqualTo(wider);
     }
 
     @Test

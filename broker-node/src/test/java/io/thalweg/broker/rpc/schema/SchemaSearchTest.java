@@ -128,6 +128,20 @@ final class SchemaSearchTest {
     }
 
     @Test
+    void shouldFindAvroThatAnotherRegistryNormalized() {
+        String text = "{'type':'record','name':'R','fields':[{'name':'f','type':'double',%s}]}";
+        SubjectVersion aliased = add(
+                "s", candidate("AVRO", text.formatted("'aliases':['a','z']")).imported());
+        SubjectVersion ten =
+                add("s", candidate("AVRO", text.formatted("'default':10.0")).imported());
+
+        assertThat(find("AVRO", text.formatted("'aliases':['z','a']"))).contains(aliased);
+        assertThat(find("AVRO", text.formatted("'default':10"))).contains(ten);
+        assertThat(find("AVRO", text.formatted("'aliases':['z']"))).isEmpty();
+        assertThat(find("AVRO", text.formatted("'default':1"))).isEmpty();
+    }
+
+    @Test
     void shouldHashEachVersionOnceAndForgetDeletedOnes() {
         var guids = new SchemaGuids();
         UUID guid = SchemaGuids.of(schema("AVRO", "'int'"));

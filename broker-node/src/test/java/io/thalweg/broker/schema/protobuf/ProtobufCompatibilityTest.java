@@ -71,6 +71,19 @@ final class ProtobufCompatibilityTest {
                 .containsExactly("B.x");
     }
 
+    @ParameterizedTest
+    @CsvSource({"B, bool x, 0", "B, string x, 1", "B, bool y, 1", "C, bool x, 1"})
+    void shouldLetOnlyAnUnchangedImportMoveToAnotherPackage(String name, String field, int problems) {
+        String start = PROTO3 + "import 'b.proto'; message A { ";
+        ParsedSchema writer =
+                parse(start + "p.B b = 1; }", Map.of("b.proto", PROTO3 + "package p; message B { bool x = 1; }"));
+        ParsedSchema reader = parse(
+                start + "q." + name + " b = 1; }",
+                Map.of("b.proto", PROTO3 + "package q; message " + name + " { " + field + " = 1; }"));
+
+        assertThat(reader.problemsReading(writer, () -> {})).hasSize(problems);
+    }
+
     @Test
     void shouldRejectAChangedPackage() {
         assertThat(parse("package a; message M {}").problemsReading(parse("package b; message M {}"), () -> {}))

@@ -75,6 +75,9 @@ final class ProtobufSchemaTest {
             message.clearNestedType().addAllNestedType(nested);
         }
         assertThat(FileDescriptorProto.parseFrom(decode(parse(stored).serialized())))
+                .isEqualTo(expected.toBuilder().setName("default").build());
+        assertThat(FileDescriptorProto.parseFrom(
+                        decode(SerializedForm.positional(parse(stored).serialized()))))
                 .isEqualTo(entriesLast.build());
     }
 
@@ -130,7 +133,8 @@ final class ProtobufSchemaTest {
 
         assertThat(second.normalized()).isEqualTo(first.normalized()).isNotEqualTo(second.text());
         assertThat(parse("enum E { B = 2; C = 3; A = 1; }").normalized()).containsSubsequence("B", "A", "C");
-        assertThat(FileDescriptorProto.parseFrom(decode(parse(orders).serialized()))
+        assertThat(FileDescriptorProto.parseFrom(
+                                decode(SerializedForm.positional(parse(orders).serialized())))
                         .getMessageType(1)
                         .getNestedTypeList())
                 .extracting(DescriptorProto::getName)
