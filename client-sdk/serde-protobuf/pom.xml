@@ -35,6 +35,10 @@
       <artifactId>jspecify</artifactId>
     </dependency>
     <dependency>
+      <groupId>org.slf4j</groupId>
+      <artifactId>slf4j-api</artifactId>
+    </dependency>
+    <dependency>
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-test-harness</artifactId>
       <scope>test</scope>

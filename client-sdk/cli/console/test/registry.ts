@@ -1,5 +1,6 @@
 // The schema registry, on the cluster of tasks.test.ts.
 import assert from "node:assert/strict";
+import { createHash } from "node:crypto";
 import { test } from "node:test";
 import type { Cluster } from "./support/cluster";
 import type { Visitor } from "./support/visitor";
@@ -66,8 +67,21 @@ async function readElsewhere(cluster: Cluster, user: Visitor) {
   }
 }
 
+async function readByGuid(cluster: Cluster, user: Visitor) {
+  const guid = Buffer.from(`01${createHash("md5").update(staff()).digest("hex")}`, "hex");
+  const headers = [{ name: "__value_schema_id", value: guid.toString("base64") }];
+  // The second record has a prefix, and the header of the first.
+  for (const hex of ["9c63", "00000000019e63"]) {
+    const value = Buffer.from(hex, "hex").toString("base64");
+    await cluster.call("ConsoleService/ProduceRecord", { topic: "staff", value, headers });
+  }
+  await user.open("topics/staff?text=635");
+  await user.seesColumn("Records", 5, ['{"badge":6351}', '{"badge":6350}']);
+}
+
 export function registry(cluster: Cluster, user: () => Visitor) {
   test("a schema is registered, checked, compared and deleted", () => manage(user()));
   test("records with registered schemas are shown and searched without setup", () => read(cluster, user()));
   test("another topic's schema decodes only its dead letters", () => readElsewhere(cluster, user()));
+  test("a GUID in a header selects the schema", () => readByGuid(cluster, user()));
 }

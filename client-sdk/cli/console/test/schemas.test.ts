@@ -14,7 +14,8 @@ function decoder(type: string, text: string, ...imports: string[]) {
     schema: { type, text, references: [] },
   });
   const { decode } = registeredSchema(1, { version: of(text), dependencies: imports.map(of) });
-  return (hex: string) => decode(Buffer.from(`0000000001${hex}`, "hex"));
+  return (hex: string, ambiguous: (note: string) => void = assert.fail) =>
+    decode(Buffer.from(`0000000001${hex}`, "hex"), false, ambiguous);
 }
 
 test("message indexes select a message of the schema itself, in each client's encoding", () => {
@@ -28,6 +29,21 @@ test("message indexes select a message of the schema itself, in each client's en
   assert.equal(decode("0402000a020807"), '{"c":{"units":7}}');
   assert.equal(decode("0201000a020807"), '{"c":{"units":7}}');
   assert.throws(() => decode("02080807"), /no message/);
+});
+
+test("an index that depends on how map entries count is reported", () => {
+  const rest = "message Credit { int32 credit = 1; } message Debit { int32 debit = 1; } }";
+  for (const [map, expected] of [
+    ["message MEntry { option map_entry = true; int32 key = 1; }", /as E.Credit, .* is E.Debit/],
+    ["map<int32, int32> m = 1;", /as E.Debit, .* is E.Credit/],
+  ] as const) {
+    const decode = decoder("PROTOBUF", `message E { ${map} ${rest}`);
+    const notes: string[] = [];
+    decode("0400020805", (note) => notes.push(note));
+    assert.match(notes.join(), expected);
+    assert.equal(decode("0400000805"), '{"credit":5}');
+    assert.equal(decode("0400040805"), '{"debit":5}');
+  }
 });
 
 test("Avro uses its references, and JSON must be JSON", () => {

@@ -10,7 +10,8 @@ export interface ProtoField {
 export interface ProtoType {
   /** With its package. */
   name: string;
-  kind: "message" | "enum" | "map";
+  /** An `entry` is a message with the option `map_entry`; a `map` field declares no message. */
+  kind: "message" | "enum" | "map" | "entry";
   /** By number; the constants of an enum too. */
   fields: Map<number, ProtoField>;
 }
@@ -82,6 +83,7 @@ class Parser {
   private body(type: ProtoType) {
     this.next("{");
     for (let word = this.next(); word !== "}"; word = this.next()) {
+      if (word === "option" && this.tokens.at(-1) === "map_entry" && this.tokens.at(-3) === "true") type.kind = "entry";
       if (SKIPPED.includes(word)) this.skip(word);
       else if (type.kind === "enum") this.field(type, "", false, word);
       else if (word === "message" || word === "enum") this.define(word, type.name);

@@ -138,16 +138,16 @@ export function protobufDecoder(schema: string, name: string): Decode {
 }
 
 /** Reads message indexes: a count, then the position of a message at each level of nesting. */
-function indexed(file: ProtoTypes, next: () => number): ProtoType {
+function indexed(file: ProtoTypes, counted: string[], next: () => number): ProtoType {
   const child = (parent: ProtoType | undefined, index: number) =>
     [...file.values()].filter(
-      ({ kind, name }) => kind === "message" && file.get(name.replace(/\.?[^.]*$/, "")) === parent,
+      ({ kind, name }) => counted.includes(kind) && file.get(name.replace(/\.?[^.]*$/, "")) === parent,
     )[index] ?? fail("the schema has no message at the record's index");
   const count = next();
   if (count < 0) fail("the message indexes are invalid");
   let type = child(undefined, count ? next() : 0);
   for (let level = 1; level < count; level++) type = child(type, next());
-  return type;
+  return type.kind === "message" ? type : fail("the schema has no message at the record's index");
 }
 
 /** Confluent's clients write zigzag indexes, its old Python client plain ones, and KafkaJS's client none. */
@@ -157,20 +157,48 @@ const INDEX_ENCODINGS: ((reader: Reader) => bigint)[] = [
   () => 0n,
 ];
 
+/** Indexes count what the text declares, but some writers skip all map entries, and some count all. */
+const COUNTED_KINDS = [["message", "entry"], ["message"], ["message", "entry", "map"]];
+
+interface Meaning {
+  name: string;
+  json: string;
+  hasUnknownFields: boolean;
+}
+
+/** Follows the rule of `thalweg consume`. The first meaning remains possible even with unknown fields. */
+function choose(meanings: Meaning[], ambiguous?: (note: string) => void): Meaning | undefined {
+  const exact = meanings.filter(({ hasUnknownFields }) => !hasUnknownFields);
+  const [best, other] = new Set(exact.length ? [...exact, meanings[0]] : meanings);
+  if (best && other)
+    ambiguous?.(
+      `shown as ${best.name}, but ambiguous: if its writer counted map entries differently, it is ${other.name}`,
+    );
+  return best;
+}
+
 /** Decodes the data after a schema id. */
 export function registeredProtobuf(text: string, imports: string[]): Decode {
   const file = parseProto(text);
   const types = new Map([...imports.map(parseProto), file].flatMap((each) => [...each]));
-  return (bytes, cut) => {
+  return (bytes, cut, ambiguous) => {
     let failure: unknown;
     for (const encoding of INDEX_ENCODINGS) {
-      try {
-        const reader = new Reader(bytes);
-        const type = indexed(file, () => Number(encoding(reader)));
-        return message(types, type, itemsOf(reader.take(reader.left()), cut), 0);
-      } catch (thrown) {
-        failure ??= thrown;
+      const meanings: Meaning[] = [];
+      for (const counted of COUNTED_KINDS) {
+        try {
+          const reader = new Reader(bytes);
+          const type = indexed(file, counted, () => Number(encoding(reader)));
+          if (meanings.some(({ name }) => name === type.name)) continue;
+          const items = itemsOf(reader.take(reader.left()), cut);
+          const hasUnknownFields = [...items.keys()].some((number) => !type.fields.has(number));
+          meanings.push({ name: type.name, json: message(types, type, items, 0), hasUnknownFields });
+        } catch (thrown) {
+          failure ??= thrown;
+        }
       }
+      const best = choose(meanings, ambiguous);
+      if (best) return best.json;
     }
     throw failure;
   };

@@ -1,7 +1,10 @@
 // What the decoders of Protobuf and Avro share. They write JSON as text, so that no digit of a large number is lost.
 
-/** JSON, or an error that says what does not fit. Of bytes that were `cut`, it gives the beginning. */
-export type Decode = (bytes: Uint8Array, cut?: boolean) => string;
+/**
+ * JSON, or an error that says what does not fit. Of bytes that were `cut`, it gives the beginning. It calls `ambiguous`
+ * if the bytes have a second meaning.
+ */
+export type Decode = (bytes: Uint8Array, cut?: boolean, ambiguous?: (note: string) => void) => string;
 
 export const DEEPEST = 100;
 

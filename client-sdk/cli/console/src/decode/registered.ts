@@ -1,6 +1,6 @@
 // Keys and values in the registry's format: a zero, a schema id of four bytes, and the data.
 import type { GetSchemaResponse } from "../protos";
-import { utf8 } from "../records/bytes";
+import { fromBase64, hex, utf8 } from "../records/bytes";
 import { registeredAvro } from "./avro";
 import { registeredProtobuf } from "./protobuf";
 import { type Decode, fail, viewOf } from "./reader";
@@ -13,6 +13,35 @@ export interface Schema {
 }
 
 const HEADER_BYTES = 5;
+const GUID_BYTES = 17;
+
+export type Headers = { name: string; value: string }[];
+
+/** A record header that names the schema, instead of the data's first bytes. */
+export interface SchemaHeader {
+  /** An id or a GUID. */
+  id: number | string;
+  messageIndexes: Uint8Array;
+}
+
+export function schemaHeaderOf(part: string, headers: Headers = []): SchemaHeader | undefined {
+  const bytes = fromBase64(headers.filter(({ name }) => name === `__${part}_schema_id`).at(-1)?.value ?? "");
+  if (schemaIdOf(bytes)) return { id: schemaIdOf(bytes), messageIndexes: bytes.subarray(HEADER_BYTES) };
+  if (bytes.length < GUID_BYTES || bytes[0] !== 1) return undefined;
+  const digits = hex(bytes.subarray(1, GUID_BYTES)).replaceAll(" ", "");
+  return { id: digits.replace(/(.{8})(.{4})(.{4})(.{4})/, "$1-$2-$3-$4-"), messageIndexes: bytes.subarray(GUID_BYTES) };
+}
+
+/** Adapts a registered schema to data without a prefix. */
+export function withHeader(schema: Schema, { messageIndexes }: SchemaHeader): Schema {
+  const decode: Decode = (bytes, cut, ambiguous) => {
+    const framed = new Uint8Array(HEADER_BYTES + messageIndexes.length + bytes.length);
+    framed.set(messageIndexes, HEADER_BYTES);
+    framed.set(bytes, framed.length - bytes.length);
+    return schema.decode(framed, cut, ambiguous);
+  };
+  return { ...schema, decode };
+}
 
 /** Zero if the bytes carry no id. */
 export const schemaIdOf = (bytes: Uint8Array) =>
@@ -30,9 +59,9 @@ export function registeredSchema(id: number, { version, dependencies }: GetSchem
   const imports = dependencies.map(({ schema }) => schema?.text ?? "");
   const format = type === "AVRO" ? "Avro" : type === "JSON" ? "JSON" : "Protobuf";
   let parsed: Decode | undefined;
-  const decode: Decode = (bytes, cut) => {
+  const decode: Decode = (bytes, cut, ambiguous) => {
     parsed ??= { Avro: registeredAvro, Protobuf: registeredProtobuf, JSON: () => json }[format](text, imports);
-    return parsed(bytes.subarray(HEADER_BYTES), cut);
+    return parsed(bytes.subarray(HEADER_BYTES), cut, ambiguous);
   };
   return { id, format, decode };
 }
@@ -55,9 +84,10 @@ function recordNames(schemaText: string): string[] {
 
 /** What the page knows about the ids in one topic's keys, or in its values. */
 export interface Lookups {
-  schemas: Map<number, Schema>;
+  /** By id or GUID. */
+  schemas: Map<number | string, Schema>;
   /** The ids without a schema. The text is the cause, or empty if the id does not exist. */
-  misses: Map<number, string>;
+  misses: Map<number | string, string>;
   /** The ids of the subject's versions. */
   ownIds?: Promise<number[]>;
   /** Why the registry is unavailable. */

@@ -2,7 +2,15 @@
 import { avroDecoder } from "../decode/avro";
 import { protobufDecoder } from "../decode/protobuf";
 import type { Decode } from "../decode/reader";
-import { LOOKUPS, type Schema, schemaIdOf } from "../decode/registered";
+import {
+  type Headers,
+  LOOKUPS,
+  type Schema,
+  type SchemaHeader,
+  schemaHeaderOf,
+  schemaIdOf,
+  withHeader,
+} from "../decode/registered";
 import { hex, readable } from "./bytes";
 import { type Format, fits, formatOf, guessFormat } from "./formats";
 
@@ -19,6 +27,13 @@ export interface Reading {
   schema?: Schema;
   /** Selects the registered schemas that were fetched for these keys or values. */
   subject?: string;
+  header?: SchemaHeader;
+}
+
+/** The reading for the key or value of one record. */
+export function readingFor(reading: Reading, part: Part, { headers }: { headers?: Headers }): Reading {
+  const header = schemaHeaderOf(part, headers);
+  return header ? { ...reading, header } : reading;
 }
 
 export type Decoding = Record<Part, Reading>;
@@ -53,24 +68,44 @@ export function decodingOf(settings: Settings, topic = ""): Decoding {
   };
 }
 
-/** The registered schema whose id the bytes carry, or else the schema that a user pasted. */
-export const schemaFor = (bytes: Uint8Array, { subject = "", schema }: Reading) =>
-  LOOKUPS.get(subject)?.schemas.get(schemaIdOf(bytes)) ?? schema;
+/** The registered schema that a header or the bytes name, or else the schema that a user pasted. */
+export function schemaFor(
+  bytes: Uint8Array,
+  { subject = "", schema, header }: Reading,
+  wholeSize = 0,
+): Schema | undefined {
+  const known = LOOKUPS.get(subject)?.schemas;
+  const prefixed = known?.get(schemaIdOf(bytes));
+  const named = header && known?.get(header.id);
+  if (!header || !named) return prefixed ?? schema;
+  const adapted = withHeader(named, header);
+  // An application may have copied the headers of the record from which it derived this one.
+  return prefixed && decoded(adapted.decode, bytes, wholeSize).why ? prefixed : adapted;
+}
 
-export function decoded(decode: Decode, bytes: Uint8Array, wholeSize: number): { json?: string; why?: string } {
+interface Decoded {
+  json?: string;
+  why?: string;
+  ambiguity?: string;
+}
+
+export function decoded(decode: Decode, bytes: Uint8Array, wholeSize: number): Decoded {
   try {
-    return { json: decode(bytes, bytes.length < wholeSize) };
+    const notes: string[] = [];
+    return { json: decode(bytes, bytes.length < wholeSize, (note) => notes.push(note)), ambiguity: notes[0] };
   } catch (thrown) {
     return { why: whyOf(thrown) };
   }
 }
 
-/** The text that lists show and searches read. The label names a format that the user did not choose. */
+/** The text that lists show and searches read. The label names a guessed format, or an ambiguity. */
 export function textOf(bytes: Uint8Array, wholeSize: number, reading: Reading = {}): { text: string; label?: string } {
   const { format } = reading;
-  const schema = schemaFor(bytes, reading);
+  const schema = schemaFor(bytes, reading, wholeSize);
   if (format) return fits(format, bytes) ? { text: format.print(bytes) } : { text: hex(bytes), label: "hex" };
-  const text = (schema && decoded(schema.decode, bytes, wholeSize).json) ?? readable(bytes, bytes.length < wholeSize);
+  const { json, ambiguity } = schema ? decoded(schema.decode, bytes, wholeSize) : {};
+  if (json && ambiguity) return { text: json, label: "ambiguous" };
+  const text = json ?? readable(bytes, bytes.length < wholeSize);
   if (text !== null) return { text };
   const guess = guessFormat(bytes);
   return guess ? { text: guess.print(bytes), label: guess.name } : { text: hex(bytes), label: "hex" };

@@ -8,7 +8,7 @@ import { Dialog } from "../ui/dialog";
 import { Note, Time } from "../ui/parts";
 import { type Column, Table } from "../ui/table";
 import { fromBase64 } from "./bytes";
-import { PARTS, type Reading, textOf } from "./decoding";
+import { PARTS, type Reading, readingFor, textOf } from "./decoding";
 import { completed } from "./export";
 import { Preview } from "./payload";
 import { permanentLink, RecordView } from "./record";
@@ -28,8 +28,8 @@ const times = ({ appendMillis, createMillis }: FoundRecord) => (
 
 /** The width of the longest key in characters, with its label. */
 const keyWidth = (records: FoundRecord[], reading: Reading) =>
-  records.reduce((widest, { key, keySize }) => {
-    const { text, label } = textOf(fromBase64(key ?? ""), keySize, reading);
+  records.reduce((widest, { key, keySize, headers }) => {
+    const { text, label } = textOf(fromBase64(key ?? ""), keySize, readingFor(reading, "key", { headers }));
     return Math.max(widest, text.length + (label ? label.length + 4 : 0));
   }, 0);
 
@@ -60,10 +60,17 @@ export function RecordTable({ topic, records }: { topic: Topic; records: FoundRe
         </a>
       ),
     },
-    { title: "Key", cell: (record) => <Preview base64={record.key} size={record.keySize} reading={decoding.key} /> },
+    {
+      title: "Key",
+      cell: (record) => (
+        <Preview base64={record.key} size={record.keySize} reading={readingFor(decoding.key, "key", record)} />
+      ),
+    },
     {
       title: "Value",
-      cell: (record) => <Preview base64={record.value} size={record.valueSize} reading={decoding.value} />,
+      cell: (record) => (
+        <Preview base64={record.value} size={record.valueSize} reading={readingFor(decoding.value, "value", record)} />
+      ),
     },
     { title: "Size", kind: "number minor", cell: (record) => size(record.keySize + record.valueSize) },
   ];

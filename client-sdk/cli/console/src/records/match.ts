@@ -2,7 +2,7 @@
 import { fail } from "../decode/reader";
 import type { FoundRecord } from "../protos";
 import { fromBase64 } from "./bytes";
-import { type Decoding, PARTS, type Reading, schemaFor, textOf } from "./decoding";
+import { type Decoding, PARTS, type Reading, readingFor, schemaFor, textOf } from "./decoding";
 import { FORMATS } from "./formats";
 
 export type Match = (record: FoundRecord) => boolean;
@@ -26,8 +26,8 @@ export function textMatch(text: string, decoding: Decoding): Match {
     );
   };
   return (record) =>
-    isIn(record.key, decoding.key) ||
-    isIn(record.value, decoding.value) ||
+    isIn(record.key, readingFor(decoding.key, "key", record)) ||
+    isIn(record.value, readingFor(decoding.value, "value", record)) ||
     record.headers.some(({ name, value }) => fold(name).includes(wanted) || isIn(value));
 }
 
@@ -66,9 +66,12 @@ export function fieldMatch(condition: string, reading: Reading): Match {
     operator === "~"
       ? fold(value).includes(wanted)
       : withoutTrailingZeros(fold(value)) === withoutTrailingZeros(wanted);
-  return ({ value, valueSize }) =>
+  return ({ value, valueSize, headers }) =>
     !!value &&
-    valuesAt(parseExactly(textOf(fromBase64(value), valueSize, { ...reading, format: undefined }).text), path).some(
-      accepts,
-    );
+    valuesAt(
+      parseExactly(
+        textOf(fromBase64(value), valueSize, { ...readingFor(reading, "value", { headers }), format: undefined }).text,
+      ),
+      path,
+    ).some(accepts);
 }

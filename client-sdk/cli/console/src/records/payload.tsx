@@ -94,7 +94,7 @@ function viewsOf(base64: string, reading: Reading) {
   const text = readable(shown, cut);
   const tokens = text ? jsonTokens(text) : null;
   const { format, decode } = schema ?? { format: "Protobuf", decode: protobufByNumbers };
-  const { json, why } = schema || text === null ? decoded(decode, shown, bytes.length) : {};
+  const { json, why, ambiguity } = schema || text === null ? decoded(decode, shown, bytes.length) : {};
   const binary = [FORMATS.int, FORMATS.long, FORMATS.uuid, FORMATS.base64].filter(
     (each) => fits(each, bytes) && (text === null || each === chosen),
   );
@@ -112,7 +112,7 @@ function viewsOf(base64: string, reading: Reading) {
   const copied = (view: string) =>
     (view === format && json) ||
     ([FORMATS.hex, ...binary].find((each) => titleOf(each) === view) ?? FORMATS.text).print(bytes);
-  return { cut, views, usual, copied, note: noteOn(bytes, schema, why), id: schema?.id };
+  return { cut, views, usual, copied, note: ambiguity ?? noteOn(bytes, schema, why), id: schema?.id };
 }
 
 export function Copy({ label, text }: { label: string; text: () => string }) {

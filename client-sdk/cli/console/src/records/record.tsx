@@ -7,6 +7,7 @@ import type { FoundRecord, NamedBytes } from "../protos";
 import { describeTopic, type Topic } from "../topics/topic";
 import { Card, Loaded, Note, Time } from "../ui/parts";
 import { fromBase64, hex } from "./bytes";
+import { readingFor } from "./decoding";
 import { isCut, jsonLine, readRecord, save } from "./export";
 import { Copy, Payload, Preview } from "./payload";
 import { useDecoding } from "./topic-decoding";
@@ -107,8 +108,8 @@ export function Content({ record, headers }: { record: FoundRecord; headers: Nam
   const { decoding } = useDecoding();
   return (
     <>
-      <Payload name="Key" base64={record.key} reading={decoding.key} />
-      <Payload name="Value" base64={record.value} reading={decoding.value} />
+      <Payload name="Key" base64={record.key} reading={readingFor(decoding.key, "key", record)} />
+      <Payload name="Value" base64={record.value} reading={readingFor(decoding.value, "value", record)} />
       <div>
         <h3>Headers</h3>
         {headers.length === 0 ? (

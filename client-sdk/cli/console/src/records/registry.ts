@@ -1,6 +1,14 @@
 // Fetches the schemas of records before they are shown or searched, because decoding is synchronous.
 import { call, Failure, SESSION_CHANGED } from "../core/api";
-import { LOOKUPS, type Lookups, registeredSchema, schemaIdOf, topicOf } from "../decode/registered";
+import {
+  type Headers,
+  LOOKUPS,
+  type Lookups,
+  registeredSchema,
+  schemaHeaderOf,
+  schemaIdOf,
+  topicOf,
+} from "../decode/registered";
 import { listVersions } from "../schemas/calls";
 import { fromBase64 } from "./bytes";
 import { PARTS, type Part } from "./decoding";
@@ -16,7 +24,7 @@ const LONG_BYTES = 8;
 const SOURCE_HEADER = /^(thalweg\.dead\.|kafka_dlt-original-|__(dlq|connect|streams)\.errors\.)topic$/;
 const MAX_SOURCES = 8;
 
-type Stored = Partial<Record<Part, string>> & { headers?: { name: string; value: string }[] };
+type Stored = Partial<Record<Part, string>> & { headers?: Headers };
 
 addEventListener(SESSION_CHANGED, () => LOOKUPS.clear());
 
@@ -65,25 +73,25 @@ const sourcesOf = ({ headers = [] }: Stored) =>
     .slice(0, MAX_SOURCES)
     .map(({ value }) => atob(value));
 
-async function load(topic: string, part: Part, record: Stored, start: Uint8Array) {
+async function load(topic: string, part: Part, record: Stored, id: number | string, mayBeLong = false) {
   const subject = `${topic}-${part}`;
-  const id = schemaIdOf(start);
   const lookups = lookupsOf(subject);
   const { schemas, misses, outage } = lookups;
   if (!id || schemas.has(id) || misses.has(id) || outage) return;
   // A long also starts with a zero, and its next bytes may equal the id of an unrelated schema.
-  const doubtful = start.length === LONG_BYTES || misses.size >= MAX_MISSES;
-  if (doubtful && !(await ownIds(subject)).includes(id)) return;
+  const doubtful = mayBeLong || misses.size >= MAX_MISSES;
+  const isGuid = typeof id === "string";
+  if (doubtful && (isGuid || !(await ownIds(subject)).includes(id))) return;
   try {
-    const request = { id, includeDependencies: true };
+    const request = { ...(isGuid ? { guid: id } : { id }), includeDependencies: true };
     const response = await call("SchemaService/GetSchema", request, AbortSignal.timeout(TIMEOUT_MILLIS));
     const text = response.version?.schema?.text ?? "";
-    if (doubtful || (await isRelated(id, text, [...sourcesOf(record), topic], part)))
-      putNewest(schemas, id, registeredSchema(id, response), MAX_SCHEMAS);
+    if (isGuid || doubtful || (await isRelated(id, text, [...sourcesOf(record), topic], part)))
+      putNewest(schemas, id, registeredSchema(response.version?.id ?? 0, response), MAX_SCHEMAS);
     else misses.set(id, `schema ${id} belongs to another topic`);
   } catch (thrown) {
     const { reason, message } = Failure.of(thrown);
-    if (reason === "SCHEMA_NOT_FOUND") misses.set(id, "");
+    if (reason === "SCHEMA_NOT_FOUND") misses.set(id, isGuid ? `no schema has the GUID ${id}` : "");
     else if (reason === "FORBIDDEN") misses.set(id, message);
     else lookups.outage = message;
   }
@@ -92,9 +100,16 @@ async function load(topic: string, part: Part, record: Stored, start: Uint8Array
 /** Never fails: a key or value without a schema is shown as bytes. */
 export async function loadSchemas(topic: string, records: Stored[]) {
   for (const part of PARTS) {
+    // Headers come first, because their data can resemble ids, and use up the misses.
+    for (const record of records) {
+      const header = schemaHeaderOf(part, record.headers);
+      if (header) await load(topic, part, record, header.id);
+    }
     for (const record of records) {
       const base64 = record[part];
-      if (base64?.startsWith("A")) await load(topic, part, record, fromBase64(base64.slice(0, 12)));
+      if (!base64?.startsWith("A")) continue;
+      const start = fromBase64(base64.slice(0, 12));
+      await load(topic, part, record, schemaIdOf(start), start.length === LONG_BYTES);
     }
   }
 }

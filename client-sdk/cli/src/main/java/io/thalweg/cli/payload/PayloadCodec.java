@@ -36,7 +36,7 @@ import tools.jackson.databind.JsonNode;
  * throw {@link IllegalArgumentException} if the input does not match the schema.
  */
 public final class PayloadCodec {
-    private static final int HEADER_BYTES = 5;
+    static final int HEADER_BYTES = 5;
 
     private final int id;
     private final Body body;
@@ -84,6 +84,11 @@ public final class PayloadCodec {
 
     /** @param message the Protobuf message to write; null for the first one */
     public PayloadCodec(ResolvedSchema resolved, @Nullable String message) {
+        this(resolved, message, null);
+    }
+
+    /** @param preferred the full name of the Protobuf message as which ambiguous data is read */
+    PayloadCodec(ResolvedSchema resolved, @Nullable String message, @Nullable String preferred) {
         SchemaType type = resolved.schema().type();
         if (message != null && type != SchemaType.PROTOBUF) {
             throw new IllegalArgumentException("only Protobuf has messages, but the schema's type is " + type);
@@ -91,7 +96,7 @@ public final class PayloadCodec {
         id = resolved.id();
         body = switch (type) {
             case AVRO -> new AvroBody(((AvroSchema) parse(resolved)).schema());
-            case PROTOBUF -> new ProtobufBody((ProtobufSchema) parse(resolved), message);
+            case PROTOBUF -> new ProtobufBody((ProtobufSchema) parse(resolved), message, preferred);
             case JSON -> new JsonBody(resolved);
         };
     }
@@ -132,8 +137,12 @@ public final class PayloadCodec {
 
     /** Returns JSON on one line, and reports if the data has a second meaning. */
     String decode(byte[] bytes, Consumer<String> ambiguities) {
+        return decodeAfter(HEADER_BYTES, bytes, ambiguities);
+    }
+
+    String decodeAfter(int idBytes, byte[] bytes, Consumer<String> ambiguities) {
         try {
-            return body.read(Arrays.copyOfRange(bytes, HEADER_BYTES, bytes.length), ambiguities);
+            return body.read(Arrays.copyOfRange(bytes, idBytes, bytes.length), ambiguities);
         } catch (IOException e) {
             throw new IllegalArgumentException(Objects.toString(e.getMessage(), "the data ends inside a field"), e);
         }

@@ -34,6 +34,7 @@ final class ProtobufBody implements PayloadCodec.Body {
     private final FileDescriptor file;
     private final JsonFormat.TypeRegistry types;
     private final @Nullable Descriptor written;
+    private final @Nullable String preferred;
     private final JsonFormat.Printer printer;
     private final JsonFormat.Parser parser;
 
@@ -52,7 +53,8 @@ final class ProtobufBody implements PayloadCodec.Body {
         }
     }
 
-    ProtobufBody(ProtobufSchema schema, @Nullable String message) {
+    ProtobufBody(ProtobufSchema schema, @Nullable String message, @Nullable String preferred) {
+        this.preferred = preferred;
         this.schema = schema;
         file = schema.descriptor();
         written = withNested(file.getMessageTypes())
@@ -123,12 +125,12 @@ final class ProtobufBody implements PayloadCodec.Body {
         throw failures.get(0);
     }
 
-    /** With 0.4.0, some writers skipped map entries although the schema declares them. The data may tell which. */
+    /** A writer may have skipped declared map entries, or counted undeclared ones. The data may tell which. */
     private DynamicMessage parse(byte[] data, IndexEncoding encoding, Consumer<String> ambiguities) throws IOException {
         Map<Descriptor, DynamicMessage> readings = new LinkedHashMap<>();
         IOException failure = null;
-        for (var nested :
-                List.<Function<Descriptor, List<Descriptor>>>of(this::declared, ProtobufBody::withoutEntries)) {
+        for (var nested : List.<Function<Descriptor, List<Descriptor>>>of(
+                this::declared, ProtobufBody::withoutEntries, Descriptor::getNestedTypes)) {
             try {
                 CodedInputStream in = CodedInputStream.newInstance(data);
                 Descriptor type = typeAt(in, encoding, nested);
@@ -142,17 +144,26 @@ final class ProtobufBody implements PayloadCodec.Body {
         if (readings.isEmpty()) {
             throw Objects.requireNonNull(failure);
         }
-        List<DynamicMessage> exact = readings.values().stream()
-                .filter(message -> message.getUnknownFields().getSerializedSize() == 0)
-                .toList();
-        List<DynamicMessage> best = exact.isEmpty() ? List.copyOf(readings.values()) : exact;
-        if (best.size() > 1) {
-            ambiguities.accept("data that is printed as "
-                    + best.get(0).getDescriptorForType().getFullName() + " is ambiguous: it is "
-                    + best.get(1).getDescriptorForType().getFullName()
-                    + " if `produce` or a normalizing serializer wrote it with Thalweg 0.4.0");
+        return choose(List.copyOf(readings.values()), ambiguities);
+    }
+
+    /** The first reading remains possible even with unknown fields, which a writer may pass on. */
+    private DynamicMessage choose(List<DynamicMessage> readings, Consumer<String> ambiguities) {
+        List<DynamicMessage> possible = new ArrayList<>(readings);
+        possible.removeIf(message -> message.getUnknownFields().getSerializedSize() > 0);
+        if (possible.isEmpty()) {
+            possible.addAll(readings);
+        } else if (!possible.contains(readings.get(0))) {
+            possible.add(readings.get(0));
         }
-        return best.get(0);
+        List<String> names = possible.stream()
+                .map(message -> message.getDescriptorForType().getFullName())
+                .toList();
+        if (names.size() > 1 && !names.contains(preferred)) {
+            ambiguities.accept("data that is printed as " + names.get(0) + " is ambiguous: it is " + names.get(1)
+                    + " if its writer counted map entries differently; choose with --prefer-message");
+        }
+        return possible.get(Math.max(0, names.indexOf(preferred)));
     }
 
     private Descriptor typeAt(

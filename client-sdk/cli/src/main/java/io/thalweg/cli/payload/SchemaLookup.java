@@ -5,12 +5,15 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.ResolvedSchema;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.schema.SchemaVersion;
+import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
@@ -33,6 +36,7 @@ public final class SchemaLookup {
     static final int MAX_MISSES = 20;
     static final long RETRY_NANOS = TimeUnit.SECONDS.toNanos(30);
     private static final int MAX_CACHED = 1_000;
+    private static final int GUID_BYTES = 1 + 2 * Long.BYTES;
     private static final int EMPTY_REGISTRY_TIMEOUT_SECONDS = 10;
     private static final long UNKNOWN_REVISION = -1;
 
@@ -44,10 +48,14 @@ public final class SchemaLookup {
     private final Consumer<String> notes;
     private final LongSupplier nanoClock;
     private final Map<Use, PayloadCodec> codecs = new HashMap<>();
+    /** By the id or GUID in a header. */
+    private final Map<Object, PayloadCodec> headerCodecs = new HashMap<>();
+
     private final Set<String> notedCauses = new HashSet<>();
+    private @Nullable String preferredMessage;
 
     // These results last until the revision changes, so that they outlast an outage.
-    private final Set<Use> misses = new HashSet<>();
+    private final Set<Object> misses = new HashSet<>();
     private final Set<Use> unlisted = new HashSet<>();
     private final Map<String, Set<Integer>> idsByTopic = new HashMap<>();
     private long revision = UNKNOWN_REVISION;
@@ -76,6 +84,11 @@ public final class SchemaLookup {
         return part;
     }
 
+    /** Names the Protobuf message as which ambiguous data is read. Call it before decoding. */
+    public void prefer(@Nullable String message) {
+        preferredMessage = message;
+    }
+
     /**
      * Returns JSON, or null if the bytes are not data of a registered schema.
      *
@@ -97,6 +110,58 @@ public final class SchemaLookup {
         }
     }
 
+    /** Like {@link #decode}, for a record with a header that has the id or the GUID, and then any message indexes. */
+    public @Nullable String decodeWithHeader(byte[] header, byte[] bytes, Supplier<List<String>> topics) {
+        boolean hasGuid = header.length >= GUID_BYTES && header[0] == 1;
+        if (!hasGuid && PayloadCodec.idOf(header) == 0) {
+            return decode(bytes, topics);
+        }
+        ByteBuffer fields = ByteBuffer.wrap(header);
+        Object id = hasGuid ? new UUID(fields.getLong(1), fields.getLong(1 + Long.BYTES)) : fields.getInt(1);
+        byte[] joined = Arrays.copyOf(header, header.length + bytes.length);
+        System.arraycopy(bytes, 0, joined, header.length, bytes.length);
+        try {
+            return headerCodec(id)
+                    .decodeAfter(
+                            hasGuid ? GUID_BYTES : PayloadCodec.HEADER_BYTES,
+                            joined,
+                            text -> note(text, "with schema " + id + ", " + text));
+        } catch (IllegalArgumentException e) {
+            // An application may have copied the headers of the record from which it derived this one.
+            String json = decode(bytes, topics);
+            if (json == null) {
+                note(
+                        "header",
+                        "a " + part + " whose header names schema " + id + " cannot be decoded: " + e.getMessage());
+            }
+            return json;
+        }
+    }
+
+    private PayloadCodec headerCodec(Object id) {
+        PayloadCodec known = headerCodecs.get(id);
+        if (known != null) {
+            return known;
+        }
+        expireMisses();
+        ResolvedSchema schema = emptyAndUnavailable || !misses.add(id)
+                ? null
+                : await(
+                        id instanceof UUID guid
+                                ? registry.idOf(guid).thenCompose(registry::resolve)
+                                : registry.resolve((int) id));
+        if (schema == null) {
+            throw new IllegalArgumentException("the registry does not return that schema");
+        }
+        var codec = new PayloadCodec(schema, null, preferredMessage);
+        if (headerCodecs.size() >= MAX_CACHED) {
+            headerCodecs.clear();
+        }
+        headerCodecs.put(id, codec);
+        misses.remove(id);
+        return codec;
+    }
+
     private @Nullable PayloadCodec fetch(Use use, int length) {
         expireMisses();
         // A long also starts with a zero, and its next bytes may equal the id of a shared schema.
@@ -110,7 +175,7 @@ public final class SchemaLookup {
         if (schema == null) {
             return null;
         }
-        var codec = new PayloadCodec(schema, null);
+        var codec = new PayloadCodec(schema, null, preferredMessage);
         if (!required && !doubtful && !isRelated(use, codec)) {
             note(
                     "unrelated",

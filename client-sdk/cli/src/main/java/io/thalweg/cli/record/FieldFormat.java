@@ -15,6 +15,7 @@ import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -40,6 +41,7 @@ public final class FieldFormat {
     private final @Nullable PayloadCodec encoder;
 
     private Supplier<List<String>> topics = List::of;
+    private @Nullable Header schemaHeader;
     private @Nullable Runnable onFirstJson;
 
     // The last result of the lookup, because printing a record asks about the same array several times.
@@ -93,8 +95,29 @@ public final class FieldFormat {
     public FieldFormat select(String topic, Headers headers) {
         if (lookup != null) {
             topics = () -> topicsOf(topic, headers);
+            Header header = headers.last(schemaHeaderOf(lookup.part()));
+            if (!Objects.equals(header, schemaHeader)) {
+                schemaHeader = header;
+                lastBytes = null;
+            }
         }
         return this;
+    }
+
+    static String schemaHeaderOf(String part) {
+        return "__" + part + "_schema_id";
+    }
+
+    FieldFormat prefer(@Nullable String message) {
+        if (lookup != null) {
+            lookup.prefer(message);
+        }
+        return this;
+    }
+
+    /** Whether {@link #parseField} writes a schema id before this input. */
+    boolean encodes(String input) {
+        return encoder != null && kind.parse(input.getBytes(UTF_8)).isEmpty();
     }
 
     private static List<String> topicsOf(String topic, Headers headers) {
@@ -113,7 +136,9 @@ public final class FieldFormat {
     private @Nullable String json(byte[] bytes) {
         if (lookup != null && bytes != lastBytes) {
             try {
-                lastJson = lookup.decode(bytes, topics);
+                lastJson = schemaHeader == null
+                        ? lookup.decode(bytes, topics)
+                        : lookup.decodeWithHeader(schemaHeader.value(), bytes, topics);
             } catch (ThalwegException e) {
                 throw kind == DataFormat.SCHEMA ? e : lookupFailure(lookup.part(), e);
             }

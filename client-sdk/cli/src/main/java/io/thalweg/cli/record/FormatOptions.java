@@ -17,6 +17,16 @@ public final class FormatOptions {
     @Option(names = "--value-format", paramLabel = "FORMAT", description = "format of values: " + CHOICES)
     private @Nullable DataFormat value;
 
+    @Option(
+            names = "--prefer-message",
+            paramLabel = "NAME",
+            description = "when printing Protobuf, the full name of the message to choose if a record is ambiguous")
+    private @Nullable String preferredMessage;
+
+    boolean prefersMessage() {
+        return preferredMessage != null;
+    }
+
     DataFormat key() {
         return key == null ? DataFormat.TEXT : key;
     }
@@ -45,7 +55,8 @@ public final class FormatOptions {
      */
     public RecordFormats decoding(SchemaAdmin registry, boolean scripted, Terminal terminal) {
         return new RecordFormats(
-                FieldFormat.decoding(key, scripted, registry, "key", terminal),
-                FieldFormat.decoding(value, scripted, registry, "value", terminal));
+                FieldFormat.decoding(key, scripted, registry, "key", terminal).prefer(preferredMessage),
+                FieldFormat.decoding(value, scripted, registry, "value", terminal)
+                        .prefer(preferredMessage));
     }
 }

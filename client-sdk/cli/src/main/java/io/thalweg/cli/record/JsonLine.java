@@ -57,8 +57,20 @@ final class JsonLine implements LineFormat {
                 partition == null ? partition(json) : partition,
                 bytes(json, "key", formats.key()),
                 bytes(json, "value", formats.value()),
-                headers(json.get("headers")),
+                withoutStaleIds(headers(json.get("headers")), json),
                 number(json, "timestamp", ProducerRecord.NOW, Long.MAX_VALUE));
+    }
+
+    /** Newly encoded data starts with its id, but readers would trust a header that names the former schema. */
+    private Headers withoutStaleIds(Headers headers, Map<?, ?> json) {
+        Headers kept = headers;
+        for (String part : List.of("key", "value")) {
+            FieldFormat format = part.equals("key") ? formats.key() : formats.value();
+            if (json.get(part) instanceof String text && format.encodes(text) && json.get(part + "Base64") == null) {
+                kept = kept.without(FieldFormat.schemaHeaderOf(part));
+            }
+        }
+        return kept;
     }
 
     private Map<?, ?> object(byte[] line) throws WrongLine {

@@ -33,6 +33,9 @@ final class WriterSchemaOptions {
     private @Nullable String valueMessage;
 
     void check(FormatOptions data) {
+        if (data.prefersMessage()) {
+            throw new IllegalArgumentException("--prefer-message applies only to printing; use --value-message");
+        }
         if (data.key() != DataFormat.SCHEMA && (keySchema != null || keyMessage != null)) {
             throw new IllegalArgumentException("--key-schema and --key-message require --key-format schema");
         }

@@ -175,6 +175,23 @@ final class PayloadCodecTest {
     }
 
     @Test
+    void shouldReportRecordsThatMayHaveCountedAnUndeclaredEntry() {
+        var schema = new ResolvedSchema(7, new SchemaDefinition(SchemaType.PROTOBUF, """
+                syntax = "proto3";
+                message E { map<string, string> m = 1;
+                  message Credit { int32 credit = 1; } message Debit { int32 debit = 1; } }"""), List.of());
+        var codec = new PayloadCodec(schema, null);
+        List<String> notes = new ArrayList<>();
+
+        assertThat(codec.decode(HexFormat.of().parseHex("00000000070400020805"), notes::add))
+                .contains("debit");
+        assertThat(notes).singleElement().asString().contains("E.Debit is ambiguous: it is E.Credit");
+        assertThat(decode(codec, "0400040805")).contains("debit");
+        assertThat(decode(new PayloadCodec(schema, null, "E.Credit"), "0400020805"))
+                .contains("credit");
+    }
+
+    @Test
     void shouldValidateJsonByItsDraftAndWithRelativeReferences() {
         var positive = new SchemaDefinition(SchemaType.JSON, "{\"$schema\":\"urn:own\",\"minimum\":1}");
         var pair = new SchemaDefinition(SchemaType.JSON, """

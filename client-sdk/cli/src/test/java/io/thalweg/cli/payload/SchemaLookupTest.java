@@ -24,6 +24,7 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
@@ -69,6 +70,8 @@ final class SchemaLookupTest {
                     }
                     return switch (name) {
                         case "get" -> registry.resolve((int) arguments[0]).thenApply(ResolvedSchema::schema);
+                        case "idOf" ->
+                            CompletableFuture.completedFuture((int) ((UUID) arguments[0]).getLeastSignificantBits());
                         case "subjectsOf" -> CompletableFuture.completedFuture(List.of("counts-value"));
                         default -> method.invoke(registry, arguments);
                     };
@@ -128,6 +131,30 @@ final class SchemaLookupTest {
                 .isInstanceOfSatisfying(
                         CommandFailure.class,
                         failure -> assertThat(failure.remedy()).contains("--value-format text"));
+    }
+
+    @Test
+    void shouldDecodeWithTheSchemaInAHeaderAndLookItUpOnce() {
+        var err = new ByteArrayOutputStream();
+        FieldFormat format = defaultFormat(err, true);
+        byte[] data = {'B'};
+
+        for (int round = 0; round < 3; round++) {
+            assertThat(format.select("counts", guidHeader("value", 1)).format(data))
+                    .isEqualTo("33");
+            assertThat(format.select("counts", guidHeader("value", 2)).format(data))
+                    .isEqualTo("B");
+            assertThat(format.select("counts", guidHeader("key", 1)).format(data))
+                    .isEqualTo("B");
+        }
+
+        assertThat(calls).isEqualTo(4);
+        assertThat(err.toString(UTF_8)).containsOnlyOnce("cannot be decoded");
+        assertThat(format.select("counts", guidHeader("value", 1)).format(ONE)).isEqualTo("1");
+    }
+
+    private static Headers guidHeader(String part, int guid) {
+        return Headers.empty().with("__" + part + "_schema_id", HexFormat.of().parseHex("01%032x".formatted(guid)));
     }
 
     @Test

@@ -3,11 +3,15 @@ package io.thalweg.cli.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.cli.payload.PayloadCodec;
 import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.RecordOrigin;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.schema.ResolvedSchema;
+import io.thalweg.client.api.schema.SchemaDefinition;
+import io.thalweg.client.api.schema.SchemaType;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -86,6 +90,19 @@ final class JsonLineTest {
         String line = json.equals("''") ? "" : json.replace('\'', '"');
 
         assertThatThrownBy(() -> read(line, null)).isInstanceOf(WrongLine.class).hasMessageContaining(message);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"value, 1234, 0", "value, hex:02, 1", "valueBase64, 1234, 1"})
+    void shouldDropASchemaHeaderOnlyIfItEncodesTheData(String member, String data, int headers) throws WrongLine {
+        var schema = new ResolvedSchema(1, new SchemaDefinition(SchemaType.AVRO, "\"int\""), List.of());
+        var formats = new RecordFormats(FieldFormat.TEXT, FieldFormat.encoding(new PayloadCodec(schema, null)));
+        String json = "{'%s':'%s','headers':[{'name':'__value_schema_id','value':''}]}".formatted(member, data);
+
+        var record = new JsonLine(EMPTY, null, 1, formats)
+                .record(json.replace('\'', '"').getBytes(StandardCharsets.UTF_8));
+
+        assertThat(record.headers()).hasSize(headers);
     }
 
     @Test

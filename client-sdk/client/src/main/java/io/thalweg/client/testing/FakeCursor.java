@@ -10,7 +10,7 @@ import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
-import io.thalweg.client.api.serde.Deserializer;
+import io.thalweg.client.internal.batching.RecordPart;
 import io.thalweg.client.internal.batching.RegistryFailures;
 import java.nio.ByteBuffer;
 import java.util.List;
@@ -128,8 +128,9 @@ final class FakeCursor<K, V> {
 
     private ConsumerRecord<K, V> deserialize(ConsumerRecord<byte[], byte[]> raw) {
         try {
-            K key = deserialize(settings.keyDeserializer(), raw.key());
-            V value = deserialize(settings.valueDeserializer(), raw.value());
+            K key = RecordPart.KEY.read(settings.keyDeserializer(), raw.topic(), raw.headers(), copy(raw.key()));
+            V value =
+                    RecordPart.VALUE.read(settings.valueDeserializer(), raw.topic(), raw.headers(), copy(raw.value()));
             return new ConsumerRecord<>(raw.origin(), raw.offset(), raw.timestamp(), key, value, raw.headers());
         } catch (Exception | LinkageError | StackOverflowError e) {
             RegistryFailures.throwIfOutage(e);
@@ -138,8 +139,8 @@ final class FakeCursor<K, V> {
         }
     }
 
-    private <T> @Nullable T deserialize(Deserializer<? extends T> deserializer, byte @Nullable [] bytes) {
-        return bytes == null ? null : deserializer.deserialize(partition.topic(), ByteBuffer.wrap(bytes.clone()));
+    private static @Nullable ByteBuffer copy(byte @Nullable [] bytes) {
+        return bytes == null ? null : ByteBuffer.wrap(bytes.clone());
     }
 
     void pollBegins() {

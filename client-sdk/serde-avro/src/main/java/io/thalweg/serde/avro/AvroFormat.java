@@ -128,6 +128,15 @@ final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
 
     @Override
     public Deserializer<T> reader(ResolvedSchema resolved) {
+        return newReader(resolved, false);
+    }
+
+    @Override
+    public Deserializer<T> exactReader(ResolvedSchema resolved) {
+        return newReader(resolved, true);
+    }
+
+    private Deserializer<T> newReader(ResolvedSchema resolved, boolean exact) {
         Schema writer = parse(resolved);
         LogicalTypeCheck.require(schema, writer);
         @SuppressWarnings("unchecked") // The model creates the records of the reader's schema.
@@ -138,7 +147,12 @@ final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
             data.get(copy);
             LengthCheck.require(writer, copy, 0);
             try {
-                return reader.read(null, DecoderFactory.get().binaryDecoder(copy, null));
+                var decoder = DecoderFactory.get().binaryDecoder(copy, null);
+                T value = reader.read(null, decoder);
+                if (exact && !decoder.isEnd()) {
+                    throw new IllegalArgumentException("the data is longer than a value of schema " + resolved.id());
+                }
+                return value;
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
@@ -148,13 +162,21 @@ final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
     @Override
     public Deserializer<T> plainReader(Supplier<List<ResolvedSchema>> versions) {
         long own = SchemaNormalization.parsingFingerprint64(schema);
-        return plain.alsoReading(fingerprint -> fingerprint == own
-                ? schema
-                : versions.get().stream()
-                        .map(AvroFormat::parse)
-                        .filter(version -> SchemaNormalization.parsingFingerprint64(version) == fingerprint)
-                        .findFirst()
-                        .orElseThrow(() -> new IllegalArgumentException("no version of the subject has the fingerprint "
-                                + fingerprint + "; register the writer's schema, or give it to alsoReading")));
+        return plain.alsoReading(
+                fingerprint -> fingerprint == own ? schema : withFingerprint(versions.get(), fingerprint));
+    }
+
+    /** Versions that differ only in logical types share a fingerprint, and any of them may have written a value. */
+    private Schema withFingerprint(List<ResolvedSchema> versions, long fingerprint) {
+        List<Schema> found = versions.stream()
+                .map(AvroFormat::parse)
+                .filter(version -> SchemaNormalization.parsingFingerprint64(version) == fingerprint)
+                .toList();
+        if (found.isEmpty()) {
+            throw new IllegalArgumentException("no version of the subject has the fingerprint " + fingerprint
+                    + "; register the writer's schema, or give it to alsoReading");
+        }
+        found.forEach(version -> LogicalTypeCheck.require(schema, version));
+        return found.get(0);
     }
 }

@@ -130,6 +130,32 @@ final class AvroRegistryTest {
     }
 
     @Test
+    void shouldReadAnIdInAHeaderUnlessItWasCopiedFromAnotherRecord() {
+        byte[] prefixed = serde(V1).serialize("staff", ada(V1));
+        byte[] header = {0, 0, 0, 0, 1};
+
+        for (byte[] value : List.of(new byte[] {6, 'a', 'd', 'a'}, prefixed)) {
+            assertThat(serde(V2).deserializeWithSchemaHeader("staff", ByteBuffer.wrap(value), header))
+                    .isEqualTo(ada(V2));
+        }
+        registry.available(false);
+        assertThatThrownBy(() -> serde(V2).deserializeWithSchemaHeader("staff", ByteBuffer.allocate(1), header))
+                .isInstanceOf(RetriableException.class);
+    }
+
+    @Test
+    void shouldRejectAFingerprintThatTheSubjectHasWithTwoUnits() {
+        String millis = ",{'name':'hired','type':{'type':'long','logicalType':'timestamp-millis'},'default':0}";
+        Schema micros = employee(millis.replace("millis", "micros"));
+        serde(employee(millis)).preload("staff");
+        serde(micros).preload("staff");
+        byte[] value = AvroSerde.of(micros).serialize("staff", ada(micros));
+
+        assertThatThrownBy(() -> read(employee(millis + ",{'name':'age','type':'int','default':0}"), value))
+                .hasMessageContaining("Employee.hired");
+    }
+
+    @Test
     void shouldKeepTopicsAndIdsApartInOneSerde() {
         var serde = serde(V2);
         byte[] older = serde(V1).serialize("staff", ada(V1));

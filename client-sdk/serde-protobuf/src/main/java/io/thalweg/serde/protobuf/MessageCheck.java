@@ -17,13 +17,14 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Checks that the values of one schema belong to a serde's message. A message counts as renamed, and is readable, if
- * each of the two files lacks the other's name. Immutable.
+ * each of the two files lacks the other's name. Thread-safe.
  */
 final class MessageCheck {
     /** The registry's comment on a descriptor; see {@code schema.proto}. */
@@ -39,10 +40,16 @@ final class MessageCheck {
     private final Set<String> readable = new HashSet<>();
     private final Map<List<Integer>, Written> byIndexes;
 
-    /** With 0.4.0, some writers skipped map entries although the schema counts them. */
-    private final Map<List<Integer>, Written> skippingEntries;
+    /** The messages for a writer that counts map entries although the schema skips them, or the reverse. */
+    private final Map<List<Integer>, Written> alternatives;
 
-    MessageCheck(ResolvedSchema writer, Descriptor message) {
+    private final boolean acceptsAmbiguous;
+    private final Consumer<String> warnings;
+    private final AtomicBoolean warned = new AtomicBoolean();
+
+    MessageCheck(ResolvedSchema writer, Descriptor message, boolean acceptsAmbiguous, Consumer<String> warnings) {
+        this.acceptsAmbiguous = acceptsAmbiguous;
+        this.warnings = warnings;
         FileDescriptorProto file;
         try {
             file = FileDescriptorProto.parseFrom(
@@ -57,8 +64,8 @@ final class MessageCheck {
         topLevelCount = file.getMessageTypeCount();
         boolean countsEntries = file.getSourceCodeInfo().getLocationList().stream()
                 .anyMatch(location -> location.getLeadingComments().equals(COUNTS_ENTRIES));
-        skippingEntries = index(file, false);
-        byIndexes = countsEntries ? index(file, true) : skippingEntries;
+        byIndexes = index(file, countsEntries);
+        alternatives = index(file, !countsEntries);
         byIndexes.values().forEach(each -> readable.add(each.name()));
         if (readable.contains(ownName)) {
             readable.retainAll(Set.of(ownName));
@@ -98,26 +105,40 @@ final class MessageCheck {
         if (indexes.isEmpty()) {
             return;
         }
-        Written written = byIndexes.get(indexes);
-        Written other = skippingEntries.get(indexes);
-        if (written == null || (isAlternative(other, written, data) && !fits(written, data))) {
-            written = other;
-        }
+        Written other = alternatives.get(indexes);
+        Written written = byIndexes.getOrDefault(indexes, other);
         if (written == null) {
             throw new IllegalArgumentException("schema " + schemaId + " has no message with the indexes " + indexes);
         }
-        if (!readable.contains(written.name())) {
-            String ambiguity = other != null && isAlternative(other, written, data)
-                    ? "; the value is ambiguous, and is " + other.name()
-                            + " if `produce` or a normalizing serializer wrote it with Thalweg 0.4.0"
-                    : "";
-            throw new IllegalArgumentException("the value belongs to message " + written.name() + " of schema "
-                    + schemaId + ", but this serde reads " + ownName + ambiguity);
+        if (other != null && !other.name().equals(written.name()) && fits(other, data)) {
+            boolean fitsBoth = fits(written, data);
+            checkAmbiguous(fitsBoth ? written : other, fitsBoth ? other : written);
+        } else if (!readable.contains(written.name())) {
+            throw new IllegalArgumentException(mismatch(written));
         }
     }
 
-    private static boolean isAlternative(@Nullable Written other, Written written, ByteBuffer data) {
-        return other != null && !other.name().equals(written.name()) && fits(other, data);
+    private void checkAmbiguous(Written likely, Written possible) {
+        if (readable.contains(likely.name())) {
+            if (!acceptsAmbiguous && !warned.get() && !warned.getAndSet(true)) {
+                warnings.accept("Reading a value of schema " + schemaId + " as " + ownName + ambiguity(possible));
+            }
+        } else if (!readable.contains(possible.name())) {
+            throw new IllegalArgumentException(mismatch(likely));
+        } else if (!acceptsAmbiguous) {
+            throw new IllegalArgumentException(mismatch(likely) + ambiguity(possible));
+        }
+    }
+
+    private String mismatch(Written written) {
+        return "the value belongs to message " + written.name() + " of schema " + schemaId + ", but this serde reads "
+                + ownName;
+    }
+
+    private String ambiguity(Written possible) {
+        return "; the value is ambiguous, and is " + possible.name()
+                + " if its writer counted map entries differently. If the topic has only " + ownName
+                + ", call ProtobufSerde.acceptAmbiguous()";
     }
 
     /** Whether the message has a field for each tag of the data. */

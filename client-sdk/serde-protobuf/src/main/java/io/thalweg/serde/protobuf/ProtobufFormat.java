@@ -24,16 +24,22 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.function.BiFunction;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** A Protobuf message after a schema id and its {@link MessageIndexes}. */
 final class ProtobufFormat<T extends MessageLite> implements SchemaFormat<T> {
+    private static final Logger LOG = LoggerFactory.getLogger(ProtobufFormat.class);
+
     /** The registry has these files, so they need no reference. */
     private static final List<String> BUILT_IN = List.of("google/protobuf/", "google/type/", "confluent/");
 
     private final Serde<T> plain;
     private final Descriptor message;
+    private final boolean acceptsAmbiguous;
 
-    ProtobufFormat(Serde<T> plain, Parser<T> parser) {
+    ProtobufFormat(Serde<T> plain, Parser<T> parser, boolean acceptsAmbiguous) {
+        this.acceptsAmbiguous = acceptsAmbiguous;
         this.plain = plain;
         try {
             if (!(parser.parsePartialFrom(new byte[0]) instanceof Message empty)) {
@@ -109,7 +115,7 @@ final class ProtobufFormat<T extends MessageLite> implements SchemaFormat<T> {
 
     @Override
     public Deserializer<T> reader(ResolvedSchema writer) {
-        var check = new MessageCheck(writer, message);
+        var check = new MessageCheck(writer, message, acceptsAmbiguous, LOG::warn);
         return (topic, data) -> {
             check.skipIndexes(data);
             return plain.deserialize(topic, data);

@@ -18,14 +18,24 @@ import java.util.Objects;
  */
 public final class ProtobufSerde<T extends MessageLite> implements Serde<T> {
     private final Parser<T> parser;
+    private final boolean acceptsAmbiguous;
 
-    private ProtobufSerde(Parser<T> parser) {
+    private ProtobufSerde(Parser<T> parser, boolean acceptsAmbiguous) {
+        this.acceptsAmbiguous = acceptsAmbiguous;
         this.parser = Objects.requireNonNull(parser, "parser");
     }
 
     /** Returns a serde for a generated class: {@code ProtobufSerde.of(Order.parser())}. */
     public static <T extends MessageLite> ProtobufSerde<T> of(Parser<T> parser) {
-        return new ProtobufSerde<>(parser);
+        return new ProtobufSerde<>(parser, false);
+    }
+
+    /**
+     * Returns a serde that, with the {@link #registry}, reads every value whose message indexes can mean its message.
+     * Clients disagree about the index of a nested message that follows a map. Use it if a topic has one type.
+     */
+    public ProtobufSerde<T> acceptAmbiguous() {
+        return new ProtobufSerde<>(parser, true);
     }
 
     /**
@@ -33,7 +43,7 @@ public final class ProtobufSerde<T extends MessageLite> implements Serde<T> {
      * path as its subject. This requires the full Protobuf runtime, because lite messages have no descriptors.
      */
     public RegistrySerde<T> registry(SchemaRegistry registry) {
-        return RegistrySerde.of(registry, new ProtobufFormat<>(this, parser));
+        return RegistrySerde.of(registry, new ProtobufFormat<>(this, parser, acceptsAmbiguous));
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.testing.FakeSchemas;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.Base64;
 import java.util.HexFormat;
 import java.util.List;
@@ -75,6 +76,43 @@ final class ProtobufRegistryTest {
         assertThat(serde.deserialize("orders", hex("0000000003 020001"))).isEqualTo(line);
         assertThat(registry.resolve(3).join().schema().references())
                 .containsExactly(new SchemaReference("common/money.proto", "common/money.proto", 1));
+    }
+
+    @Test
+    void shouldCheckTheIndexesInAHeader() {
+        byte[] own = HexFormat.of().parseHex("0000000001020e");
+        byte[] other = HexFormat.of().parseHex("00000000010210");
+
+        assertThat(strings.deserializeWithSchemaHeader("t", hex("0a0161"), own)).isEqualTo(StringValue.of("a"));
+        assertThat(strings.deserializeWithSchemaHeader("t", hex("0000000001 020e 0a0161"), other))
+                .isEqualTo(StringValue.of("a"));
+        assertThatThrownBy(() -> strings.deserializeWithSchemaHeader("t", hex("0a0161"), other))
+                .hasMessageContaining("BytesValue");
+    }
+
+    @Test
+    void shouldReadAndReportValuesWhoseWriterCountedAnUndeclaredEntry() throws Exception {
+        String text = """
+                name: 'e.proto' message_type { name: 'E' nested_type { name: 'MEntry' options { map_entry: true } }
+                  nested_type { name: 'Credit' } nested_type { name: 'Debit' } }
+                """;
+        var debit = nested(text, "Debit").preload("e").deserialize("e", hex("0000000002 040004"));
+        var credit = DynamicMessage.getDefaultInstance(
+                file(text).getMessageTypes().get(0).findNestedTypeByName("Credit"));
+        var accepting =
+                ProtobufSerde.of(credit.getParserForType()).acceptAmbiguous().registry(registry);
+        List<String> warnings = new ArrayList<>();
+        var check = new MessageCheck(registry.resolve(2).join(), debit.getDescriptorForType(), false, warnings::add);
+
+        check.skipIndexes(hex("040002"));
+        check.skipIndexes(hex("040002"));
+
+        assertThat(warnings).singleElement().asString().contains("ambiguous, and is E.Credit");
+        assertThatThrownBy(() -> nested(text, "Credit").deserialize("e", hex("0000000002 040002")))
+                .hasMessageContaining("acceptAmbiguous");
+        assertThat(accepting.deserialize("e", hex("0000000002 040002"))).isEqualTo(credit);
+        assertThatThrownBy(() -> accepting.deserialize("e", hex("0000000002 040004")))
+                .hasMessageContaining("E.Debit");
     }
 
     @Test

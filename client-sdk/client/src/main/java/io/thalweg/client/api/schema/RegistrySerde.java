@@ -8,19 +8,24 @@ import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serializer;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.function.Function;
+import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * A serde that uses the schema registry. It writes Confluent's wire format: a zero byte, the schema id in four bytes,
- * and the data. It also reads the values that the same serde writes without a registry. Thread-safe.
+ * and the data. It also reads the values that the same serde writes without a registry, and those whose id or
+ * GUID is in a record header. Thread-safe.
  *
  * <p>The first value for a topic, and the first value that is read with an id, block for calls to the registry. Later
  * values use a cache. If the registry does not respond, the serde throws {@link ErrorReason#REGISTRY_UNAVAILABLE}, on
@@ -31,6 +36,8 @@ import org.jspecify.annotations.Nullable;
 public final class RegistrySerde<T> implements Serde<T> {
     private static final byte MAGIC = 0;
     private static final int HEADER_BYTES = 1 + Integer.BYTES;
+    private static final byte GUID_MAGIC = 1;
+    private static final int GUID_BYTES = 1 + 2 * Long.BYTES;
     private static final int MAX_CACHED = 10_000;
 
     private final SchemaRegistry registry;
@@ -41,6 +48,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     private final boolean useLatest;
     private final Map<String, Serializer<T>> writers = new ConcurrentHashMap<>();
     private final Map<Integer, Deserializer<T>> readers = new ConcurrentHashMap<>();
+    private final Map<ByteBuffer, Deserializer<T>> headerReaders = new ConcurrentHashMap<>();
     private final Map<String, Deserializer<T>> plainReaders = new ConcurrentHashMap<>();
 
     // Most serdes use one topic and one id, and then need no lookup. The records are immutable, so races are harmless.
@@ -124,7 +132,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     @Override
     public T deserialize(String topic, ByteBuffer data) {
         int start = data.position();
-        if (data.remaining() < HEADER_BYTES || data.get(start) != MAGIC) {
+        if (!startsWithId(data)) {
             return plainReader(topic).deserialize(topic, data);
         }
         int stored = data.getInt(start + 1);
@@ -132,6 +140,51 @@ public final class RegistrySerde<T> implements Serde<T> {
         IdReader<T> newest = newestReader;
         Deserializer<T> reader = newest != null && newest.id() == id ? newest.reader() : readers.get(id);
         return (reader != null ? reader : loadReader(id)).deserialize(topic, data.position(start + HEADER_BYTES));
+    }
+
+    private static boolean startsWithId(ByteBuffer data) {
+        return data.remaining() >= HEADER_BYTES && data.get(data.position()) == MAGIC;
+    }
+
+    @Override
+    public T deserializeWithSchemaHeader(String topic, ByteBuffer data, byte[] header) {
+        boolean hasGuid = header.length >= GUID_BYTES && header[0] == GUID_MAGIC;
+        // JSON needs no schema. Only Avro data can itself start with a zero.
+        if (!(hasGuid || startsWithId(ByteBuffer.wrap(header)))
+                || format.type() == SchemaType.JSON
+                || (format.type() != SchemaType.AVRO && startsWithId(data))) {
+            return deserialize(topic, data);
+        }
+        int idBytes = hasGuid ? GUID_BYTES : HEADER_BYTES;
+        // The rest of the header has Protobuf's message indexes.
+        ByteBuffer joined = ByteBuffer.allocate(header.length + data.remaining())
+                .put(header)
+                .put(data.duplicate())
+                .position(idBytes);
+        try {
+            return headerReader(ByteBuffer.wrap(Arrays.copyOf(header, idBytes))).deserialize(topic, joined);
+        } catch (RuntimeException e) {
+            if (!startsWithId(data)
+                    || (e instanceof ThalwegException failure
+                            && failure.reason() == ErrorReason.REGISTRY_UNAVAILABLE)) {
+                throw e;
+            }
+            // An application may have copied the headers of the record from which it derived this one.
+            return deserialize(topic, data);
+        }
+    }
+
+    private Deserializer<T> headerReader(ByteBuffer name) {
+        Deserializer<T> known = headerReaders.get(name);
+        if (known != null) {
+            return known;
+        }
+        int id = name.getInt(1);
+        if (name.get(0) == GUID_MAGIC) {
+            var guid = new UUID(name.getLong(1), name.getLong(1 + Long.BYTES));
+            id = forReader(guid, () -> registry.idOf(guid));
+        }
+        return cache(headerReaders, name, reader(id, format::exactReader));
     }
 
     private String subjectOf(String topic) {
@@ -189,16 +242,20 @@ public final class RegistrySerde<T> implements Serde<T> {
     }
 
     private Deserializer<T> loadReader(int id) {
+        Deserializer<T> reader = reader(id, format::reader);
+        newestReader = new IdReader<>(id, reader);
+        return cache(readers, id, reader);
+    }
+
+    private Deserializer<T> reader(int id, Function<ResolvedSchema, Deserializer<T>> factory) {
         ResolvedSchema writer = resolve(id);
         try {
-            Deserializer<T> reader = format.reader(ofOwnType(writer));
-            newestReader = new IdReader<>(id, reader);
-            return cache(readers, id, reader);
+            return factory.apply(ofOwnType(writer));
         } catch (RuntimeException e) {
             // The schema of an id never changes, so the failure is cached too.
-            return cache(readers, id, (topic, data) -> {
+            return (topic, data) -> {
                 throw new IllegalArgumentException("cannot read values of schema " + id + ": " + e.getMessage(), e);
-            });
+            };
         }
     }
 
@@ -210,10 +267,14 @@ public final class RegistrySerde<T> implements Serde<T> {
         return resolved;
     }
 
-    /** Only an id that does not exist is the record's fault. A missing permission, for example, affects all records. */
     private ResolvedSchema resolve(int id) {
+        return forReader(id, () -> registry.resolve(id));
+    }
+
+    /** Only an id that does not exist is the record's fault. A missing permission, for example, affects all records. */
+    private static <R> R forReader(Object id, Supplier<CompletableFuture<R>> call) {
         try {
-            return await(registry.resolve(id));
+            return await(call.get());
         } catch (ThalwegException e) {
             throw e.reason() == ErrorReason.SCHEMA_NOT_FOUND ? e : unavailable("fetch schema " + id, e);
         }

@@ -45,6 +45,14 @@ public interface SchemaFormat<T> {
     Deserializer<T> reader(ResolvedSchema writer);
 
     /**
+     * Like {@link #reader}, but also rejects data that has bytes left over. It reads data whose schema is named in a
+     * record header, because an application may have copied that header from another record.
+     */
+    default Deserializer<T> exactReader(ResolvedSchema writer) {
+        return reader(writer);
+    }
+
+    /**
      * Returns a deserializer for values without a schema id.
      *
      * @param versions fetches the subject's current versions of this type

@@ -1,6 +1,9 @@
 package io.thalweg.client.api.schema;
 
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -27,6 +30,12 @@ public interface SchemaRegistry {
 
     /** Returns the schema of an id, with its dependencies. */
     CompletableFuture<ResolvedSchema> resolve(int id);
+
+    /** Returns the id of the schema with this GUID, which Confluent's serializers can write into a header. */
+    default CompletableFuture<Integer> idOf(UUID guid) {
+        return CompletableFuture.failedFuture(
+                ThalwegException.of(ErrorReason.SCHEMA_NOT_FOUND, "this registry has no GUIDs"));
+    }
 
     /** Returns the versions of a subject, oldest first. */
     CompletableFuture<List<SchemaVersion>> versions(String subject, boolean includeDeleted);

@@ -15,4 +15,14 @@ public interface Deserializer<T> {
      * only during the call. Do not modify its content, and copy any bytes that you need later.
      */
     T deserialize(String topic, ByteBuffer data);
+
+    /**
+     * Replaces {@link #deserialize} if the record names the schema in the header {@code __key_schema_id} or
+     * {@code __value_schema_id}, as Confluent's serializers can. A deserializer that wraps another should forward it.
+     *
+     * @param header the value of that header; do not modify it
+     */
+    default T deserializeWithSchemaHeader(String topic, ByteBuffer data, byte[] header) {
+        return deserialize(topic, data);
+    }
 }

@@ -16,6 +16,11 @@ public interface Serde<T> extends Serializer<T>, Deserializer<T> {
             public T deserialize(String topic, ByteBuffer data) {
                 return deserializer.deserialize(topic, data);
             }
+
+            @Override
+            public T deserializeWithSchemaHeader(String topic, ByteBuffer data, byte[] header) {
+                return deserializer.deserializeWithSchemaHeader(topic, data, header);
+            }
         };
     }
 }

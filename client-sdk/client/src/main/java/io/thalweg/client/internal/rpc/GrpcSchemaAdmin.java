@@ -31,6 +31,7 @@ import io.thalweg.proto.v1.RegisterSchemaRequest;
 import io.thalweg.proto.v1.SchemaServiceGrpc;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
@@ -74,6 +75,16 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
                         id,
                         SchemaMapping.toVersion(found.getVersion()).schema(),
                         SchemaMapping.toVersions(found.getDependenciesList())));
+    }
+
+    @Override
+    public CompletableFuture<Integer> idOf(UUID guid) {
+        // A broker of 0.4.0 ignores the GUID. With a valid version, it reports that it found nothing.
+        var request = GetSchemaRequest.newBuilder().setGuid(guid.toString()).setVersion(SchemaVersion.LATEST);
+        return read(
+                SchemaServiceGrpc.getGetSchemaMethod(),
+                request.build(),
+                found -> found.getVersion().getId());
     }
 
     @Override

@@ -7,12 +7,11 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.RecordOrigin;
-import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.internal.batching.FetchedBatch;
 import io.thalweg.client.internal.batching.RecordCursor;
+import io.thalweg.client.internal.batching.RecordPart;
 import io.thalweg.client.internal.batching.RegistryFailures;
 import java.io.IOException;
-import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -161,9 +160,10 @@ final class ChunkReader<K, V> {
             throw new IllegalStateException("no batch is open");
         }
         Headers headers = open.headers();
+        String topic = entry.partition().topic();
         try {
-            K key = deserialize(settings.keyDeserializer(), open.key());
-            V value = deserialize(settings.valueDeserializer(), open.value());
+            K key = RecordPart.KEY.read(settings.keyDeserializer(), topic, headers, open.key());
+            V value = RecordPart.VALUE.read(settings.valueDeserializer(), topic, headers, open.value());
             return new ConsumerRecord<>(originOf(), recordOffset, open.createTime(), key, value, headers);
         } catch (Exception | LinkageError | StackOverflowError e) {
             RegistryFailures.throwIfOutage(e);
@@ -174,9 +174,5 @@ final class ChunkReader<K, V> {
                     new RecordDeserializationException.RawRecord(open.keyBytes(), open.valueBytes()),
                     e);
         }
-    }
-
-    private <T> @Nullable T deserialize(Deserializer<? extends T> deserializer, @Nullable ByteBuffer bytes) {
-        return bytes == null ? null : deserializer.deserialize(entry.partition().topic(), bytes);
     }
 }

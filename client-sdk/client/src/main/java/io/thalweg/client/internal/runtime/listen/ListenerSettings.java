@@ -9,6 +9,7 @@ import io.thalweg.client.api.listener.Ordering;
 import io.thalweg.client.api.listener.RecordHandler;
 import io.thalweg.client.api.listener.Retry;
 import io.thalweg.client.api.serde.Deserializer;
+import io.thalweg.client.internal.batching.RecordPart;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Objects;
@@ -79,8 +80,10 @@ public record ListenerSettings<K, V>(
                 raw.origin(),
                 raw.offset(),
                 raw.timestamp(),
-                key == null ? null : keys.deserialize(raw.topic(), ByteBuffer.wrap(key)),
-                value == null ? null : values.deserialize(raw.topic(), ByteBuffer.wrap(value)),
+                key == null ? null : RecordPart.KEY.read(keys, raw.topic(), raw.headers(), ByteBuffer.wrap(key)),
+                value == null
+                        ? null
+                        : RecordPart.VALUE.read(values, raw.topic(), raw.headers(), ByteBuffer.wrap(value)),
                 DeadLetter.withoutRedelivery(raw.headers()));
     }
 
