@@ -50,6 +50,9 @@ final class NodeStorage {
     private static final long MEASURE_WAIT_MILLIS = 1_000;
     private static final long CLOSE_WAIT_SECONDS = 10;
 
+    /** Marks an entry of {@code metadata.voters} in the voter file. Releases up to 0.4.0 skip such a line. */
+    private static final String CONFIGURED = "configured: ";
+
     /** For tests: this system property makes garbage collection run every second, and copy tables without a reason. */
     private static final boolean FORCES_COLLECTION = Boolean.getBoolean("thalweg.collection.forced");
 
@@ -74,6 +77,7 @@ final class NodeStorage {
     private final AtomicReference<@Nullable String> unwrittenVoters = new AtomicReference<>();
     private final AtomicBoolean measuring = new AtomicBoolean();
     private volatile long memoryBytes;
+    private volatile List<Endpoint> configuredVoters = List.of();
 
     private NodeStorage(
             StorageSettings settings,
@@ -235,9 +239,23 @@ final class NodeStorage {
 
     /** Where the voters were when this broker last heard of them; nothing in a new folder. */
     List<Endpoint> knownVoters() {
+        return storedAddresses("");
+    }
+
+    /** The peer addresses of {@code metadata.voters} at that time; empty if they were not stored. */
+    List<Endpoint> previouslyConfiguredVoters() {
+        return storedAddresses(CONFIGURED);
+    }
+
+    /** Sets the peer addresses of {@code metadata.voters}, which {@link #onVoters} stores. */
+    void onConfiguredVoters(List<Endpoint> configured) {
+        configuredVoters = configured;
+    }
+
+    private List<Endpoint> storedAddresses(String prefix) {
         List<Endpoint> known = new ArrayList<>();
         for (String line : folder.voters().lines().toList()) {
-            HostPort address = HostPort.parse(line);
+            HostPort address = line.startsWith(prefix) ? HostPort.parse(line.substring(prefix.length())) : null;
             if (address != null && address.port() > 0) {
                 known.add(new Endpoint(address.host(), address.port()));
             }
@@ -252,6 +270,8 @@ final class NodeStorage {
                 .map(VoterPeer::voter)
                 .forEach(voter -> text.append(new HostPort(voter.host(), voter.peerPort()))
                         .append('\n'));
+        configuredVoters.forEach(
+                address -> text.append(CONFIGURED).append(address).append('\n'));
         if (unwrittenVoters.getAndSet(text.toString()) == null) {
             background.execute(() -> {
                 try {

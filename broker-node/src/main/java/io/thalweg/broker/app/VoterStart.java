@@ -50,6 +50,11 @@ final class VoterStart {
     }
 
     MetadataNode start(VoterNetwork network, Assembly assembly, MetricsRegistry metrics) throws StartRefusal {
+        List<Endpoint> configured =
+                settings.quorum().voters().stream().map(VoterSettings::peer).toList();
+        new CloneCheck(settings, network.channels())
+                .run(storage.knownVoters(), storage.previouslyConfiguredVoters(), configured);
+        storage.onConfiguredVoters(configured);
         MetadataNode voter;
         try {
             voter = MetadataNode.start(

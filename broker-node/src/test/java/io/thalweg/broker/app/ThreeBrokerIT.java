@@ -2,22 +2,34 @@ package io.thalweg.broker.app;
 
 import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import com.google.rpc.ErrorInfo;
+import io.grpc.ManagedChannel;
+import io.grpc.ManagedChannelBuilder;
 import io.grpc.StatusRuntimeException;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.config.VoterSettings;
 import io.thalweg.harness.Smoke;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.PartitionInfo;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -150,6 +162,63 @@ class ThreeBrokerIT {
                 .hasValueSatisfying(error -> assertThat(error.getMetadataMap())
                         .containsEntry("leader", Integer.toString(leader))
                         .containsEntry("port", port)));
+    }
+
+    @Test
+    void shouldRefuseACloneBesideTheRunningCluster(@TempDir Path copies) throws IOException {
+        Path original = folder.resolve("broker-1");
+        Path copy = Files.createDirectory(copies.resolve("broker-1"));
+        Files.copy(original.resolve("node.json"), copy.resolve("node.json"));
+        soon(() -> assertThat(original.resolve("voters")).exists());
+        List<String> lines = Files.readAllLines(original.resolve("voters"));
+        try (TestCluster clone = TestCluster.unstarted(copies, 3)) {
+            // As release 0.4.0 writes the file.
+            Files.write(copy.resolve("voters"), lines.subList(0, 3));
+            assertRefused(clone, "Broker 1 is still running at " + peer(1));
+
+            // The original of this broker does not respond, or is not a voter.
+            Files.write(
+                    copy.resolve("voters"),
+                    lines.stream()
+                            .filter(line -> !line.equals(peer(1).toString()))
+                            .toList());
+            assertRefused(clone, "is still running at");
+        }
+    }
+
+    private static void assertRefused(TestCluster clone, String why) {
+        assertThatThrownBy(() -> clone.begin(1))
+                .cause()
+                .isInstanceOfSatisfying(
+                        StartRefusal.class, refusal -> assertThat(refusal.why()).contains(why));
+    }
+
+    @Test
+    void shouldNotTakeAMovedBrokerForAClone() throws SettingsException, StartRefusal {
+        Map<String, String> moved = TestCluster.unstarted(folder, 3).settings(1);
+        // The entries of the other voters are unchanged, and outdated.
+        checkForClone(moved, configured -> configured.subList(1, 3));
+
+        // All entries are new, but are aliases.
+        Map<String, String> renamed = cluster.settings(1);
+        renamed.computeIfPresent("metadata.voters", (key, voters) -> voters.replace("127.0.0.1", "localhost"));
+        checkForClone(renamed, configured -> List.of(peer(1), peer(2), peer(3)));
+    }
+
+    private static void checkForClone(Map<String, String> values, UnaryOperator<List<Endpoint>> previous)
+            throws SettingsException, StartRefusal {
+        ServerSettings settings = ServerSettings.of(values);
+        List<Endpoint> configured =
+                settings.quorum().voters().stream().map(VoterSettings::peer).toList();
+        Function<Endpoint, ManagedChannel> channels =
+                address -> ManagedChannelBuilder.forAddress("127.0.0.1", address.port())
+                        .usePlaintext()
+                        .build();
+        new CloneCheck(settings, channels).run(List.of(peer(2), peer(3)), previous.apply(configured), configured);
+    }
+
+    private static Endpoint peer(int broker) {
+        return new Endpoint("127.0.0.1", cluster.portsOf(broker).peer());
     }
 
     private Optional<ErrorInfo> produceError(int broker) {

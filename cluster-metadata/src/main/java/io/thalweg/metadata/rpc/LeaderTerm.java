@@ -6,6 +6,7 @@ import io.thalweg.metadata.codec.EvidenceCodec;
 import io.thalweg.metadata.codec.VoterCodec;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.controller.BrokerSession;
 import io.thalweg.metadata.controller.LeaderDuties;
 import io.thalweg.metadata.controller.LeaderListener;
@@ -19,6 +20,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Partition;
@@ -45,6 +47,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
@@ -140,8 +143,24 @@ final class LeaderTerm {
                 welcome(stream, request, known.identity());
                 return;
             }
+            if (known != null && runsElsewhere(known, register.registration())) {
+                stream.fail(StatusMapper.toException(new CommandReply.Rejected(
+                        RejectionReason.BROKER_ID_IN_USE,
+                        "broker " + known.id() + " is already running at " + known.listener("peer")
+                                + ", and this process has a copy of its data directory (see docs/operations/voters.md)",
+                        Map.of("broker", known.id().toString()))));
+                return;
+            }
         }
         quorum.submit(registration).thenAccept(outcome -> thread.execute(() -> registered(stream, request, outcome)));
+    }
+
+    /** A restart at the same address never waits. A broker that has moved retries until its old session has ended. */
+    private boolean runsElsewhere(Broker known, BrokerRegistration next) {
+        return known.active()
+                && streams.containsKey(known.id())
+                && known.storageId().equals(next.storageId())
+                && !Objects.equals(known.listener("peer"), next.listeners().get("peer"));
     }
 
     private void registered(SessionStream stream, OpenSession request, ProposalOutcome outcome) {

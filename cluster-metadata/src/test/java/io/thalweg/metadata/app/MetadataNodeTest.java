@@ -83,14 +83,21 @@ final class MetadataNodeTest {
         try (MetadataCluster cluster = MetadataCluster.started(directory, 1);
                 SessionProbe broker = new SessionProbe(cluster, 11).open(cluster.leader());
                 SessionProbe lateRequest = new SessionProbe(cluster, 11).inProcessOf(broker);
-                SessionProbe otherProcess = new SessionProbe(cluster, 11)) {
+                SessionProbe otherProcess = new SessionProbe(cluster, 11).atAddressOf(broker);
+                SessionProbe elsewhere = new SessionProbe(cluster, 11)) {
             broker.awaitActive();
+
+            assertThat(elsewhere.open(cluster.leader()).awaitEnd().getReason()).isEqualTo("BROKER_ID_IN_USE");
 
             lateRequest.open(cluster.leader());
             assertThat(broker.awaitEnd().getReason()).isEqualTo("BROKER_NOT_READY");
 
             otherProcess.open(cluster.leader());
             assertThat(lateRequest.awaitEnd().getReason()).isEqualTo("STALE_BROKER_EPOCH");
+
+            otherProcess.awaitActive();
+            otherProcess.breakStream();
+            elsewhere.awaitActiveAnywhere();
         }
     }
 

@@ -54,7 +54,7 @@ final class SessionProbe implements AutoCloseable {
     private final int brokerId;
     private UUID incarnation;
     private final ServerSocket peerPort;
-    private final int advertised;
+    private int advertised;
     private final int raftPort;
     private @Nullable ManagedChannel channel;
     private @Nullable StreamObserver<SessionRequest> requests;
@@ -86,6 +86,12 @@ final class SessionProbe implements AutoCloseable {
     /** Registers as the same process as the other probe. */
     SessionProbe inProcessOf(SessionProbe other) {
         incarnation = other.incarnation;
+        return this;
+    }
+
+    /** Registers with the peer address of the other probe. */
+    SessionProbe atAddressOf(SessionProbe other) {
+        advertised = other.advertised;
         return this;
     }
 
