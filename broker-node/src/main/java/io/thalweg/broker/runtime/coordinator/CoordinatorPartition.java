@@ -135,8 +135,10 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     }
 
     private void admit(DiskUse use, Consumer<CoordinatorFailure> failed, BiConsumer<S, OpenRequest> handler) {
-        if (use == DiskUse.USES_RESERVE) {
-            reserveUntilMillis = now() + RESERVE_MILLIS;
+        boolean drains = use == DiskUse.SHARES_RESERVE && partitions.disk().nearlyFull() && !lacksSpaceFor(use);
+        reserveUntilMillis = drains || use == DiskUse.USES_RESERVE ? now() + RESERVE_MILLIS : reserveUntilMillis;
+        if (drains) {
+            partitions.handOffFromFullDisk(id);
         }
         applyTopics();
         ServingTerm serving = term;
@@ -156,7 +158,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     private boolean lacksSpaceFor(DiskUse use) {
         return switch (use) {
             case UNCHECKED, USES_RESERVE -> false;
-            case NEEDS_SPACE -> partitions.disk().nearlyFull();
+            case NEEDS_SPACE, SHARES_RESERVE -> use.isRefusedBy(partitions.disk());
             case CHECKED_BY_SHARD ->
                 state == State.RESOLVING
                         && !mayUseReserve()

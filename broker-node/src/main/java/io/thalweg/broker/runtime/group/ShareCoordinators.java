@@ -21,4 +21,7 @@ public interface ShareCoordinators {
 
     /** As {@link #run}, but refused on a nearly full disk before the operation runs. */
     <T> CompletableFuture<T> commit(int shard, Operation<T> operation);
+
+    /** As {@link #commit}, for what workers need to drain a backlog. It may use most of the reserve of a full disk. */
+    <T> CompletableFuture<T> drain(int shard, Operation<T> operation);
 }

@@ -20,6 +20,11 @@ record ShareRequests(CoordinatorRoute route) implements ShareCoordinators {
         return request(shard, DiskUse.NEEDS_SPACE, operation);
     }
 
+    @Override
+    public <T> CompletableFuture<T> drain(int shard, Operation<T> operation) {
+        return request(shard, DiskUse.SHARES_RESERVE, operation);
+    }
+
     private <T> CompletableFuture<T> request(int shard, DiskUse use, Operation<T> operation) {
         var result = new CompletableFuture<T>();
         route.request(

@@ -48,6 +48,7 @@ final class ScriptedPartition extends FakePartitionAccess {
     private long keptBytes;
     private long committedBytes;
     private boolean nearlyFull;
+    long freeBytes;
     private int handOffRequests;
     private Consumer<RecordBatch> onAppended = batch -> {};
     private Consumer<RecordBatch> onCommitted = batch -> {};
@@ -234,7 +235,7 @@ final class ScriptedPartition extends FakePartitionAccess {
 
             @Override
             public long freeBytes() {
-                return 0;
+                return freeBytes;
             }
         };
     }

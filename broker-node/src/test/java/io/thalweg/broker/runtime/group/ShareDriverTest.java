@@ -141,6 +141,20 @@ final class ShareDriverTest {
     }
 
     @Test
+    void shouldLetWorkersDrainABacklogFromTheReserve() {
+        own();
+        log.nearlyFull(true);
+        log.freeBytes = 160 << 20;
+
+        ShareState owner = committed(takeOver());
+        assertThat(committed(write(owner, 1, page(1)))).hasOnlyElementsOfType(ShareWriteResult.Stored.class);
+        assertThat(log.handOffRequests()).isEqualTo(2);
+
+        log.freeBytes--;
+        assertFailed(write(owner, 2, page(2)), ShareError.DISK_FULL);
+    }
+
+    @Test
     void shouldLeaveTheReserveToTransactions() {
         ShareState owner = own();
 
@@ -241,7 +255,7 @@ final class ShareDriverTest {
     }
 
     private CompletableFuture<ShareState> takeOver() {
-        return coordinator.shares().commit(0, (shard, now) -> shard.takeOver(KEY, 3));
+        return coordinator.shares().drain(0, (shard, now) -> shard.takeOver(KEY, 3));
     }
 
     private CompletableFuture<List<ShareWriteResult>> write(ShareState owner, long sequence, Map<Long, byte[]> pages) {
@@ -249,7 +263,7 @@ final class ShareDriverTest {
     }
 
     private CompletableFuture<List<ShareWriteResult>> send(ShareWrite write) {
-        return coordinator.shares().commit(0, (shard, now) -> shard.write(List.of(write)));
+        return coordinator.shares().drain(0, (shard, now) -> shard.write(List.of(write)));
     }
 
     private static ShareWrite writeOf(ShareState owner, long sequence, Map<Long, byte[]> pages) {

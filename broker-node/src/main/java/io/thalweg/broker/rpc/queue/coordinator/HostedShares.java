@@ -5,6 +5,8 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.SavedState;
+import io.thalweg.broker.share.ShareError;
+import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareHeartbeat;
 import io.thalweg.broker.share.ShareKey;
@@ -35,15 +37,22 @@ final class HostedShares {
     }
 
     CompletableFuture<ShareState> takeOver(int index, ShareKey key, long leaderEpoch) {
-        return coordinators.commit(index, (shard, now) -> shard.takeOver(key, leaderEpoch));
+        return coordinators.drain(index, (shard, now) -> shard.takeOver(key, leaderEpoch));
     }
 
     CompletableFuture<List<ShareWriteResult>> write(int index, List<ShareWrite> writes) {
-        return coordinators.commit(index, (shard, now) -> shard.write(writes));
+        return coordinators.drain(index, (shard, now) -> shard.write(writes));
     }
 
     CompletableFuture<ShareHeartbeat.Response> heartbeat(int index, ShareHeartbeat heartbeat) {
-        return coordinators.run(index, (shard, now) -> shard.heartbeat(heartbeat, now));
+        ShareCoordinators.Operation<ShareHeartbeat.Response> beat = (shard, now) -> shard.heartbeat(heartbeat, now);
+        // A join needs the reserve. Other heartbeats store nothing, so they succeed even without it.
+        return coordinators
+                .drain(index, beat)
+                .exceptionallyCompose(
+                        problem -> problem instanceof ShareException refusal && refusal.error() == ShareError.DISK_FULL
+                                ? coordinators.run(index, beat)
+                                : CompletableFuture.failedFuture(problem));
     }
 
     /**
@@ -83,7 +92,7 @@ final class HostedShares {
 
     private CompletableFuture<PeerShareResponse.Builder> create(int index, PeerShareRequest.Create request) {
         var group = new GroupId(request.getGroup());
-        return coordinators.commit(index, (shard, now) -> {
+        return coordinators.drain(index, (shard, now) -> {
             ShareDecision<Boolean> decision = shard.create(group, request.getSettingsMap(), now);
             var response = PeerShareResponse.newBuilder()
                     .setCreated(decision.result())

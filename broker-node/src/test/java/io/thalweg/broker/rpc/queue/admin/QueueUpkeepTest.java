@@ -59,6 +59,11 @@ final class QueueUpkeepTest {
         }
 
         @Override
+        public <T> CompletableFuture<T> drain(int index, Operation<T> operation) {
+            return commit(index, operation);
+        }
+
+        @Override
         public <T> CompletableFuture<T> commit(int index, Operation<T> operation) {
             return run(index, operation);
         }

@@ -98,6 +98,11 @@ final class ShareRouterTest {
         }
 
         @Override
+        public <T> CompletableFuture<T> drain(int index, Operation<T> operation) {
+            return commit(index, operation);
+        }
+
+        @Override
         public <T> CompletableFuture<T> commit(int asked, Operation<T> operation) {
             return run(asked, operation);
         }
