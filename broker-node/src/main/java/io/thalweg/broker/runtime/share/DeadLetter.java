@@ -18,9 +18,11 @@ import org.jspecify.annotations.Nullable;
  * docs/listener.md), and then Kafka's {@code __dlq.errors.*} headers. Readers take everything before the first of them
  * for the original headers.
  *
+ * @param leaderEpoch of the record's batch
  * @param original null if the record cannot be read
  */
-record DeadLetter(DyingRecord dying, @Nullable PlainRecord original) {
+record DeadLetter(
+        DyingRecord dying, long leaderEpoch, @Nullable PlainRecord original) {
     private static final String OURS = "thalweg.dead.";
     private static final String KAFKA = "__dlq.errors.";
     private static final String REDELIVERY = "thalweg.redelivery";
@@ -61,6 +63,18 @@ record DeadLetter(DyingRecord dying, @Nullable PlainRecord original) {
             case DELIVERY_LIMIT -> Reason.DELIVERY_LIMIT;
             case DUE_AFTER_RETENTION -> Reason.RETENTION;
         };
+    }
+
+    /**
+     * Returns {@link DeadLetterWriter.Letter#id}. A reset and a forced recovery let an offset fail again, so the id
+     * depends on both epochs. Brokers of different releases must compute the same id.
+     */
+    long id(ShareKey source, long stateEpoch) {
+        MessageDigest sha256 = sha256();
+        update(sha256, utf8(source.group().value()));
+        sha256.update(source.partition().topic().toBytes());
+        sha256.update(utf8(source.partition().index() + "/" + stateEpoch + "/" + leaderEpoch));
+        return (ByteBuffer.wrap(sha256.digest()).getLong() + dying.offset()) & ((1L << 62) - 1);
     }
 
     /** Hashes the content unless the form is a copy, so it runs on a reader thread. */
@@ -109,15 +123,18 @@ record DeadLetter(DyingRecord dying, @Nullable PlainRecord original) {
 
     /** SHA-256 of the key and the value, each after its length, which is -1 for null. The client computes the same. */
     private static String digest(PlainRecord record) {
-        MessageDigest sha256;
-        try {
-            sha256 = MessageDigest.getInstance("SHA-256");
-        } catch (NoSuchAlgorithmException e) {
-            throw new IllegalStateException("every Java platform has SHA-256", e);
-        }
+        MessageDigest sha256 = sha256();
         update(sha256, record.key());
         update(sha256, record.value());
         return Base64.getEncoder().encodeToString(sha256.digest());
+    }
+
+    private static MessageDigest sha256() {
+        try {
+            return MessageDigest.getInstance("SHA-256");
+        } catch (NoSuchAlgorithmException e) {
+            throw new IllegalStateException("every Java platform has SHA-256", e);
+        }
     }
 
     private static void update(MessageDigest digest, @Nullable ByteBuffer bytes) {

@@ -130,7 +130,7 @@ final class DeadLetterRelay {
             } else {
                 PlainRecord original = piece.damage() == null ? piece.recordAt(next.offset()) : null;
                 records.add(next);
-                letters.add(new DeadLetter(next, original));
+                letters.add(new DeadLetter(next, piece.batch().leaderEpoch(), original));
                 bytes += original == null ? 0 : Piece.sizeOf(original);
             }
             taken.remove();
@@ -147,6 +147,7 @@ final class DeadLetterRelay {
         DeadLetter.Form configured = partition.settings().copyRecord() ? DeadLetter.Form.COPY : DeadLetter.Form.BARE;
         DeadLetter.Form form = records.get(0).offset() == referenceOffset ? DeadLetter.Form.REFERENCE : configured;
         long nowMillis = context.now().wallMillis();
+        long stateEpoch = partition.stateEpoch();
         ShareException denial = denialOfRead(topic);
         referenceOffset = -1;
         if (!context.keeps(ShareRule.FINISH_AFTER_DEAD_LETTER)) {
@@ -156,7 +157,8 @@ final class DeadLetterRelay {
         context.deadLetterAppends++;
         context.read(
                 () -> letters.stream()
-                        .map(letter -> letter.toRecord(key, name, form, nowMillis))
+                        .map(letter -> new DeadLetterWriter.Letter(
+                                letter.id(key, stateEpoch), letter.toRecord(key, name, form, nowMillis)))
                         .toList(),
                 built -> context.call(
                         () -> denial == null

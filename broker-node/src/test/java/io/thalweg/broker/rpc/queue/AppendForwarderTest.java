@@ -6,6 +6,8 @@ import static io.thalweg.broker.rpc.queue.TwoBrokers.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.broker.producer.ProducerCheck;
+import io.thalweg.broker.producer.ProducerTable;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
@@ -17,6 +19,7 @@ import io.thalweg.broker.rpc.queue.leader.ForwardedDeadLetters;
 import io.thalweg.broker.rpc.queue.leader.Retries;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.share.DeadLetterWriter;
+import io.thalweg.broker.runtime.share.DeadLetterWriter.Letter;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.codec.hash.Murmur2;
@@ -133,18 +136,18 @@ final class AppendForwarderTest {
     }
 
     @Test
-    void shouldSplitDeadLettersByKeyAndSizeAndLetASingleOneBeLarger() {
+    void shouldSendEachDeadLetterToItsKeysPartitionWhateverItsSize() {
         brokers.topic("dead", 2, DEAD_LETTERS);
         byte[] key = "c-42".getBytes(StandardCharsets.UTF_8);
-        List<PlainRecord> records = IntStream.of(800, 800, 800, 5_000)
-                .mapToObj(size -> PlainRecord.of(key, new byte[size], 5))
+        List<Letter> records = IntStream.of(800, 801, 5_000)
+                .mapToObj(size -> new Letter(size, PlainRecord.of(key, new byte[size], 5)))
                 .toList();
 
         CompletableFuture<Void> written = deadLetters.append("dead", records);
 
         assertThat(brokers.appends)
                 .map(append -> append.request().batch().recordCount())
-                .containsExactly(2, 1, 1);
+                .containsExactly(1, 1, 1);
         assertThat(brokers.appends).allSatisfy(append -> {
             assertThat(append.request().partition().index()).isEqualTo(Murmur2.partition(key, 2));
             assertThat(append.request().acks()).isEqualTo(Acks.ALL);
@@ -156,10 +159,28 @@ final class AppendForwarderTest {
     }
 
     @Test
+    void shouldRepeatADeadLetterSoThatItsPartitionRecognizesIt() throws InterruptedException {
+        brokers.topic("dead", 2, DEAD_LETTERS);
+        deadLetters.append("dead", List.of(new Letter(7, PlainRecord.of(null, new byte[1], 5))));
+        AppendRequest first = brokers.nextAppend().request();
+        var producers = new ProducerTable();
+        first.batch().stamp(0, 1, 5);
+        producers.appended(first.batch());
+
+        PlainRecord later = PlainRecord.of(null, new byte[2], 9);
+        deadLetters.append("dead", List.of(new Letter(6, later), new Letter(7, later)));
+
+        assertThat(producers.check(brokers.nextAppend().request().batch())).isInstanceOf(ProducerCheck.Next.class);
+        AppendRequest repeated = brokers.nextAppend().request();
+        assertThat(repeated.partition()).isEqualTo(first.partition());
+        assertThat(producers.check(repeated.batch())).isInstanceOf(ProducerCheck.Duplicate.class);
+    }
+
+    @Test
     void shouldWriteNoDeadLetterUnlessTheTopicTakesAllOfThem() {
         brokers.topic("dead", 1, DEAD_LETTERS);
-        PlainRecord small = PlainRecord.of(null, new byte[1], 5);
-        PlainRecord huge = PlainRecord.of(null, new byte[TopicConfig.MAX_MESSAGE_BYTES_LIMIT], 5);
+        var small = new Letter(1, PlainRecord.of(null, new byte[1], 5));
+        var huge = new Letter(2, PlainRecord.of(null, new byte[TopicConfig.MAX_MESSAGE_BYTES_LIMIT], 5));
 
         assertThat(List.of("jobs", "absent"))
                 .map(topic -> reason(deadLetters.append(topic, List.of(small))))

@@ -66,6 +66,7 @@ final class LeaderRig {
     final MemoryPartition log = new MemoryPartition();
     final ScriptedCoordinator coordinator = new ScriptedCoordinator();
     final List<PlainRecord> deadLetters = new ArrayList<>();
+    final List<Long> sentLetterIds = new ArrayList<>();
     final ArrayDeque<Runnable> readerJobs = new ArrayDeque<>();
 
     /** Decides the outcome of an append to the dead-letter topic. */
@@ -100,8 +101,12 @@ final class LeaderRig {
     }
 
     ShareLeaderPorts ports() {
-        DeadLetterWriter writer =
-                (topic, records) -> deadLetterTopic.apply(records).thenRun(() -> deadLetters.addAll(records));
+        DeadLetterWriter writer = (topic, letters) -> {
+            letters.forEach(letter -> sentLetterIds.add(letter.id()));
+            List<PlainRecord> records =
+                    letters.stream().map(DeadLetterWriter.Letter::record).toList();
+            return deadLetterTopic.apply(records).thenRun(() -> deadLetters.addAll(records));
+        };
         return new ShareLeaderPorts(
                 log,
                 coordinator,

@@ -381,4 +381,26 @@ final class ShareDeadLettersTest {
 
         assertThat(rig.deadLetters).hasSize(1);
     }
+
+    @Test
+    void shouldKeepTheIdOfADeadLetterAfterAFailoverButNotAfterAResetOrARecovery() {
+        LeaderRig rig = new LeaderRig(DEAD_LETTER_TOPIC, "dead");
+        rig.deadLetterTopic = records -> new CompletableFuture<>();
+        rig.produce("a");
+        rig.ack(rig.receive(1), REJECT);
+        rig.failOver();
+        rig.figures();
+
+        rig.coordinator.shard.reset(GROUP, Map.of(KEY.partition(), 0L), 0);
+        rig.failOver();
+        rig.ack(rig.receive(1), REJECT);
+
+        rig.log.truncate(0);
+        rig.failOver();
+        rig.figures();
+        rig.produce("b");
+        rig.ack(rig.receive(1), REJECT);
+
+        assertThat(rig.sentLetterIds).map(rig.sentLetterIds::indexOf).containsExactly(0, 0, 2, 3);
+    }
 }

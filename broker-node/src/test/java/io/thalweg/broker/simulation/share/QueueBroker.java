@@ -211,7 +211,7 @@ final class QueueBroker implements ShareStates, DeadLetterWriter {
     }
 
     @Override
-    public CompletableFuture<Void> append(String topic, List<PlainRecord> records) {
+    public CompletableFuture<Void> append(String topic, List<Letter> letters) {
         var response = new CompletableFuture<Void>();
         clock.in(clock.delay(50, 1_000), () -> {
             Topic target = world.cluster.topics.image().topic(topic);
@@ -221,7 +221,7 @@ final class QueueBroker implements ShareStates, DeadLetterWriter {
             }
             boolean acknowledged = !world.isFaulty() || clock.chance(0.7);
             if (acknowledged || clock.chance(0.3)) {
-                records.forEach(this::appendDeadLetter);
+                letters.forEach(letter -> appendDeadLetter(letter.id(), letter.record()));
             }
             if (acknowledged) {
                 response.complete(null);
@@ -233,13 +233,13 @@ final class QueueBroker implements ShareStates, DeadLetterWriter {
     }
 
     /** The value of a record names its topic, which may have been replaced by another with the same name. */
-    private void appendDeadLetter(PlainRecord letter) {
+    private void appendDeadLetter(long id, PlainRecord letter) {
         byte[] topic = new byte[Objects.requireNonNull(letter.value()).remaining()];
         Objects.requireNonNull(letter.value()).duplicate().get(topic);
         var source = new PartitionId(TopicId.fromBytes(topic), Integer.parseInt(header(letter, "partition")));
         oracle(source)
                 .ifPresent(oracle ->
-                        oracle.deadLetter(Long.parseLong(header(letter, "offset")), header(letter, "reason")));
+                        oracle.deadLetter(id, Long.parseLong(header(letter, "offset")), header(letter, "reason")));
     }
 
     /** Small segments for the index of scheduled jobs, on a disk that is sometimes full. */

@@ -12,6 +12,7 @@ import io.thalweg.broker.simulation.share.ModelLog.Job;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -84,6 +85,7 @@ final class ShareOracle {
     private final boolean mustReadAll;
     private final NavigableMap<Long, Epoch> epochs = new TreeMap<>();
     private final Set<Job> canceled = new HashSet<>();
+    private final Map<Long, Long> deadLetters = new HashMap<>();
     private final List<ResetFilter> resets = new ArrayList<>();
     private boolean started;
 
@@ -152,8 +154,10 @@ final class ShareOracle {
     }
 
     void writes(ShareWrite write) {
-        // Scheduled records are outside the limit.
-        if (!settings.everScheduled && write.unfinished() > world.limits.maxUnfinished()) {
+        // Deferred records are outside the limit.
+        boolean mayDefer =
+                settings.everScheduled || (epoch(write.stateEpoch()).ordered && world.cluster.topics.isUpgraded());
+        if (!mayDefer && write.unfinished() > world.limits.maxUnfinished()) {
             world.cluster.fail(new Violation("B1", write.unfinished() + " records are unfinished"));
         }
         world.reachIf(write.unfinished() == world.limits.maxUnfinished(), Situation.READ_POSITION_WAITS);
@@ -334,7 +338,7 @@ final class ShareOracle {
     }
 
     /** A dead letter names no state epoch, so it counts in each one in which it has a cause. */
-    void deadLetter(long offset, String reason) {
+    void deadLetter(long id, long offset, String reason) {
         clock.note("dead letter of %d: %s", offset, reason);
         Job job = log.job(offset);
         List<Epoch> causing = epochs.values().stream()
@@ -346,6 +350,12 @@ final class ShareOracle {
                 })
                 .toList();
         require(!causing.isEmpty(), "Q1", job, "is a dead letter without a cause: " + reason);
+        require(deadLetters.computeIfAbsent(id, first -> offset) == offset, "Q1", job, "has the id of another letter");
+        require(
+                Collections.frequency(deadLetters.values(), offset) <= causing.size(),
+                "Q1",
+                job,
+                "has two dead letters");
         world.reachIf(causing.get(0).of(offset).deadLetter, Situation.DEAD_LETTER_REPEATED);
         world.reachIf(reason.equals("retention"), Situation.DUE_AFTER_RETENTION);
         world.reachIf(reason.equals("delivery_limit"), Situation.DELIVERY_LIMIT_REACHED);

@@ -1,18 +1,16 @@
 package io.thalweg.broker.rpc.queue.leader;
 
 import io.thalweg.broker.record.BatchBuilder;
-import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.broker.record.RecordHeader;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.produce.BatchIntake;
 import io.thalweg.broker.rpc.produce.Forwarder;
-import io.thalweg.broker.rpc.produce.PartitionChoice;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.share.DeadLetterWriter;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
+import io.thalweg.codec.hash.Murmur2;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
@@ -20,9 +18,7 @@ import io.thalweg.metadata.model.TopicConfig;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
@@ -30,26 +26,30 @@ import org.jspecify.annotations.Nullable;
 /**
  * Writes dead letters as a producer would, to the partitions of their keys. A dead letter is larger than its record, so
  * a single one may exceed the topic's {@code max.message.bytes}, up to the limit of all topics.
+ *
+ * <p>Each letter is the only batch of an idempotent producer whose id follows from the letter's id. The partition
+ * therefore recognizes a repetition by any broker, and the group's state needs no sequence numbers.
  */
 public final class ForwardedDeadLetters implements DeadLetterWriter {
     private static final int APPEND_TIMEOUT_MILLIS = 10_000;
     private static final int TIMEOUT_SECONDS = 30;
 
-    /** What the tags and lengths of a record, or of a header, take at most. */
-    private static final int FRAMING_BYTES = 32;
+    /** Far above the ids that the metadata allocates. */
+    private static final long FIRST_PRODUCER_ID = 1L << 62;
+
+    private static final int KEYLESS_RUN = 256;
 
     private final Forwarder forwarder;
-    private final PartitionChoice partitions = new PartitionChoice();
 
     public ForwardedDeadLetters(Forwarder forwarder) {
         this.forwarder = forwarder;
     }
 
     @Override
-    public CompletableFuture<Void> append(String topic, List<PlainRecord> records) {
+    public CompletableFuture<Void> append(String topic, List<Letter> letters) {
         return forwarder
                 .imageWith(image -> accepts(image.topic(topic)))
-                .thenCompose(image -> send(requests(image, target(image, topic), records)))
+                .thenCompose(image -> send(requests(target(image, topic), letters)))
                 .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -71,39 +71,29 @@ public final class ForwardedDeadLetters implements DeadLetterWriter {
         return topic;
     }
 
-    /** Builds all batches before any is sent, so that an unacceptable record causes no duplicates of the others. */
-    private List<AppendRequest> requests(ClusterImage image, Topic topic, List<PlainRecord> records) {
-        int[] chosen = partitions.choose(
-                image, topic, records.size(), index -> records.get(index).key());
-        Map<Integer, BatchBuilder> open = new TreeMap<>();
+    /** Builds all batches before any is sent, so that an unacceptable letter fails the call at once. */
+    private static List<AppendRequest> requests(Topic topic, List<Letter> letters) {
         List<AppendRequest> requests = new ArrayList<>();
-        for (int i = 0; i < chosen.length; i++) {
-            PartitionId partition = new PartitionId(topic.id(), chosen[i]);
-            BatchBuilder batch = open.get(chosen[i]);
-            if (batch == null || isFull(topic, batch, records.get(i))) {
-                if (batch != null) {
-                    requests.add(request(topic, partition, batch));
-                }
-                batch = new BatchBuilder(BatchIntake.seed(partition));
-                open.put(chosen[i], batch);
-            }
-            batch.add(records.get(i));
+        for (Letter letter : letters) {
+            var partition = new PartitionId(
+                    topic.id(), partitionOf(letter, topic.partitions().size()));
+            BatchBuilder batch = new BatchBuilder(BatchIntake.seed(partition))
+                    .producer(FIRST_PRODUCER_ID + letter.id(), 0, 0)
+                    .add(letter.record());
+            requests.add(request(topic, partition, batch));
         }
-        open.forEach((index, batch) -> requests.add(request(topic, new PartitionId(topic.id(), index), batch)));
         return requests;
     }
 
-    private static boolean isFull(Topic topic, BatchBuilder batch, PlainRecord next) {
-        long bytes = (long) RecordBatch.HEADER_BYTES + batch.sectionBytes() + FRAMING_BYTES;
-        bytes += size(next.key()) + size(next.value());
-        for (RecordHeader header : next.headers()) {
-            bytes += FRAMING_BYTES + 3L * header.name().length() + size(header.value());
+    /** A repeated letter must reach the same partition. Neighbors without keys stay together. */
+    private static int partitionOf(Letter letter, int partitions) {
+        ByteBuffer key = letter.record().key();
+        if (key == null) {
+            return Math.floorMod(letter.id() / KEYLESS_RUN, partitions);
         }
-        return bytes > topic.config().maxMessageBytes();
-    }
-
-    private static long size(@Nullable ByteBuffer bytes) {
-        return bytes == null ? 0 : bytes.remaining();
+        byte[] bytes = new byte[key.remaining()];
+        key.duplicate().get(bytes);
+        return Murmur2.partition(bytes, partitions);
     }
 
     private static AppendRequest request(Topic topic, PartitionId partition, BatchBuilder builder) {
