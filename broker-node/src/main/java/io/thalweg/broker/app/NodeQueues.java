@@ -13,6 +13,8 @@ import io.thalweg.broker.rpc.produce.Forwarder;
 import io.thalweg.broker.rpc.queue.AckRouter;
 import io.thalweg.broker.rpc.queue.QueueEndpoint;
 import io.thalweg.broker.rpc.queue.QueueRouter;
+import io.thalweg.broker.rpc.queue.admin.QueueCensus;
+import io.thalweg.broker.rpc.queue.admin.ScheduledQueues;
 import io.thalweg.broker.rpc.queue.coordinator.PeerShareEndpoint;
 import io.thalweg.broker.rpc.queue.coordinator.ShareRouter;
 import io.thalweg.broker.rpc.queue.leader.AppendForwarder;
@@ -28,8 +30,10 @@ import io.thalweg.broker.runtime.share.ShareLeaderPorts;
 import io.thalweg.broker.runtime.share.ShareLeaders;
 import io.thalweg.metadata.model.BrokerId;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.function.Consumer;
 
@@ -39,6 +43,9 @@ import java.util.function.Consumer;
  */
 final class NodeQueues implements AutoCloseable {
     private static final int RECEIVE_PART_OF_HEAP = 8;
+
+    /** Short, because appends and retention wait for the coordinators. */
+    private static final Duration SCHEDULED_TIMEOUT = Duration.ofSeconds(2);
 
     private final UUID clusterId;
     private final ClientServices.Sources sources;
@@ -104,6 +111,12 @@ final class NodeQueues implements AutoCloseable {
     /** The share groups on the partitions that this broker leads. */
     ShareLeaders shares() {
         return shares;
+    }
+
+    /** Asks all coordinators. */
+    CompletableFuture<ScheduledQueues> scheduled() {
+        return ScheduledQueues.of(
+                new QueueCensus(sources.view()::image, coordinators::list, leaders::figures, SCHEDULED_TIMEOUT));
     }
 
     ShareGroups groups() {

@@ -26,12 +26,16 @@ public record RetentionWish(LogLayout basis, long logStart, long cut) {
     public static RetentionWish of(LogicalLog log, RetentionLimits limits, boolean compacted) {
         LogLayout layout = log.layout();
         if (!compacted && !layout.hasWithheld()) {
-            long logStart = recordsEndAt(log, log.store().retentionStart(log.id(), limits, log.stableEnd()));
-            return new RetentionWish(layout, logStart, logStart);
+            return at(log, log.store().retentionStart(log.id(), limits, log.stableEnd()));
         }
         LogicalRetention walked = LogicalRetention.over(log, limits);
         long logStart = recordsEndAt(log, walked.passedTo());
         return new RetentionWish(layout, logStart, walked.partsEnd() > logStart ? walked.passedTo() : logStart);
+    }
+
+    static RetentionWish at(LogicalLog log, long boundary) {
+        long logStart = recordsEndAt(log, boundary);
+        return new RetentionWish(log.layout(), logStart, logStart);
     }
 
     /** The end of the last client's batch at or below a batch boundary, or the log start. */

@@ -40,6 +40,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.image.ThrottledLinks;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
 import java.util.List;
@@ -57,6 +58,8 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -108,6 +111,7 @@ public final class BrokerRuntime implements AutoCloseable {
     private final Consumer<Throwable> fatalErrors;
     private volatile @Nullable TierStore tierStore;
     private volatile RetentionPass.ExpiryGate expiryGate = (positions, logStart) -> true;
+    private volatile Supplier<ToLongFunction<PartitionId>> scheduledQueues = () -> partition -> Long.MAX_VALUE;
 
     private BrokerRuntime(
             RuntimeSettings settings, RuntimePorts ports, RuntimeCallbacks callbacks, List<StoredLog> recovered) {
@@ -237,6 +241,11 @@ public final class BrokerRuntime implements AutoCloseable {
         }
     }
 
+    /** Tells retention the lowest offset of each partition that a scheduled queue may need. The supplier may block. */
+    public void retainJobsOf(Supplier<ToLongFunction<PartitionId>> queues) {
+        scheduledQueues = queues;
+    }
+
     private void scheduleHeldBackSends(BulkThrottle throttle, Consumer<Throwable> onFatal) {
         if (throttle.isLimited()) {
             bulkReader.scheduleWithFixedDelay(
@@ -261,7 +270,7 @@ public final class BrokerRuntime implements AutoCloseable {
         PassSchedule schedule = new PassSchedule(ports.disk());
         Runnable ifDue = () -> {
             if (schedule.isDue()) {
-                retention.run();
+                retention.run(scheduledQueues);
                 collectSoon(check / 2, onFatal);
             }
         };

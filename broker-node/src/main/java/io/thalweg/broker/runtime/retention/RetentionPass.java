@@ -10,10 +10,13 @@ import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
+import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -61,8 +64,13 @@ public final class RetentionPass {
         this.gate = gate;
     }
 
-    /** Asks the leaders to move their log starts. */
-    public void run() {
+    /**
+     * Asks the leaders to move their log starts.
+     *
+     * @param queues as for {@link JobRetention}
+     */
+    public void run(Supplier<ToLongFunction<PartitionId>> queues) {
+        var jobs = new JobRetention(queues);
         ClusterImage image = hosted.image();
         time.look(image == null ? 0 : image.timeMillis(), metadataLedByAnother.getAsBoolean());
         boolean anyHeldBack = false;
@@ -71,7 +79,7 @@ public final class RetentionPass {
             if (positions.leading()
                     && positions.epochCommitted()
                     && !hosted.isDemoted(partition.name().id())) {
-                anyHeldBack |= consider(partition, positions);
+                anyHeldBack |= consider(partition, positions, jobs);
             }
             long appendedBeforeMillis = time.earliestMillis() - producerExpiryMillis;
             partition
@@ -82,10 +90,11 @@ public final class RetentionPass {
     }
 
     /** @return whether records stay only because the clock is in doubt */
-    private boolean consider(HostedPartition partition, PartitionPositions positions) {
+    private boolean consider(HostedPartition partition, PartitionPositions positions, JobRetention jobs) {
         try {
             LogicalLog log = partition.reader().log();
-            boolean heldByDoubt = partition.config().cleanupPolicy().deletes() && retain(partition, positions, log);
+            boolean heldByDoubt =
+                    partition.config().cleanupPolicy().deletes() && retain(partition, positions, log, jobs);
             // Second, as a wish is dropped if the stored start moves before it is carried out.
             long needed = log.neededFrom();
             if (needed > log.layout().storedStart()) {
@@ -107,28 +116,33 @@ public final class RetentionPass {
     }
 
     /** @return as {@link #consider} */
-    private boolean retain(HostedPartition partition, PartitionPositions positions, LogicalLog log) {
+    private boolean retain(HostedPartition partition, PartitionPositions positions, LogicalLog log, JobRetention jobs) {
         TopicConfig config = partition.config();
         if (config.retentionMillis() < 0
                 && config.retentionBytes() < 0
                 && !log.layout().hasWithheld()) {
             return false;
         }
-        RetentionWish wish = wish(config, log, time.earliestMillis());
-        boolean staysLocal = !log.layout().hasTier()
-                && (config.cleanupPolicy().compacts() || log.layout().hasWithheld());
+        boolean compacts = config.cleanupPolicy().compacts();
+        RetentionLimits limits = limits(config, time.earliestMillis());
+        RetentionWish expired = RetentionWish.of(log, limits, compacts);
+        RetentionWish wish = jobs.limit(partition.name().id(), partition.name().text(), log, limits, expired);
+        boolean staysLocal =
+                !log.layout().hasTier() && (compacts || log.layout().hasWithheld());
         if (!wish.isEmpty() && (staysLocal || gate.mayExpire(positions, wish.logStart()))) {
             partition.shortener().retain(wish);
         }
-        return time.inDoubt() && wish(config, log, time.latestMillis()).logStart() > wish.logStart();
+        return time.inDoubt()
+                && RetentionWish.of(log, limits(config, time.latestMillis()), compacts)
+                                .logStart()
+                        > expired.logStart();
     }
 
-    private RetentionWish wish(TopicConfig config, LogicalLog log, long now) {
+    private RetentionLimits limits(TopicConfig config, long now) {
         long keepBytes = config.retentionBytes() < 0 ? Long.MAX_VALUE : config.retentionBytes();
-        RetentionLimits limits = config.retentionMillis() < 0
+        return config.retentionMillis() < 0
                 ? RetentionLimits.bySize(keepBytes)
                 : new RetentionLimits(now - config.retentionMillis(), time.latestAppendMillis(), keepBytes);
-        return RetentionWish.of(log, limits, config.cleanupPolicy().compacts());
     }
 
     private void tell(boolean now) {

@@ -194,6 +194,11 @@ public final class QueueConditions {
             if (settings.scheduled() && hasAppendTime(each.topic())) {
                 problems.add(unscheduled(each.topic()) + ".");
             }
+            long delayMillis = each.total().diagnosis().longestDelayMillis();
+            if (settings.scheduled() && delayMillis > maxAgeMillis(each.topic())) {
+                problems.add("A job in topic " + name + " is due after the end of its retention, and may be deleted;"
+                        + " raise retention.ms above " + delayMillis + ", or cancel the job.");
+            }
             addProblems(problems, name, each.total(), nowMillis);
         }
         return List.copyOf(problems);
