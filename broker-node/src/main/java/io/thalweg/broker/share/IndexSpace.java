@@ -16,6 +16,7 @@ public final class IndexSpace {
 
     private static final int CHUNK_LONGS = 256;
     private static final int SEGMENT_CHUNKS = MAX_SEGMENT_LONGS / CHUNK_LONGS;
+    private static final long[] ZEROS = new long[CHUNK_LONGS];
 
     /** Enough for one record, even if it splits a bucket of {@link KeyTails}. */
     private static final int RESERVE_CHUNKS = 40;
@@ -114,6 +115,15 @@ public final class IndexSpace {
                 chunks[chunks.length - 1] = searchFrom;
             }
             set(size++, value);
+        }
+
+        /** Appends zeros. The size and the count must be multiples of a chunk. */
+        void addZeros(int count) {
+            for (int end = size + count; size < end; size += CHUNK_LONGS - 1) {
+                add(0);
+                int chunk = chunks[chunks.length - 1];
+                segments.get(chunk / SEGMENT_CHUNKS).put(chunk % SEGMENT_CHUNKS * CHUNK_LONGS, ZEROS);
+            }
         }
 
         void clear() {

@@ -98,9 +98,7 @@ final class KeyTails {
         Bucket(IndexSpace space, int slots) {
             this.slots = slots;
             table = space.newList();
-            for (int i = 0; i < 2 * slots; i++) {
-                table.add(KeyHash.NONE);
-            }
+            table.addZeros(2 * slots);
         }
 
         long hashAt(int slot) {

@@ -1,6 +1,8 @@
 package io.thalweg.broker.runtime.share;
 
+import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.PlainRecord;
+import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.share.DueRecord;
 import io.thalweg.broker.share.ShareException;
@@ -14,6 +16,7 @@ import org.jspecify.annotations.Nullable;
 /** Reads deferred records from the log for the index of one state. Used only on the share thread. */
 final class IndexBuilder {
     private static final int READ_BYTES = 512 << 10;
+    private static final int MAX_SCAN_RECORDS = 32_768;
     private static final long NO_SPACE_RETRY_MILLIS = 1_000;
     private static final long LARGE_RECORDS = 10_000;
 
@@ -56,7 +59,7 @@ final class IndexBuilder {
             ReadMode mode = RecordSource.modeOf(partition.settings());
             long nowMillis = context.now().wallMillis();
             context.read(
-                    () -> reader.read(offset.getAsLong(), READ_BYTES, mode, batch -> true)
+                    () -> reader.read(offset.getAsLong(), READ_BYTES, mode, batch -> false)
                             .map(span -> scan(span, nowMillis)),
                     scan -> finish(scan, mode),
                     cause -> {
@@ -67,19 +70,41 @@ final class IndexBuilder {
         return offset.isPresent() && reading;
     }
 
-    /** The records of a damaged batch are due at once, so that their delivery reports the damage. */
     private static Scan scan(Span span, long nowMillis) {
         List<DueRecord> records = new ArrayList<>();
         for (Piece piece : span.pieces()) {
+            long end = Math.min(piece.end(), piece.first() + MAX_SCAN_RECORDS - records.size());
             long appendMillis = piece.batch().appendTimeMillis();
-            for (long offset = piece.first(); offset < piece.end(); offset++) {
-                PlainRecord record = piece.damage() == null ? piece.recordAt(offset) : null;
+            long next = piece.isUnpacked() ? piece.first() : walk(piece, end, nowMillis, records);
+            for (long offset = next; offset < end; offset++) {
+                // The records of a damaged batch are due at once, so that their delivery reports the damage.
+                PlainRecord record = piece.records().isEmpty() ? null : piece.recordAt(offset);
                 long hash = SharePartition.hashKey(record == null ? null : record.key());
                 records.add(DueRecord.of(
                         offset, hash, record == null ? 0 : record.createTimeMillis(), appendMillis, nowMillis));
             }
+            if (end < piece.end()) {
+                return new Scan(span.first(), end, records);
+            }
         }
         return new Scan(span.first(), span.end(), records);
+    }
+
+    /** Adds records without copying their values or headers. Returns {@code end}, or where damage begins. */
+    private static long walk(Piece piece, long end, long nowMillis, List<DueRecord> records) {
+        long appendMillis = piece.batch().appendTimeMillis();
+        long next = piece.first();
+        try (RecordWalk walk = RecordWalk.of(piece.batch())) {
+            while (next < end && walk.next()) {
+                if (walk.offset() == next) {
+                    long hash = SharePartition.hashKey(walk.key());
+                    records.add(DueRecord.of(next++, hash, walk.createTimeMillis(), appendMillis, nowMillis));
+                }
+            }
+            return next;
+        } catch (MalformedBatchException e) {
+            return next;
+        }
     }
 
     private void finish(Optional<Scan> result, ReadMode mode) {
