@@ -6,5 +6,7 @@ public enum AckResult {
     LOCK_LOST,
     /** A native worker rejected a record of a group without a dead-letter topic. */
     NO_DEAD_LETTER_TOPIC,
-    RENEWAL_DISABLED
+    RENEWAL_DISABLED,
+    /** Retention could remove the record before the delay of its release ends. */
+    DELAY_BEYOND_RETENTION
 }

@@ -11,11 +11,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
+import java.util.function.LongPredicate;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The unfinished records that were never delivered, and wait for their time or for a deferred record of their key.
+ * The unfinished records that were never delivered, and wait for their time or for an earlier record of their key.
  * Their keys and times are in the log, so the state has only one bit for each.
  *
  * <p>The index links the deferred records of each key in offset order. Blocks with keys are therefore indexed in offset
@@ -37,6 +38,12 @@ final class DeferredRecords {
             new TreeSet<>(Comparator.<DeferredBlock>comparingLong(block -> block.earliestMillis)
                     .thenComparingLong(block -> block.base));
     private final Set<Long> changedBases = new TreeSet<>();
+
+    /**
+     * By key, the offset of its first deferred record, if that is due and waits for the key's ranges. The due time of a
+     * block omits parked records. They need not be stored, because indexing includes the first record of every key.
+     */
+    private final NavigableMap<Long, Long> parked = new TreeMap<>();
 
     /** Saves a search for consecutive offsets. */
     private @Nullable DeferredBlock recent;
@@ -134,6 +141,33 @@ final class DeferredRecords {
     @Nullable
     DeferredBlock firstWithUnknownKeys() {
         return unindexedKeyed.isEmpty() ? null : unindexedKeyed.firstEntry().getValue();
+    }
+
+    boolean hasSpace() {
+        return space.reserve();
+    }
+
+    boolean hasParked() {
+        return !parked.isEmpty();
+    }
+
+    /** For a record that {@link #take} is testing. */
+    void park(DueRecord record) {
+        parked.put(record.keyHash(), record.offset());
+    }
+
+    void unpark(long keyHash) {
+        Long offset = parked.remove(keyHash);
+        if (offset != null) {
+            DeferredBlock block = blockAt(offset);
+            include(block, block.recordAt(block.entryOf(offset)));
+        }
+    }
+
+    void unparkAll() {
+        while (hasParked()) {
+            unpark(parked.firstKey());
+        }
     }
 
     /** Only valid if all keys are known. */
@@ -280,7 +314,9 @@ final class DeferredRecords {
                     taken.add(record);
                     remove(block, record.offset());
                 } else {
-                    earliestMillis = Math.min(earliestMillis, record.dueMillis());
+                    if (!hasParked() || !parked.containsKey(record.keyHash())) {
+                        earliestMillis = Math.min(earliestMillis, record.dueMillis());
+                    }
                     delayMillis = Math.max(delayMillis, record.delayMillis());
                 }
             }
@@ -314,6 +350,21 @@ final class DeferredRecords {
         return before - records;
     }
 
+    /** Removes the records from {@code first} to below {@code end} that do not match. */
+    void retain(long first, long end, LongPredicate matches) {
+        for (DeferredBlock block : blocksOf(first, end - 1)) {
+            for (long offset = block.next(first); offset < end; offset = block.next(offset + 1)) {
+                if (!matches.test(offset)) {
+                    remove(block, offset);
+                }
+            }
+            track(block);
+            if (block.isIndexed()) {
+                take(block, record -> false, 0);
+            }
+        }
+    }
+
     private void remove(DeferredBlock block, long offset) {
         if (block.keyed && block.hasEntry(offset)) {
             unlink(block, block.entryOf(offset));
@@ -337,6 +388,8 @@ final class DeferredRecords {
         long next = block.get(entry, Field.NEXT);
         if (previous != KeyTails.ABSENT) {
             link(previous, Field.NEXT, next);
+        } else if (hasParked()) {
+            parked.remove(keyHash);
         }
         if (next != KeyTails.ABSENT) {
             link(next, Field.PREVIOUS, previous);
@@ -348,6 +401,7 @@ final class DeferredRecords {
     }
 
     void dropIndex() {
+        parked.clear();
         tails.clear();
         for (DeferredBlock block : blocks.values()) {
             block.dropIndex();

@@ -17,11 +17,15 @@ final class Failures {
     private static final int MIN_RETRY_MILLIS = 100;
     private static final int MAX_RETRY_MILLIS = 10_000;
 
+    /** With less time left, shorter delays would only use up the attempts of a record. */
+    private static final int MIN_RETAINED_MILLIS = 2_000;
+
     private final UnfinishedRanges ranges;
     private final PageWrites writes;
     private final ShareTotals totals;
     private ShareSettings settings;
     private String lastError = "";
+    private long retentionMillis = Long.MAX_VALUE;
     /** The only unfinished records below it are locked, or their dead letters are being written. */
     private long logStartOffset;
 
@@ -44,6 +48,14 @@ final class Failures {
 
     ShareSettings settings() {
         return settings;
+    }
+
+    long retentionMillis() {
+        return retentionMillis;
+    }
+
+    void setRetentionMillis(long millis) {
+        retentionMillis = millis;
     }
 
     String lastError() {
@@ -93,18 +105,37 @@ final class Failures {
         range.abandoned = false;
         // Kafka's consumers release what they cannot deserialize. A native worker can unlock it instead.
         range.excused &= release.claim() instanceof LockClaim.Member;
-        int delayMillis = release.delayMillis().orElse(backoffMillis(range));
+        int delayMillis = release.delayMillis().orElse(backoffMillis(range, now));
         fail(range, Math.min(delayMillis, ShareSettings.MAX_LOCK_MILLIS), release.message(), now);
     }
 
     /** Ends a lock whose worker has not reported an outcome. */
     void abandoned(UnfinishedRange range, boolean backOff, ShareTime now) {
         range.abandoned |= !range.excused;
-        fail(range, backOff ? backoffMillis(range) : 0, "The lock ended before the worker reported an outcome", now);
+        fail(
+                range,
+                backOff ? backoffMillis(range, now) : 0,
+                "The lock ended before the worker reported an outcome",
+                now);
     }
 
-    private int backoffMillis(UnfinishedRange range) {
-        return doubled(settings.backoffMillis(), range.failures, settings.maxBackoffMillis());
+    /** A back-off that would outlast the record ends after half of the record's remaining time instead. */
+    private int backoffMillis(UnfinishedRange range, ShareTime now) {
+        int millis = doubled(settings.backoffMillis(), range.failures, settings.maxBackoffMillis());
+        return expiresDuring(range, millis, now) ? (int) (retainedMillis(range, now) / 2) : millis;
+    }
+
+    /** Whether a delivery that fails now would wait for its retry until retention can remove the record. */
+    boolean expiresDuring(UnfinishedRange range, int delayMillis, ShareTime now) {
+        long retainedMillis = retainedMillis(range, now);
+        return retainedMillis >= MIN_RETAINED_MILLIS
+                && delayMillis >= retainedMillis
+                && range.state == State.LOCKED
+                && !isLastAttempt(range);
+    }
+
+    private long retainedMillis(UnfinishedRange range, ShareTime now) {
+        return retentionMillis - Math.max(0, now.wallMillis() - Math.min(range.appendMillis, range.dueMillis));
     }
 
     private static int doubled(int millis, int times, int maxMillis) {

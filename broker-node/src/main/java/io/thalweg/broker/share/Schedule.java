@@ -1,13 +1,19 @@
 package io.thalweg.broker.share;
 
 import io.thalweg.broker.share.UnfinishedRange.State;
+import java.util.HashSet;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.LongPredicate;
 import org.jspecify.annotations.Nullable;
 
 /**
  * Decides which records of a {@link SharePartition} are deferred, and when they become ranges again. For each key, all
  * ranges precede all deferred records, so a range never depends on the index.
+ *
+ * <p>The state is <i>crowded</i> while many ranges wait for their keys. A record whose key has a range is then deferred
+ * even if it is due, so that the backlog of some keys does not use up the room of the others.
  *
  * <p>The leader calls {@link SharePartition#promote} before it reads or delivers. While {@link #offsetToIndex} returns
  * an offset, it reads the log there and calls {@link #index}.
@@ -21,13 +27,15 @@ public final class Schedule {
     /** Records are promoted in steps of this size. One step is promoted even if no worker asks. */
     private static final int STEP = 256;
 
+    /** The ranges that wait for their keys may use about this fraction of the limit on unfinished records. */
+    private static final int CROWDED_PART = 10;
+
     private final DeferredRecords deferred;
     private final UnfinishedRanges ranges;
     private final PageWrites writes;
     private final Failures failures;
     private final PartitionLimits limits;
     private boolean defers;
-    private long retentionMillis = Long.MAX_VALUE;
 
     Schedule(
             DeferredRecords deferred,
@@ -42,6 +50,7 @@ public final class Schedule {
         this.limits = limits;
         // The previous owner may have seen the feature level before this broker.
         defers = deferred.records() > 0;
+        ranges.onKeyFinished(deferred::unpark);
     }
 
     void allowDeferring() {
@@ -50,7 +59,7 @@ public final class Schedule {
 
     /** Sets the topic's retention by age; {@code Long.MAX_VALUE} if it has none. */
     public void setRetentionMillis(long millis) {
-        retentionMillis = millis;
+        failures.setRetentionMillis(millis);
     }
 
     /** Returns the number of deferred records. */
@@ -60,10 +69,10 @@ public final class Schedule {
 
     /** Returns the longest time from an append to its due time. If that is unknown, the whole retention is needed. */
     long longestDelayMillis() {
-        long millis = deferred.longestDelayMillis();
+        long millis = failures.settings().scheduled() ? deferred.longestDelayMillis() : 0;
         boolean unknown = millis > DueRecord.MAX_DELAY_MILLIS
                 || !ranges.in(State.SCHEDULED).isEmpty();
-        return Math.min(unknown ? retentionMillis : millis, MAX_REPORTED_MILLIS);
+        return Math.min(unknown ? failures.retentionMillis() : millis, MAX_REPORTED_MILLIS);
     }
 
     /** Returns {@link ShareDiagnosis#minRetentionMillis} for the records below the read position. */
@@ -90,22 +99,31 @@ public final class Schedule {
     private long maxDelayMillis() {
         ShareSettings settings = failures.settings();
         return settings.scheduled() && settings.deadLetterTopic() != null
-                ? Math.min(retentionMillis, DueRecord.MAX_DELAY_MILLIS)
+                ? Math.min(failures.retentionMillis(), DueRecord.MAX_DELAY_MILLIS)
                 : DueRecord.MAX_DELAY_MILLIS;
     }
 
     /** Returns whether a record that was just read has been deferred. */
-    boolean defer(DueRecord record, boolean early, ShareTime now) {
-        boolean waits =
-                defers && (early || (limits.keeps(ShareRule.DEFER_BEHIND_KEY) && deferred.hasKey(record.keyHash())));
+    boolean defer(DueRecord record, boolean early, int maxUnfinished, ShareTime now) {
+        boolean crowds = defers && isCrowded(maxUnfinished) && ranges.hasKey(record.keyHash()) && deferred.hasSpace();
+        boolean waits = defers
+                && (early || crowds || (limits.keeps(ShareRule.DEFER_BEHIND_KEY) && deferred.hasKey(record.keyHash())));
         if (waits) {
             deferred.add(record, record.dueMillis() < now.wallMillis() + SOON_MILLIS);
         }
         return waits;
     }
 
+    /** The state stays crowded down to half of the limit (hysteresis), so that records are promoted in bulk. */
+    private boolean isCrowded(int maxUnfinished) {
+        return ranges.waitingForKey() > maxUnfinished / CROWDED_PART / (deferred.hasParked() ? 2 : 1);
+    }
+
     void promote(int wanted, int maxUnfinished, ShareTime now) {
         reviewScheduledRanges();
+        if (deferred.hasParked() && !isCrowded(maxUnfinished)) {
+            deferred.unparkAll();
+        }
         long maxDelay = maxDelayMillis();
         long dueBy = dueByMillis(now);
         while (deferred.records() > 0 && ranges.records() < maxUnfinished) {
@@ -113,7 +131,13 @@ public final class Schedule {
             DeferredBlock due = dueBlock(wanted, now);
             DeferredBlock late = blockBeyondRetention();
             if (due != null && due.isIndexed()) {
-                deferred.take(due, record -> record.dueMillis() <= dueBy, step).forEach(record -> add(record, now));
+                boolean crowded = isCrowded(maxUnfinished);
+                Set<Long> takenKeys = new HashSet<>();
+                deferred.take(
+                                due,
+                                record -> record.dueMillis() <= dueBy && !(crowded && parks(record, takenKeys)),
+                                step)
+                        .forEach(record -> add(record, now));
             } else if (late != null && late.isIndexed()) {
                 deferred.take(late, record -> record.delayMillis() > maxDelay, step)
                         .forEach(record -> add(record, now));
@@ -121,6 +145,16 @@ public final class Schedule {
                 return;
             }
         }
+    }
+
+    /** Parks a record that would only wait for its key as a range, and returns whether it did. */
+    private boolean parks(DueRecord record, Set<Long> takenKeys) {
+        long key = record.keyHash();
+        boolean waits = key != KeyHash.NONE && (ranges.hasKey(key) || !takenKeys.add(key));
+        if (waits) {
+            deferred.park(record);
+        }
+        return waits;
     }
 
     private @Nullable DeferredBlock dueBlock(int wanted, ShareTime now) {
@@ -207,6 +241,23 @@ public final class Schedule {
     /** Returns the first deferred offset at or after this one; {@code Long.MAX_VALUE} if there is none. */
     public long next(long offset) {
         return deferred.next(offset);
+    }
+
+    /** As {@link #next}, but also finds ranges. */
+    public long nextUnfinished(long offset) {
+        UnfinishedRange range = ranges.from(offset);
+        return Math.min(deferred.next(offset), range == null ? Long.MAX_VALUE : Math.max(offset, range.first));
+    }
+
+    /** Finishes the records from {@code first} to below {@code end} that wait for a time and have left the log. */
+    public void retainExisting(long first, long end, LongPredicate exists) {
+        deferred.retain(first, end, exists);
+        for (UnfinishedRange range : ranges.overlapping(first, end - 1)) {
+            boolean delayed = range.state == State.SCHEDULED || range.state == State.BACKING_OFF;
+            if (delayed && range.isKeyed() && !exists.test(range.first)) {
+                ranges.remove(range);
+            }
+        }
     }
 
     /** Finishes a deferred record that is not known to be due, and returns whether there was one. */

@@ -217,7 +217,8 @@ public final class SharePartition {
         }
         long hash = settings.orderedByKey() ? keyHash : KeyHash.NONE;
         boolean waits = early && limits.keeps(ShareRule.WAIT_UNTIL_DUE);
-        if (schedule.defer(DueRecord.of(offset, hash, timestampMillis, appendMillis, now.wallMillis()), waits, now)) {
+        DueRecord record = DueRecord.of(offset, hash, timestampMillis, appendMillis, now.wallMillis());
+        if (schedule.defer(record, waits, maxUnfinished(), now)) {
             return true;
         }
         UnfinishedRange range = new UnfinishedRange(offset, offset, dueMillis);

@@ -14,6 +14,7 @@ import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -46,6 +47,8 @@ final class UnfinishedRanges {
     private int records;
     private int availableRecords;
     private long messageChars;
+    private int keyedRecords;
+    private LongConsumer keyFinished = key -> {};
 
     int records() {
         return records;
@@ -65,6 +68,20 @@ final class UnfinishedRanges {
                 .mapToInt(range -> range.failures)
                 .max()
                 .orElse(0);
+    }
+
+    boolean hasKey(long keyHash) {
+        return lastOfKey.containsKey(keyHash);
+    }
+
+    /** Returns the number of ranges that follow another range of their key. */
+    int waitingForKey() {
+        return keyedRecords - lastOfKey.size();
+    }
+
+    /** The listener receives the hash of each key whose last range is removed. */
+    void onKeyFinished(LongConsumer listener) {
+        keyFinished = listener;
     }
 
     int availableRecords() {
@@ -171,6 +188,7 @@ final class UnfinishedRanges {
     /** Adds a range above all others of its key. */
     void add(UnfinishedRange range) {
         if (range.isKeyed()) {
+            keyedRecords++;
             UnfinishedRange previous = lastOfKey.put(range.keyHash, range);
             range.previous = previous;
             if (previous != null) {
@@ -227,6 +245,7 @@ final class UnfinishedRanges {
     }
 
     private void unlink(UnfinishedRange range) {
+        keyedRecords--;
         UnfinishedRange previous = range.previous;
         UnfinishedRange next = range.next;
         if (previous != null) {
@@ -240,6 +259,7 @@ final class UnfinishedRanges {
             lastOfKey.put(range.keyHash, previous);
         } else {
             lastOfKey.remove(range.keyHash);
+            keyFinished.accept(range.keyHash);
             if (lastOfKey.isEmpty()) {
                 // A hash map keeps the table of its largest size.
                 lastOfKey = new HashMap<>();

@@ -93,6 +93,9 @@ public interface PartitionAccess {
     /** The first offset that the replica can serve without object storage; empty if it is not here. */
     OptionalLong localStart(PartitionId partition);
 
+    /** Compaction may have removed records below this offset. It rises with each cleaning, and is 0 without one. */
+    long cleanedEnd(PartitionId partition);
+
     /** The segments from which the replica serves old records; an empty root if there are none. */
     TierRoot tier(PartitionId partition);
 

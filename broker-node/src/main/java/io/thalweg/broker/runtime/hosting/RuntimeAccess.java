@@ -290,6 +290,13 @@ public final class RuntimeAccess implements PartitionAccess {
     }
 
     @Override
+    public long cleanedEnd(PartitionId partition) {
+        HostedPartition found = hosted.get(partition);
+        var layout = found == null ? null : found.reader().layout();
+        return layout == null || layout.cleanSection() == null ? 0 : layout.cut();
+    }
+
+    @Override
     public TierRoot tier(PartitionId partition) {
         HostedPartition found = hosted.get(partition);
         return found == null ? TierRoot.NONE : found.reader().layout().tier();

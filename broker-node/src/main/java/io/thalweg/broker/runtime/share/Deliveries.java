@@ -25,7 +25,7 @@ import org.slf4j.LoggerFactory;
  *   <li>for the broker's lease, during its grace period;
  *   <li>for one read, if that may add to the records that it would get;
  *   <li>for further reads while it would get nothing, up to where the log ended at its arrival, or until
- *       {@link #MAX_READS} have found only scheduled records;
+ *       {@link #MAX_READS} have found only records that must wait;
  *   <li>until its locks are stored, if the next owner is to inherit them.
  * </ul>
  */
@@ -148,8 +148,10 @@ final class Deliveries {
             unread = source.supply(wanted.maxRecords()) && partition.readPosition() < next.logEnd();
             selection = Selection.of(partition, source, wanted, undeliveredFrom, context.now());
         } while (setAside(selection) || selection.removedAny());
+        boolean defers =
+                partition.settings().scheduled() || partition.schedule().records() > 0;
         boolean searches = (source.index().step(wanted.maxRecords()) || unread)
-                && (!partition.settings().scheduled() || source.finishedReads() - next.finishedReads() < MAX_READS);
+                && (!defers || source.finishedReads() - next.finishedReads() < MAX_READS);
         boolean readHelps = (searches || selection.needsRead()) && !selection.isFull() && !source.isPaused();
         if (readHelps && (selection.ranges().isEmpty() || source.finishedReads() == next.finishedReads())) {
             return false;

@@ -39,12 +39,14 @@ final class RecordSource {
     private final SharePartition partition;
     private final SpanReader reader;
     private final IndexBuilder index;
+    private final CompactionCheck compaction;
     private final Runnable changed;
     private final SpanCache.Section spans;
 
     private ReadMode mode;
     private long retentionMillis = Long.MAX_VALUE;
     private long logStart;
+    private long cleanedEnd;
     private long end;
     private long added;
     private long accountedBytes;
@@ -63,6 +65,7 @@ final class RecordSource {
         this.partition = partition;
         this.reader = new SpanReader(context.ports.partitions(), key.partition(), leaderEpoch);
         this.index = new IndexBuilder(context, partition, reader, changed);
+        this.compaction = new CompactionCheck(context, partition, reader, changed);
         this.changed = changed;
         this.spans = context.cache.newSection();
         this.mode = modeOf(partition.settings());
@@ -101,7 +104,18 @@ final class RecordSource {
         }
         partition.removeBelow(logStart);
         followMetadata();
+        followCompaction();
         promote(0);
+    }
+
+    private void followCompaction() {
+        long current = context.ports.partitions().cleanedEnd(key.partition());
+        if (current != cleanedEnd) {
+            // A removed record must not be added from the cache after the check has passed it.
+            cleanedEnd = current;
+            spans.clear();
+        }
+        compaction.step(cleanedEnd);
     }
 
     private void followMetadata() {
@@ -304,10 +318,13 @@ final class RecordSource {
         }
         reading = true;
         ReadMode readMode = mode;
+        long readCleanedEnd = cleanedEnd;
         int maxBytes = Math.min(context.readBytes(), offset < partition.readPosition() ? MAX_REREAD_BYTES : 1 << 30);
         Predicate<RecordBatch> filter = unpackFilter(wantsUnpacked);
         context.read(
-                () -> reader.read(offset, maxBytes, readMode, filter), span -> finishRead(span, readMode), cause -> {
+                () -> reader.read(offset, maxBytes, readMode, filter),
+                span -> finishRead(span, readMode == mode && readCleanedEnd == cleanedEnd),
+                cause -> {
                     failure = cause;
                     changed.run();
                 });
@@ -322,12 +339,12 @@ final class RecordSource {
         return batch -> settings.scheduled() && batch.maxCreateTimeMillis() > nowMillis;
     }
 
-    private void finishRead(Optional<Span> span, ReadMode readMode) {
+    private void finishRead(Optional<Span> span, boolean current) {
         reading = false;
         finishedReads++;
         if (span.isEmpty()) {
             retryAtMillis = context.millis() + RETRY_MILLIS;
-        } else if (!closed && readMode == mode) {
+        } else if (!closed && current) {
             spans.put(span.get());
         }
         changed.run();
@@ -336,6 +353,7 @@ final class RecordSource {
     void close() {
         closed = true;
         index.close();
+        compaction.close();
         context.account(key, -accountedBytes);
         spans.clear();
     }

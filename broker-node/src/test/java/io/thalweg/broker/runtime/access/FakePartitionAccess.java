@@ -151,4 +151,9 @@ public abstract class FakePartitionAccess implements PartitionAccess {
     public DiskSpace disk() {
         return DiskSpace.UNLIMITED;
     }
+
+    @Override
+    public long cleanedEnd(PartitionId partition) {
+        return 0;
+    }
 }

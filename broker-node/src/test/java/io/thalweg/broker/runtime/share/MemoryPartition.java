@@ -41,6 +41,7 @@ final class MemoryPartition extends FakePartitionAccess {
     final Set<Long> abortedBatches = new HashSet<>();
     long logStart;
     long logEnd;
+    long cleanedEnd;
     long leaderEpoch = 1;
     long uncommitted;
     long openTransactionAt = -1;
@@ -144,6 +145,11 @@ final class MemoryPartition extends FakePartitionAccess {
     public Subscription onCommitted(PartitionId partition, Runnable wakeUp) {
         watchers.add(wakeUp);
         return () -> watchers.remove(wakeUp);
+    }
+
+    @Override
+    public long cleanedEnd(PartitionId partition) {
+        return cleanedEnd;
     }
 
     @Override
