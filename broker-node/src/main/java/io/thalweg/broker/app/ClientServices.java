@@ -24,6 +24,7 @@ import io.thalweg.broker.rpc.fetch.FetchParts;
 import io.thalweg.broker.rpc.group.CoordinatorTopic;
 import io.thalweg.broker.rpc.local.LocalCalls;
 import io.thalweg.broker.rpc.produce.AppendBudget;
+import io.thalweg.broker.rpc.produce.DueTimeCheck;
 import io.thalweg.broker.rpc.produce.ProduceEndpoint;
 import io.thalweg.broker.rpc.produce.ProduceParts;
 import io.thalweg.broker.rpc.produce.ProducerIds;
@@ -80,11 +81,18 @@ final class ClientServices {
             TierEnabler tierEnabler,
             SchemaPool schemaPool,
             int consumerSessionMillis) {
-        ProduceParts produceParts(String listenerName, RequestListener listener) {
+        ProduceParts produceParts(String listenerName, RequestListener listener, DueTimeCheck dueTimes) {
             var images = new FreshImages(new MetadataChanges(membership.proposer(), view));
             var hints = new LeaderHints(view, listenerName);
             return new ProduceParts(
-                    view, partitions, hints, listener, appends, rewrites, new SchemaIdCheck(view, images::next));
+                    view,
+                    partitions,
+                    hints,
+                    listener,
+                    appends,
+                    rewrites,
+                    new SchemaIdCheck(view, images::next),
+                    dueTimes);
         }
 
         CoordinatorTopic coordinatorTopic() {
@@ -185,7 +193,10 @@ final class ClientServices {
         return new KafkaParts(
                 self(),
                 new KafkaParts.DataPath(
-                        sources.produceParts(name, listener), sources.producerIds(), coordinators, sources.memory()),
+                        sources.produceParts(name, listener, queues.dueTimes()),
+                        sources.producerIds(),
+                        coordinators,
+                        sources.memory()),
                 sources.groups().access(),
                 new NativeCalls(services, gate, handlers, timer),
                 new FreshImages(new MetadataChanges(sources.membership().proposer(), sources.view())),
@@ -221,7 +232,7 @@ final class ClientServices {
     }
 
     private BindableService produce(String listenerName) {
-        ProduceParts parts = sources.produceParts(listenerName, listener);
+        ProduceParts parts = sources.produceParts(listenerName, listener, queues.dueTimes());
         return new ProduceEndpoint(parts, queues.forwarder(), sources.producerIds(), clock.wallMillis(), clock.nanos());
     }
 

@@ -9,6 +9,7 @@ import io.thalweg.broker.rpc.group.CoordinatorTopic;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.produce.Appender;
+import io.thalweg.broker.rpc.produce.DueTimeCheck;
 import io.thalweg.broker.rpc.produce.Forwarder;
 import io.thalweg.broker.rpc.queue.AckRouter;
 import io.thalweg.broker.rpc.queue.QueueEndpoint;
@@ -57,6 +58,7 @@ final class NodeQueues implements AutoCloseable {
     private final LocalLeader local;
     private final QueueRouter router;
     private final AckRouter acks;
+    private final DueTimeCheck dueTimes;
     private final long receiveBytes = Runtime.getRuntime().maxMemory() / RECEIVE_PART_OF_HEAP;
 
     /**
@@ -92,8 +94,9 @@ final class NodeQueues implements AutoCloseable {
                         clock,
                         new IndexFile(dataDirectory)),
                 onFatal);
-        Appender appender =
-                Appender.of(sources.produceParts(PeerSettings.LISTENER, listener), clock.wallMillis(), clock.nanos());
+        this.dueTimes = new DueTimeCheck(() -> scheduled().thenApply(queues -> queues::read), clock.wallMillis());
+        Appender appender = Appender.of(
+                sources.produceParts(PeerSettings.LISTENER, listener, dueTimes), clock.wallMillis(), clock.nanos());
         this.local = new LocalLeader(view, shares, appender::appendForwarded, thread);
         var parts = new QueueRouter.Parts(view, leaders, coordinators, listener, thread, clock.nanos());
         this.router = new QueueRouter(parts, receiveBytes);
@@ -125,6 +128,10 @@ final class NodeQueues implements AutoCloseable {
 
     PartitionLeaders leaders() {
         return leaders;
+    }
+
+    DueTimeCheck dueTimes() {
+        return dueTimes;
     }
 
     Forwarder forwarder() {

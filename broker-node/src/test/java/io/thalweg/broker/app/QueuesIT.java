@@ -3,6 +3,7 @@ package io.thalweg.broker.app;
 import static io.thalweg.broker.app.RawWorker.refusal;
 import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.metadata.model.TopicConfig;
@@ -113,6 +114,26 @@ final class QueuesIT {
 
         assertThat(value(new RawWorker(at(1).client(), dead).take(dead))).isEqualTo("today");
         assertThat(at(1).poll(name)).isEmpty();
+    }
+
+    @Test
+    void shouldRejectAJobThatIsDueAfterItsRetentionButNoOtherRecord() {
+        String plain = name + ".plain";
+        at(1).client().createTopic(plain, 1, 3);
+        soon(() -> at(2).createGroup(Map.of("schedule", "timestamp")));
+        at(1).send(name, "now");
+        at(1).take(name);
+
+        // While a coordinator is loading, the job is accepted.
+        soon(() -> assertThatThrownBy(() -> schedule(name, 8)).hasMessageContaining("Raise retention.ms"));
+        schedule(name, 6);
+        schedule(plain, 8);
+    }
+
+    private void schedule(String topic, int days) {
+        ProduceRequest.Builder request = RawWorker.records(topic, "reminder");
+        request.getRecordsBuilder().getRecordsBuilder(0).setCreateTimeDeltaMillis(TimeUnit.DAYS.toMillis(days));
+        at(3).client().produces().produce(request.build());
     }
 
     @Test

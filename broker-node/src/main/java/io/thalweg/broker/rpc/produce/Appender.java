@@ -171,9 +171,10 @@ public final class Appender {
         /** The topic, if the batch needs schema ids. */
         private final @Nullable Topic validating;
 
+        private final @Nullable CompletableFuture<Boolean> dueAfterRetention;
         private final long refreshesAtArrival;
         private @Nullable CompletableFuture<Boolean> refresh;
-        private @Nullable Failure schemaFailure;
+        private @Nullable Failure rejection;
         private int growthBytes;
         private boolean logAppendTime;
 
@@ -190,6 +191,7 @@ public final class Appender {
             this.validating =
                     config.schemaValidation().isEnabled() && !batch.isCopy() && !batch.isControl() ? topic : null;
             this.refreshesAtArrival = validating == null ? 0 : parts.schemaIds().refreshes();
+            this.dueAfterRetention = topic == null ? null : parts.dueTimes().check(topic, batch);
             this.answer = answer;
             this.startNanos = startNanos;
         }
@@ -204,7 +206,7 @@ public final class Appender {
             AppendRequest prepared;
             try {
                 requireTimeLeft();
-                if (validating != null && !checkSchemaIds(validating)) {
+                if (!checkDueTimes() || (validating != null && !checkSchemaIds(validating))) {
                     return;
                 }
                 prepared = prepare();
@@ -215,7 +217,7 @@ public final class Appender {
                 fail(Failure.of(ErrorReason.ERROR_REASON_INTERNAL, "The batch could not be encoded again."));
                 throw e;
             }
-            parts.partitions().append(schemaFailure == null ? prepared : prepared.atLogEnd(UNREACHABLE_LOG_END), this);
+            parts.partitions().append(rejection == null ? prepared : prepared.atLogEnd(UNREACHABLE_LOG_END), this);
         }
 
         /**
@@ -237,11 +239,27 @@ public final class Appender {
                 parts.rewrites().suspend(request.partition(), writer, this, refresh);
                 return false;
             }
-            if (!request.batch().hasProducer()) {
-                throw new RejectedException(problem.failure());
-            }
-            schemaFailure = problem.failure();
+            rejectUnlessStored(problem.failure());
             return true;
+        }
+
+        /** As {@link #checkSchemaIds}, but the batch may wait for the coordinators of the queues. */
+        private boolean checkDueTimes() throws RejectedException {
+            if (dueAfterRetention != null && !dueAfterRetention.isDone()) {
+                parts.rewrites().suspend(request.partition(), writer, this, dueAfterRetention);
+                return false;
+            }
+            if (dueAfterRetention != null && dueAfterRetention.join()) {
+                rejectUnlessStored(DueTimeCheck.failure(config, request.batch()));
+            }
+            return true;
+        }
+
+        private void rejectUnlessStored(Failure failure) throws RejectedException {
+            if (!request.batch().hasProducer()) {
+                throw new RejectedException(failure);
+            }
+            rejection = failure;
         }
 
         private void requireTimeLeft() throws RejectedException {
@@ -308,7 +326,7 @@ public final class Appender {
         public void refused(Refusal refusal) {
             Failure failure = RefusalMapper.failure(refusal, request.partition(), parts.hints());
             boolean isNew = failure.reason() == ErrorReason.ERROR_REASON_LOG_END_MISMATCH;
-            fail(schemaFailure != null && isNew ? schemaFailure : failure);
+            fail(rejection != null && isNew ? rejection : failure);
         }
     }
 }

@@ -15,6 +15,7 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
  * @param budget bounds what is not answered yet
  * @param rewrites where batches wait that must be encoded again
  * @param schemaIds for topics with schema validation
+ * @param dueTimes for batches with distant timestamps
  */
 public record ProduceParts(
         ImageView view,
@@ -23,4 +24,5 @@ public record ProduceParts(
         RequestListener listener,
         AppendBudget budget,
         RewriteQueues rewrites,
-        SchemaIdCheck schemaIds) {}
+        SchemaIdCheck schemaIds,
+        DueTimeCheck dueTimes) {}

@@ -91,7 +91,8 @@ final class PartitionFetchTest {
     @SuppressWarnings("NullAway") // A fetch that reads no records uses none of the missing parts.
     private PartitionFetch filled(long offset) {
         RequestListener listener = port(RequestListener.class, (proxy, method, arguments) -> null);
-        var produce = new ProduceParts(view, partitions(), new LeaderHints(view, "kafka"), listener, null, null, null);
+        var produce =
+                new ProduceParts(view, partitions(), new LeaderHints(view, "kafka"), listener, null, null, null, null);
         var data = new KafkaParts.DataPath(produce, null, null, null);
         var parts = new KafkaParts(SELF, data, null, null, null, null, null, null, null, null, null, null);
         var context = new PartitionFetch.Context(

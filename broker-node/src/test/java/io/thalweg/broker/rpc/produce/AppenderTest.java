@@ -377,7 +377,15 @@ final class AppenderTest {
         RequestListener listener = port(RequestListener.class, (proxy, method, arguments) -> null);
         LeaderHints hints = new LeaderHints(view, "client");
         return Appender.of(
-                new ProduceParts(view, partitions, hints, listener, budget, new RewriteQueues(workers::add), schemaIds),
+                new ProduceParts(
+                        view,
+                        partitions,
+                        hints,
+                        listener,
+                        budget,
+                        new RewriteQueues(workers::add),
+                        schemaIds,
+                        new DueTimeCheck(CompletableFuture::new, () -> Long.MAX_VALUE)),
                 () -> 0,
                 () -> nanos);
     }

@@ -90,7 +90,8 @@ final class ProduceStreamTest {
                 nothing(RequestListener.class),
                 budget,
                 new RewriteQueues(Runnable::run),
-                new SchemaIdCheck(view, CompletableFuture::new));
+                new SchemaIdCheck(view, CompletableFuture::new),
+                new DueTimeCheck(CompletableFuture::new, () -> Long.MAX_VALUE));
         return new Appender(parts, new BatchIntake(view, () -> 0), () -> 0);
     }
 

@@ -188,7 +188,8 @@ final class RoutedProduceTest {
                 unused(RequestListener.class),
                 budget,
                 new RewriteQueues(Runnable::run),
-                new SchemaIdCheck(view, CompletableFuture::new));
+                new SchemaIdCheck(view, CompletableFuture::new),
+                new DueTimeCheck(CompletableFuture::new, () -> Long.MAX_VALUE));
         return new RoutedProduce(parts, forwarder, () -> NOW);
     }
 
