@@ -12,8 +12,8 @@ import org.jspecify.annotations.Nullable;
  * Decides which records of a {@link SharePartition} are deferred, and when they become ranges again. For each key, all
  * ranges precede all deferred records, so a range never depends on the index.
  *
- * <p>The state is <i>crowded</i> while many ranges wait for their keys. A record whose key has a range is then deferred
- * even if it is due, so that the backlog of some keys does not use up the room of the others.
+ * <p>The state is <i>saturated</i> while many ranges wait for their keys. A record whose key has a range is then
+ * deferred even if it is due, so that the backlog of some keys does not use up the room of the others.
  *
  * <p>The leader calls {@link SharePartition#promote} before it reads or delivers. While {@link #offsetToIndex} returns
  * an offset, it reads the log there and calls {@link #index}.
@@ -28,7 +28,7 @@ public final class Schedule {
     private static final int STEP = 256;
 
     /** The ranges that wait for their keys may use about this fraction of the limit on unfinished records. */
-    private static final int CROWDED_PART = 10;
+    private static final int SATURATED_PART = 10;
 
     private final DeferredRecords deferred;
     private final UnfinishedRanges ranges;
@@ -105,23 +105,26 @@ public final class Schedule {
 
     /** Returns whether a record that was just read has been deferred. */
     boolean defer(DueRecord record, boolean early, int maxUnfinished, ShareTime now) {
-        boolean crowds = defers && isCrowded(maxUnfinished) && ranges.hasKey(record.keyHash()) && deferred.hasSpace();
+        boolean overflows =
+                defers && isSaturated(maxUnfinished) && ranges.hasKey(record.keyHash()) && deferred.hasSpace();
         boolean waits = defers
-                && (early || crowds || (limits.keeps(ShareRule.DEFER_BEHIND_KEY) && deferred.hasKey(record.keyHash())));
+                && (early
+                        || overflows
+                        || (limits.keeps(ShareRule.DEFER_BEHIND_KEY) && deferred.hasKey(record.keyHash())));
         if (waits) {
             deferred.add(record, record.dueMillis() < now.wallMillis() + SOON_MILLIS);
         }
         return waits;
     }
 
-    /** The state stays crowded down to half of the limit (hysteresis), so that records are promoted in bulk. */
-    private boolean isCrowded(int maxUnfinished) {
-        return ranges.waitingForKey() > maxUnfinished / CROWDED_PART / (deferred.hasParked() ? 2 : 1);
+    /** The state stays saturated down to half of the limit (hysteresis), so that records are promoted in bulk. */
+    private boolean isSaturated(int maxUnfinished) {
+        return ranges.waitingForKey() > maxUnfinished / SATURATED_PART / (deferred.hasParked() ? 2 : 1);
     }
 
     void promote(int wanted, int maxUnfinished, ShareTime now) {
         reviewScheduledRanges();
-        if (deferred.hasParked() && !isCrowded(maxUnfinished)) {
+        if (deferred.hasParked() && !isSaturated(maxUnfinished)) {
             deferred.unparkAll();
         }
         long maxDelay = maxDelayMillis();
@@ -131,11 +134,11 @@ public final class Schedule {
             DeferredBlock due = dueBlock(wanted, now);
             DeferredBlock late = blockBeyondRetention();
             if (due != null && due.isIndexed()) {
-                boolean crowded = isCrowded(maxUnfinished);
+                boolean saturated = isSaturated(maxUnfinished);
                 Set<Long> takenKeys = new HashSet<>();
                 deferred.take(
                                 due,
-                                record -> record.dueMillis() <= dueBy && !(crowded && parks(record, takenKeys)),
+                                record -> record.dueMillis() <= dueBy && !(saturated && parks(record, takenKeys)),
                                 step)
                         .forEach(record -> add(record, now));
             } else if (late != null && late.isIndexed()) {
