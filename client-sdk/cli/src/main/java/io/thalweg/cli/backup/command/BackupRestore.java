@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup.command;
 
+import java.time.temporal.ChronoUnit;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
@@ -202,7 +203,7 @@ final class BackupRestore implements Callable<Integer> {
     private void warnOfRetention(Manifest manifest) {
         if (deletedSince != null) {
             // An age would select other catalogs later.
-            terminal.note("to resume this restore, use --deleted-since " + deletedSince);
+            terminal.note("to resume this restore, use --deleted-since " + deletedSince.truncatedTo(ChronoUnit.SECONDS));
             if (!options.overrides("retention.ms")) {
                 terminal.note("the topics get their earlier retention, which may delete the records again; use"
                         + " --config retention.ms=-1 --config retention.bytes=-1 to keep them");
