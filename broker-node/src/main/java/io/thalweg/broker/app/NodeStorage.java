@@ -263,13 +263,22 @@ final class NodeStorage {
         return List.copyOf(known);
     }
 
-    /** Others vote now: the next start looks for the metadata leader there. Does not wait for the disk. */
-    void onVoters(VoterSet voters, Consumer<Throwable> onFatal) {
-        StringBuilder text = new StringBuilder();
-        voters.peers().stream()
+    /**
+     * Others vote now: the next start looks for the metadata leader there. Does not wait for the disk.
+     *
+     * @param alone whether the cluster has no other broker. Its settings then suffice, so a copy of the directory can
+     *     run without finding the original
+     */
+    void onVoters(VoterSet voters, boolean alone, Consumer<Throwable> onFatal) {
+        List<Endpoint> addresses = voters.peers().stream()
                 .map(VoterPeer::voter)
-                .forEach(voter -> text.append(new HostPort(voter.host(), voter.peerPort()))
-                        .append('\n'));
+                .map(voter -> new Endpoint(voter.host(), voter.peerPort()))
+                .toList();
+        StringBuilder text = new StringBuilder();
+        if (!alone || addresses.size() > 1 || !addresses.equals(configuredVoters)) {
+            addresses.forEach(address ->
+                    text.append(new HostPort(address.host(), address.port())).append('\n'));
+        }
         configuredVoters.forEach(
                 address -> text.append(CONFIGURED).append(address).append('\n'));
         if (unwrittenVoters.getAndSet(text.toString()) == null) {

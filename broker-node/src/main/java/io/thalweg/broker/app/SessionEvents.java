@@ -74,7 +74,7 @@ final class SessionEvents implements MembershipListener {
     @Override
     public void onVoters(VoterSet voters) {
         knownVoters = voters;
-        storage.onVoters(voters, onFatal);
+        storage.onVoters(voters, isAlone(view.image()), onFatal);
         voter.onVoters(voters);
     }
 
@@ -82,12 +82,19 @@ final class SessionEvents implements MembershipListener {
     public void onImage(ClusterImage image, ImageChanges changes) {
         // No component may see a level, and write its data, before the directory has its format.
         storage.beforeUsingLevel(image.counters().featureLevel());
+        if (isAlone(image) != isAlone(view.image()) && !knownVoters.isUnknown()) {
+            storage.onVoters(knownVoters, isAlone(image), onFatal);
+        }
         BrokerRuntime hosting = runtime;
         if (hosting != null) {
             hosting.onImage(image, changes);
         }
         view.publish(image, changes);
         state.onImage(image);
+    }
+
+    private static boolean isAlone(ClusterImage image) {
+        return image.brokers().size() == 1;
     }
 
     /** Every partition here has acted on the image at that index. */
