@@ -1,16 +1,40 @@
 package io.thalweg.broker.coordinator;
 
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TopicId;
+import java.util.List;
 import java.util.Objects;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 
-/** What a group needs to know of a topic that clients may subscribe to (internal topics are left out by the caller). */
-public record TopicShape(TopicId id, String name, int partitions) {
+/**
+ * What a group needs to know of a topic that clients may subscribe to (internal topics are left out by the caller).
+ *
+ * @param uids of the partitions, which the cluster issues in ascending order; empty if unknown
+ */
+public record TopicShape(TopicId id, String name, int partitions, List<PartitionUid> uids) {
     public TopicShape {
         Objects.requireNonNull(id);
         Objects.requireNonNull(name);
+    }
+
+    public TopicShape(TopicId id, String name, int partitions) {
+        this(id, name, partitions, List.of());
+    }
+
+    /** How many partitions the topic had before this uid was issued. */
+    public int partitionsBefore(int uid) {
+        int later = 0;
+        while (later < uids.size() && uids.get(uids.size() - 1 - later).value() >= uid) {
+            later++;
+        }
+        return partitions - later;
+    }
+
+    /** The uid of the newest partition; 0 if unknown. */
+    public int lastUid() {
+        return uids.isEmpty() ? 0 : uids.get(uids.size() - 1).value();
     }
 
     /** The topic's partitions in order. */

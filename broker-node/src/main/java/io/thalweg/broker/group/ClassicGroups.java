@@ -19,6 +19,9 @@ public interface ClassicGroups {
     /** The topics that its classic members subscribe to; not known if they are no consumers. */
     Optional<Set<String>> subscribed(GroupId group);
 
+    /** The {@link GroupShard#nextUid} in the row from which the group was restored, or 0. */
+    int restoredUid(GroupId group);
+
     /** Null if it is not among {@link #ids}. */
     @Nullable
     ClassicDescription describe(GroupId group, Map<String, TopicShape> topicsByName);

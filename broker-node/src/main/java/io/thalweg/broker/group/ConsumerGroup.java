@@ -13,6 +13,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,6 +33,7 @@ final class ConsumerGroup {
 
     private final GroupId id;
     private final ReadRights rights;
+    private final IntSupplier nextUid;
     private final SortedMap<MemberId, GroupMember> members = new TreeMap<>();
     private SortedMap<PartitionId, CommittedOffset> offsets = new TreeMap<>(PartitionOrder.BY_TOPIC_AND_INDEX);
     private final Map<MemberId, Session> sessions = new HashMap<>();
@@ -47,9 +49,11 @@ final class ConsumerGroup {
 
     private long unusedSinceMillis = IN_USE;
 
-    ConsumerGroup(GroupId id, ReadRights rights) {
+    /** @param nextUid as {@link TopicExpansion#nextUid} */
+    ConsumerGroup(GroupId id, ReadRights rights, IntSupplier nextUid) {
         this.id = id;
         this.rights = rights;
+        this.nextUid = nextUid;
     }
 
     GroupId id() {
@@ -180,13 +184,21 @@ final class ConsumerGroup {
             forgetOffset(partition, decision);
         } else {
             writableOffsets().put(partition, offset);
-            decision.put(id, partition, offset);
+            decision.put(id, partition, offset, nextUid.getAsInt());
         }
     }
 
     void forgetOffset(PartitionId partition, DecisionBuilder decision) {
         writableOffsets().remove(partition);
         decision.remove(id, partition);
+        // If only older rows of the topic remained, the next coordinator would take the partition for a new one.
+        var rest = offsets.tailMap(new PartitionId(partition.topic(), 0))
+                .entrySet()
+                .iterator();
+        var kept = rest.hasNext() ? rest.next() : null;
+        if (kept != null && kept.getKey().topic().equals(partition.topic())) {
+            decision.put(id, kept.getKey(), kept.getValue(), nextUid.getAsInt());
+        }
     }
 
     void connected(GroupMember member, MemberConnection connection, long nowMillis) {

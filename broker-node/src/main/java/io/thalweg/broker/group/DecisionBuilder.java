@@ -22,8 +22,8 @@ final class DecisionBuilder {
         row(new Row(GroupRows.memberKey(group, member), null));
     }
 
-    void put(GroupId group, PartitionId partition, CommittedOffset offset) {
-        row(new Row(GroupRows.offsetKey(group, partition), GroupRows.encode(offset)));
+    void put(GroupId group, PartitionId partition, CommittedOffset offset, int nextUid) {
+        row(new Row(GroupRows.offsetKey(group, partition), GroupRows.encode(offset, nextUid)));
     }
 
     void remove(GroupId group, PartitionId partition) {

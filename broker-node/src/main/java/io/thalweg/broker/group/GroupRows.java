@@ -32,7 +32,7 @@ final class GroupRows {
     interface Reader {
         void member(GroupId group, GroupMember member);
 
-        void offset(GroupId group, PartitionId partition, CommittedOffset offset);
+        void offset(GroupId group, PartitionId partition, CommittedOffset offset, int nextUid);
 
         void consumerType(GroupId group);
     }
@@ -70,14 +70,14 @@ final class GroupRows {
         return new Row(key, present ? new byte[] {VERSION} : null);
     }
 
-    static byte[] encode(CommittedOffset offset) {
+    /** @param nextUid as {@link TopicExpansion#nextUid}; earlier releases stop reading before it */
+    static byte[] encode(CommittedOffset offset, int nextUid) {
         return RowFields.bytes(VERSION, out -> {
             out.writeLong(offset.offset());
             out.writeLong(offset.leaderEpoch());
             out.writeUTF(offset.metadata());
-            if (offset.fromKafka()) {
-                out.writeBoolean(true);
-            }
+            out.writeBoolean(offset.fromKafka());
+            out.writeInt(nextUid);
         });
     }
 
@@ -129,7 +129,12 @@ final class GroupRows {
             }
             switch (RowKind.of(kind)) {
                 case MEMBER -> reader.member(group, readMember(new MemberId(keyIn.readUTF()), valueIn));
-                case OFFSET -> reader.offset(group, RowFields.readPartition(keyIn), readOffset(valueIn));
+                case OFFSET ->
+                    reader.offset(
+                            group,
+                            RowFields.readPartition(keyIn),
+                            readOffset(valueIn),
+                            valueIn.available() > 0 ? valueIn.readInt() : 0);
                 case CONSUMER_TYPE -> reader.consumerType(group);
                 default -> throw new IllegalArgumentException("unknown group row kind " + kind);
             }

@@ -32,6 +32,7 @@ public final class GroupShard {
 
     private final ReadRights rights;
     private final ClassicGroups classic;
+    private final TopicExpansion expansion;
     private final Map<GroupId, ConsumerGroup> groups = new TreeMap<>();
     private final PendingOffsets pending = new PendingOffsets();
     /** By id, in the order in which they were told. */
@@ -39,7 +40,6 @@ public final class GroupShard {
 
     private Map<String, TopicShape> topicsByName = Map.of();
     private Predicate<GroupId> isShareGroup = name -> false;
-    private boolean hasCatalog;
     private long lastTickMillis = NEVER;
 
     /** @param rights asked for each assignment; call {@link #onCatalog} when they have changed */
@@ -51,6 +51,7 @@ public final class GroupShard {
     public GroupShard(ReadRights rights, ClassicGroups classic) {
         this.rights = rights;
         this.classic = classic;
+        this.expansion = new TopicExpansion(groups.values(), this::group, classic);
     }
 
     /** Refuses members and offsets for the names of share groups. */
@@ -80,8 +81,9 @@ public final class GroupShard {
             }
 
             @Override
-            public void offset(GroupId group, PartitionId partition, CommittedOffset offset) {
+            public void offset(GroupId group, PartitionId partition, CommittedOffset offset, int nextUid) {
                 group(group).restore(partition, offset);
+                expansion.restore(group, partition.topic(), nextUid);
             }
 
             @Override
@@ -105,25 +107,14 @@ public final class GroupShard {
             topicsByName.put(topic.name(), topic);
         }
         var decision = new DecisionBuilder();
-        if (hasCatalog) {
-            topics.forEach(topic -> startAddedPartitions(topic, before.get(topic.id()), budget, decision));
-        } else {
-            groups.values().forEach(group -> group.startUnassignedPartitions(topics, decision));
-        }
-        hasCatalog = true;
+        expansion.onCatalog(before, topics, budget, decision);
         groups.values().forEach(group -> group.reconcile(catalog, decision));
         return decision.build();
     }
 
-    private void startAddedPartitions(
-            TopicShape topic, @Nullable TopicShape before, StateBudget budget, DecisionBuilder decision) {
-        int had = before == null ? 0 : before.partitions();
-        if (topic.partitions() > had) {
-            classic.ids().stream()
-                    .filter(id -> classic.subscribed(id).orElse(Set.of()).contains(topic.name()))
-                    .forEach(id -> group(id).grown(topic, had, decision));
-            TopicExpansion.start(topic, had, groups.values(), classic, budget, decision);
-        }
+    /** As {@link TopicExpansion#nextUid}. */
+    public int nextUid() {
+        return expansion.nextUid();
     }
 
     /** Forgets the offsets of topics that are deleted for certain (a tombstone, not mere absence). */
@@ -477,7 +468,8 @@ public final class GroupShard {
 
     /** A copy, since other threads read it. */
     private GroupDescription description(GroupId id) {
-        ConsumerGroup group = Objects.requireNonNullElseGet(groups.get(id), () -> new ConsumerGroup(id, rights));
+        ConsumerGroup group =
+                Objects.requireNonNullElseGet(groups.get(id), () -> new ConsumerGroup(id, rights, this::nextUid));
         ClassicDescription others = group.members().isEmpty() ? classic.describe(id, topicsByName) : null;
         GroupState state = others == null ? group.state() : others.state().asGroupState();
         return new GroupDescription(
@@ -489,7 +481,7 @@ public final class GroupShard {
     }
 
     private ConsumerGroup group(GroupId id) {
-        return groups.computeIfAbsent(id, name -> new ConsumerGroup(name, rights));
+        return groups.computeIfAbsent(id, name -> new ConsumerGroup(name, rights, this::nextUid));
     }
 
     private void forgetIfEmpty(ConsumerGroup group) {

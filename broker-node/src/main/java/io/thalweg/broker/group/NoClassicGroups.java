@@ -34,4 +34,9 @@ final class NoClassicGroups implements ClassicGroups {
     public List<Row> forget(GroupId group) {
         return List.of();
     }
+
+    @Override
+    public int restoredUid(GroupId group) {
+        return 0;
+    }
 }

@@ -50,8 +50,8 @@ final class GroupRowsFuzzTest implements FuzzRules {
         return List.of(
                 input(GroupRows.consumerType(GROUP, true).key(), new byte[] {1}),
                 input(GroupRows.memberKey(GROUP, MEMBER), GroupRows.encode(heartbeating)),
-                input(GroupRows.offsetKey(GROUP, PARTITION), GroupRows.encode(new CommittedOffset(41, 7, "", true))),
-                input(GroupRows.offsetKey(GROUP, PARTITION), GroupRows.encode(offset)),
+                input(GroupRows.offsetKey(GROUP, PARTITION), GroupRows.encode(new CommittedOffset(41, 7, "", true), 9)),
+                input(GroupRows.offsetKey(GROUP, PARTITION), GroupRows.encode(offset, 0)),
                 input(GroupRows.memberKey(GROUP, MEMBER), GroupRows.encode(member)));
     }
 
@@ -101,9 +101,9 @@ final class GroupRowsFuzzTest implements FuzzRules {
         }
 
         @Override
-        public void offset(GroupId group, PartitionId partition, CommittedOffset offset) {
+        public void offset(GroupId group, PartitionId partition, CommittedOffset offset, int nextUid) {
             key = GroupRows.offsetKey(group, partition);
-            value = GroupRows.encode(offset);
+            value = GroupRows.encode(offset, nextUid);
             what = List.of(group, partition, offset);
         }
 

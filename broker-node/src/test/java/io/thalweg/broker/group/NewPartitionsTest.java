@@ -4,11 +4,15 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TopicId;
+import java.util.Arrays;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -18,6 +22,8 @@ final class NewPartitionsTest {
     private static final TopicShape OLD = topic(1, "log.a", 2);
     private static final TopicShape NEW = topic(2, "log.b", 2);
     private static final TopicShape UNRELATED = topic(3, "orders", 1);
+    private static final PartitionId FIRST = new PartitionId(OLD.id(), 0);
+    private static final PartitionId ADDED = new PartitionId(OLD.id(), 2);
 
     private final CommittedTable table = new CommittedTable();
     private GroupShard shard = new GroupShard(ReadRights.ALL);
@@ -78,6 +84,52 @@ final class NewPartitionsTest {
         assertThat(shard.offsets(GROUP, Set.of())).isEmpty();
     }
 
+    @Test
+    void shouldStartOnlyTheAddedPartitionsOfAnEmptyGroupAfterAFailover() {
+        commitFirstPartition();
+
+        shard = table.restore(0);
+        catalog(topic(1, OLD.name(), 3), NEW);
+
+        assertStartsAtZero(List.of(FIRST, ADDED));
+    }
+
+    @Test
+    void shouldRepeatAnExpansionWhoseRowsWereNotCommitted() {
+        commitFirstPartition();
+        assertThat(shard.onCatalog(List.of(topic(1, OLD.name(), 3))).rows()).hasSize(1);
+
+        shard = table.restore(0);
+        catalog(topic(1, OLD.name(), 3));
+
+        assertStartsAtZero(List.of(FIRST, ADDED));
+    }
+
+    @Test
+    void shouldNotBringBackADeletedOffset() {
+        commitFirstPartition();
+        catalog(topic(1, OLD.name(), 3));
+        table.keep(shard.onDeleteOffsets(GROUP, Set.of(ADDED)));
+
+        shard = table.restore(0);
+        catalog(topic(1, OLD.name(), 3));
+
+        assertStartsAtZero(List.of(FIRST));
+    }
+
+    @Test
+    void shouldInferNothingFromARowOfAnEarlierRelease() {
+        byte[] row = GroupRows.encode(new CommittedOffset(7, -1, ""), 1);
+        shard = new GroupShard(ReadRights.ALL);
+        shard.restore(GroupRows.offsetKey(GROUP, FIRST), Arrays.copyOf(row, row.length - 1 - Integer.BYTES), 0);
+
+        assertThat(shard.onCatalog(List.of(OLD)).rows()).isEmpty();
+    }
+
+    private void commitFirstPartition() {
+        table.keep(shard.onReset(GROUP, Map.of(FIRST, new CommittedOffset(0, -1, ""))));
+    }
+
     private void assertStartsAtZero(List<PartitionId> partitions) {
         var stored = table.restore(0).offsets(GROUP, Set.of());
         assertThat(stored).containsOnlyKeys(partitions);
@@ -99,6 +151,9 @@ final class NewPartitionsTest {
     }
 
     private static TopicShape topic(int id, String name, int partitions) {
-        return new TopicShape(new TopicId(new UUID(1, id)), name, partitions);
+        List<PartitionUid> uids = IntStream.range(0, partitions)
+                .mapToObj(index -> new PartitionUid(10 * id + index))
+                .toList();
+        return new TopicShape(new TopicId(new UUID(1, id)), name, partitions, uids);
     }
 }

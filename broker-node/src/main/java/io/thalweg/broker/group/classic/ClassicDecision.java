@@ -29,6 +29,16 @@ public record ClassicDecision(
         private final Map<Ticket, ClassicAnswer> answers = new LinkedHashMap<>();
         private final List<GroupEffect> effects = new ArrayList<>();
         private final List<String> notes = new ArrayList<>();
+        private final int nextUid;
+
+        /** @param nextUid for the rows of groups */
+        Builder(int nextUid) {
+            this.nextUid = nextUid;
+        }
+
+        int nextUid() {
+            return nextUid;
+        }
 
         void row(Row row) {
             rows.add(row);

@@ -40,6 +40,7 @@ final class ClassicGroup {
     private String protocolType = "";
     private String protocol = "";
     private String leader = "";
+    private int restoredUid;
     /** When it began to wait for joins or for syncs, or became empty. */
     private long sinceMillis;
     /** The barrier of a group that was empty stays shut until then; 0 for any other. */
@@ -56,6 +57,11 @@ final class ClassicGroup {
         protocolType = head.protocolType();
         protocol = head.protocol();
         leader = head.leader();
+        restoredUid = head.nextUid();
+    }
+
+    int restoredUid() {
+        return restoredUid;
     }
 
     GroupId id() {
@@ -406,7 +412,8 @@ final class ClassicGroup {
     }
 
     private void store(ClassicDecision.Builder decision) {
-        decision.row(ClassicRows.group(id, new ClassicRows.Head(state, generation, protocolType, protocol, leader)));
+        decision.row(ClassicRows.group(
+                id, new ClassicRows.Head(state, generation, protocolType, protocol, leader, decision.nextUid())));
     }
 
     private void note(ClassicMember member, String what, ClassicDecision.Builder decision) {

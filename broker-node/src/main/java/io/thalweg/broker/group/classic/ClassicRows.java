@@ -31,8 +31,12 @@ final class ClassicRows {
 
     private ClassicRows() {}
 
-    /** The row of a group itself. {@code protocol} and {@code leader} are empty while it has none. */
-    record Head(ClassicState state, int generation, String protocolType, String protocol, String leader) {}
+    /**
+     * The row of a group itself. {@code protocol} and {@code leader} are empty while it has none.
+     *
+     * @param nextUid as {@code GroupShard.nextUid}; 0 from earlier releases, which stop reading before it
+     */
+    record Head(ClassicState state, int generation, String protocolType, String protocol, String leader, int nextUid) {}
 
     /** Receives a decoded row. */
     interface Reader {
@@ -59,6 +63,9 @@ final class ClassicRows {
             out.writeUTF(head.protocolType());
             out.writeUTF(head.protocol());
             out.writeUTF(head.leader());
+            if (head.nextUid() > 0) {
+                out.writeInt(head.nextUid());
+            }
         }));
     }
 
@@ -124,7 +131,13 @@ final class ClassicRows {
         if (state >= STATES.size()) {
             throw new IllegalArgumentException("unknown classic group state " + state);
         }
-        return new Head(STATES.get(state), in.readInt(), in.readUTF(), in.readUTF(), in.readUTF());
+        return new Head(
+                STATES.get(state),
+                in.readInt(),
+                in.readUTF(),
+                in.readUTF(),
+                in.readUTF(),
+                in.available() > 0 ? in.readInt() : 0);
     }
 
     private static MemberProfile readProfile(DataInputStream in) throws IOException {

@@ -57,7 +57,7 @@ public final class ClassicShard {
     /** Answered when the next generation begins, unless it is refused or needs none. */
     public ClassicDecision onJoin(ClassicJoin join, Ticket ticket, long nowMillis) {
         long now = clock.at(nowMillis);
-        var decision = new ClassicDecision.Builder();
+        var decision = new ClassicDecision.Builder(shard.nextUid());
         ClassicGroup group = groups.get(join.group());
         groups.makeRoom(group, ClassicLimits.RESERVED_BYTES + join.profile().bytes(), decision);
         Optional<JoinRule.Refusal> refusal = refusal(join, group);
@@ -122,7 +122,7 @@ public final class ClassicShard {
 
     /** Answered when the leader has sent the assignments, unless it is refused. */
     public ClassicDecision onSync(ClassicSync sync, Ticket ticket, long nowMillis) {
-        var decision = new ClassicDecision.Builder();
+        var decision = new ClassicDecision.Builder(shard.nextUid());
         ClassicGroup group = groups.get(sync.group());
         group.sync(sync, ticket, Math.max(0, groups.roomBytes(group)), clock.at(nowMillis), decision);
         return decision.build();
@@ -131,7 +131,7 @@ public final class ClassicShard {
     /** Renews a session, and tells the member if it must join again. */
     public ClassicDecision onHeartbeat(
             GroupId id, ClassicIdentity identity, int generation, Ticket ticket, long nowMillis) {
-        var decision = new ClassicDecision.Builder();
+        var decision = new ClassicDecision.Builder(shard.nextUid());
         decision.answer(
                 ticket, hear(groups.get(id), identity, generation, ClassicState.PREPARING_REBALANCE, nowMillis));
         return decision.build();
@@ -139,7 +139,7 @@ public final class ClassicShard {
 
     /** Members leave, or are removed; one rebalance follows for all of them. */
     public ClassicDecision onLeave(GroupId id, List<ClassicIdentity> leaving, Ticket ticket, long nowMillis) {
-        var decision = new ClassicDecision.Builder();
+        var decision = new ClassicDecision.Builder(shard.nextUid());
         List<ClassicError> outcomes = shard.size(id) > groups.size(id)
                 ? removeOtherMembers(id, leaving, decision)
                 : new ArrayList<>(groups.get(id).leave(leaving, clock.at(nowMillis), decision));
@@ -192,7 +192,7 @@ public final class ClassicShard {
             Map<PartitionId, CommittedOffset> offsets,
             Ticket ticket,
             long nowMillis) {
-        var decision = new ClassicDecision.Builder();
+        var decision = new ClassicDecision.Builder(shard.nextUid());
         if (shard.isShareGroup(id)) {
             decision.answer(ticket, ClassicError.GROUP_ID_NOT_FOUND);
             return decision.build();
@@ -250,7 +250,7 @@ public final class ClassicShard {
         delaying = false;
         List<ClassicDecision> decisions = new ArrayList<>();
         for (ClassicGroup group : List.copyOf(groups.all())) {
-            var decision = new ClassicDecision.Builder();
+            var decision = new ClassicDecision.Builder(shard.nextUid());
             group.tick(now, decision);
             if (group.hasLongBeenEmpty(now) && !shard.hasOffsets(group.id())) {
                 groups.forget(group.id()).forEach(decision::row);

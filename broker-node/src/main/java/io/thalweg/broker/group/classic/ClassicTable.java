@@ -71,6 +71,11 @@ final class ClassicTable implements ClassicGroups, ClassicRows.Reader {
     }
 
     @Override
+    public int restoredUid(GroupId id) {
+        return get(id).restoredUid();
+    }
+
+    @Override
     public @Nullable ClassicDescription describe(GroupId id, Map<String, TopicShape> topicsByName) {
         ClassicGroup group = groups.get(id);
         return group == null ? null : group.describe(topicsByName);

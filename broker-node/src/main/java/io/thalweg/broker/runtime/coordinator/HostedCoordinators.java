@@ -109,7 +109,7 @@ public final class HostedCoordinators<S extends Iterable<Shard>> {
         return image.topics().stream()
                 .filter(topic -> !topic.internal())
                 .map(topic -> new TopicShape(
-                        topic.id(), topic.name(), topic.partitions().size()))
+                        topic.id(), topic.name(), topic.partitions().size(), topic.partitions()))
                 .toList();
     }
 }

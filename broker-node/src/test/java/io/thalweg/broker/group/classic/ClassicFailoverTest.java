@@ -150,7 +150,7 @@ final class ClassicFailoverTest {
 
     @Test
     void shouldBeginAgainAtOneAfterTheHighestGeneration() {
-        var head = new ClassicRows.Head(ClassicState.EMPTY, Integer.MAX_VALUE, "consumer", "", "");
+        var head = new ClassicRows.Head(ClassicState.EMPTY, Integer.MAX_VALUE, "consumer", "", "", 0);
         coordinator.table.apply(List.of(ClassicRows.group(GROUP, head)));
         coordinator.failOver();
 

@@ -146,7 +146,7 @@ final class ClassicLimitsTest {
         coordinator.stable(List.of(ann));
         ann.commit(Coordinator.ORDERS_0, 5);
         coordinator.leave(ann.identity());
-        var empty = new ClassicRows.Head(ClassicState.EMPTY, 2, "consumer", "", "");
+        var empty = new ClassicRows.Head(ClassicState.EMPTY, 2, "consumer", "", "", 0);
         IntStream.range(0, 100)
                 .forEach(at -> coordinator.table.apply(List.of(ClassicRows.group(new GroupId("old " + at), empty))));
         coordinator.failOver();

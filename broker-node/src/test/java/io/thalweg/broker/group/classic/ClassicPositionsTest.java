@@ -24,11 +24,15 @@ import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.OpaqueBytes;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TopicId;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.Test;
 
@@ -167,6 +171,31 @@ final class ClassicPositionsTest {
                         new TopicShape(Coordinator.BILLS.id(), "bills", 2))));
 
         assertThat(positions()).isEqualTo(Map.of(new PartitionId(ORDERS.id(), 4), 0L));
+    }
+
+    @Test
+    void shouldStartPartitionsAndTopicsThatWereCreatedDuringAFailover() {
+        coordinator.keep(coordinator.shard().shard().onCatalog(List.of(orders(ORDERS.id(), 1, 2))));
+        coordinator.stable(List.of(ann));
+        TopicId recreated = new TopicId(new UUID(9, 9));
+
+        assertThat(offsetsAfterFailover(orders(ORDERS.id(), 1, 2))).isEmpty();
+        assertThat(offsetsAfterFailover(orders(ORDERS.id(), 1, 2, 3)))
+                .containsOnlyKeys(new PartitionId(ORDERS.id(), 2));
+        assertThat(offsetsAfterFailover(orders(recreated, 3)))
+                .isEqualTo(Map.of(new PartitionId(recreated, 0), new CommittedOffset(0, -1, "")));
+    }
+
+    private Map<PartitionId, CommittedOffset> offsetsAfterFailover(TopicShape topic) {
+        return coordinator.table.restore(0, List.of(topic)).shard().offsets(GROUP, Set.of());
+    }
+
+    private static TopicShape orders(TopicId id, int... uids) {
+        return new TopicShape(
+                id,
+                ORDERS.name(),
+                uids.length,
+                IntStream.of(uids).mapToObj(PartitionUid::new).toList());
     }
 
     private GroupDecision joinOwn() {

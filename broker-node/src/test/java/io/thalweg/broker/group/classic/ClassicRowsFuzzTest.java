@@ -35,13 +35,22 @@ final class ClassicRowsFuzzTest implements FuzzRules {
     static final Row FLOOR = new Row(new byte[] {6}, new byte[] {1, 0, 0, 0, 9});
 
     private static final List<Row> ROWS = List.of(
-            ClassicRows.group(new GroupId("g"), new ClassicRows.Head(ClassicState.STABLE, 7, "t", "p", "m")),
+            ClassicRows.group(new GroupId("g"), new ClassicRows.Head(ClassicState.STABLE, 7, "t", "p", "m", 0)),
             ClassicRows.member(
                     new GroupId("g"),
                     "m",
                     new MemberProfile("i", "c", "h", 1, 2, List.of(new MemberProfile.Protocol("p", bytes("x"))))),
             ClassicRows.assignment(new GroupId("g"), "m", bytes("y")),
             FLOOR);
+
+    @Test
+    void shouldWriteTheNextUidAfterAllThatEarlierReleasesRead() {
+        var head = new ClassicRows.Head(ClassicState.STABLE, 7, "t", "p", "m", 9);
+
+        assertThat(ClassicRows.group(new GroupId("g"), head).value())
+                .asHexString()
+                .isEqualToIgnoringCase("01030000000700017400017000016d" + "00000009");
+    }
 
     @Test
     void shouldWriteRowsAsTheyAreStored() {

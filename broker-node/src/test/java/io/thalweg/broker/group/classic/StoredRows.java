@@ -4,6 +4,7 @@ import static io.thalweg.broker.group.classic.Coordinator.BILLS;
 import static io.thalweg.broker.group.classic.Coordinator.ORDERS;
 
 import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ReadRights;
 import java.util.HashMap;
 import java.util.HexFormat;
@@ -22,9 +23,13 @@ final class StoredRows {
 
     /** A new coordinator's shard. */
     ClassicShard restore(long nowMillis) {
+        return restore(nowMillis, List.of(ORDERS, BILLS));
+    }
+
+    ClassicShard restore(long nowMillis, List<TopicShape> topics) {
         var shard = new ClassicShard(ReadRights.ALL, nowMillis);
         rows.forEach((key, value) -> shard.restore(HexFormat.of().parseHex(key), value, nowMillis));
-        shard.shard().onCatalog(List.of(ORDERS, BILLS));
+        shard.shard().onCatalog(topics);
         return shard;
     }
 
