@@ -4,9 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.thalweg.cli.local.EmbeddedBroker;
+import io.thalweg.cli.terminal.Terminal;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
+import java.io.OutputStream;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Map;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -48,6 +55,31 @@ final class OneBrokerIT extends ClusterCommands {
 
         assertRefused(produced, 1, "NOT_TEXT");
         assertThat(produced.err()).contains("UTF-16LE", "records were already sent");
+    }
+
+    @Test
+    void shouldPrintNoRecordOfARecreatedTopic() {
+        create("recreated");
+        CommandRun.withInput("old\n", "produce", "recreated", "-b", bootstrap()).ended(0);
+        var out = new ByteArrayOutputStream() {
+            @Override
+            public synchronized void write(byte[] bytes, int offset, int length) {
+                if (size() == 0) {
+                    run("topic", "delete", "recreated", "--yes").ended(0);
+                    create("recreated");
+                    CommandRun.withInput("new\n", "produce", "recreated", "-b", bootstrap())
+                            .ended(0);
+                }
+                super.write(bytes, offset, length);
+            }
+        };
+        var terminal = Terminal.of(
+                InputStream.nullInputStream(), out, new PrintStream(OutputStream.nullOutputStream()), false, false);
+
+        int exitCode = Main.run(terminal, Map.of(), "consume", "recreated", "--max", "2", "-b", bootstrap());
+
+        assertThat(out.toString(StandardCharsets.UTF_8)).isEqualTo("old\n");
+        assertThat(exitCode).isEqualTo(3);
     }
 
     @Test

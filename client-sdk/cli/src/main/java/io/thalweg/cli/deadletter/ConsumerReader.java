@@ -9,7 +9,10 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Reads with a consumer, which keeps prefetching while each read continues the previous one. */
@@ -19,6 +22,7 @@ final class ConsumerReader implements PartitionReader, AutoCloseable {
 
     private final Consumer<byte[], byte[]> consumer;
     private final Duration timeout;
+    private final Map<String, UUID> topicIds = new HashMap<>();
     private @Nullable TopicPartition assigned;
 
     private ConsumerReader(Consumer<byte[], byte[]> consumer, Duration timeout) {
@@ -50,12 +54,21 @@ final class ConsumerReader implements PartitionReader, AutoCloseable {
         while (Duration.ofNanos(System.nanoTime() - began).compareTo(timeout) <= 0) {
             List<ConsumerRecord<byte[], byte[]>> records = consumer.poll(POLL).records(partition);
             long position = consumer.position(partition);
+            consumer.topicIds().forEach(this::requireSameTopic);
             if (position > offset) {
                 return new Chunk(records, position);
             }
         }
         throw ThalwegException.of(
                 ErrorReason.TIMED_OUT, "no records received from " + partition + " for " + Amount.duration(timeout));
+    }
+
+    private void requireSameTopic(TopicPartition partition, UUID id) {
+        if (!topicIds.computeIfAbsent(partition.topic(), first -> id).equals(id)) {
+            throw ThalwegException.of(
+                    ErrorReason.TOPIC_NOT_FOUND,
+                    "topic " + partition.topic() + " was deleted and recreated; run the command again");
+        }
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.TopicDescription;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.function.Consumer;
@@ -51,8 +52,8 @@ final class ClusterWatch {
      *
      * @throws ThalwegException if it is another one
      */
-    static void requireSame(TopicDescription read, TopicDescription now) {
-        if (!read.topicId().equals(now.topicId())) {
+    static void requireSame(TopicDescription read, UUID now) {
+        if (!read.topicId().equals(now)) {
             throw ThalwegException.of(
                     ErrorReason.TOPIC_NOT_FOUND,
                     "topic " + read.name() + " was deleted and recreated; run the command again to read the new topic");

@@ -127,7 +127,7 @@ final class ConsumeCommand implements Callable<Integer> {
             var watch = new ClusterWatch(
                     () -> client.admin()
                             .describeTopic(topic)
-                            .thenAccept(now -> ClusterWatch.requireSame(described, now)),
+                            .thenAccept(now -> ClusterWatch.requireSame(described, now.topicId())),
                     cluster.timeout(),
                     terminal::note,
                     System.nanoTime());
@@ -140,7 +140,8 @@ final class ConsumeCommand implements Callable<Integer> {
                 Predicate<ConsumerRecord<byte[], byte[]>> prints =
                         start(client, consumer, wanted).and(keyFilter(formats.key()));
                 long limit = max == null ? Long.MAX_VALUE : max;
-                new ConsumeLoop(consumer, writer, terminal, prints, group != null, limit).run(end, watch, interruption);
+                new ConsumeLoop(consumer, described, writer, terminal, prints, group != null, limit)
+                        .run(end, watch, interruption);
             }
         }
         return 0;

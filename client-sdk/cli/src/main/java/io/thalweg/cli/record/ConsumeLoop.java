@@ -4,6 +4,7 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
@@ -23,6 +24,7 @@ final class ConsumeLoop {
     private static final int BUFFER = 64 << 10;
 
     private final Consumer<byte[], byte[]> consumer;
+    private final TopicDescription topic;
     private final RecordWriter writer;
     private final Terminal terminal;
     private final OutputStream out;
@@ -34,12 +36,14 @@ final class ConsumeLoop {
     /** @param wanted says which records are printed; the others count for nothing */
     ConsumeLoop(
             Consumer<byte[], byte[]> consumer,
+            TopicDescription topic,
             RecordWriter writer,
             Terminal terminal,
             Predicate<ConsumerRecord<byte[], byte[]>> wanted,
             boolean commits,
             long max) {
         this.consumer = consumer;
+        this.topic = topic;
         this.writer = writer;
         this.terminal = terminal;
         this.out = new BufferedOutputStream(terminal.data(), BUFFER);
@@ -60,6 +64,7 @@ final class ConsumeLoop {
                     && !interruption.requested()
                     && (end == null || !end.reached(consumer, System.nanoTime()))) {
                 ConsumerRecords<byte[], byte[]> records = consumer.poll(POLL);
+                requireSameTopic();
                 noteTierErrors(records);
                 if (!records.isEmpty()) {
                     print(records);
@@ -70,11 +75,17 @@ final class ConsumeLoop {
                     watch.quiet(System.nanoTime());
                 }
             }
+            // A position in a recreated topic does not count as the end.
+            requireSameTopic();
         } catch (IOException e) {
             if (!terminal.data().readerGone()) {
                 throw e;
             }
         }
+    }
+
+    private void requireSameTopic() {
+        consumer.topicIds().values().forEach(id -> ClusterWatch.requireSame(topic, id));
     }
 
     /** Prints one note each time a partition starts to wait, after the records that it had already fetched. */

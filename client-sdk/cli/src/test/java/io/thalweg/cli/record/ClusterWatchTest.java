@@ -74,8 +74,9 @@ final class ClusterWatchTest {
         var grown = new TopicDescription("t", new UUID(1, 1), false, Map.of("retention.ms", "7"), List.of());
         var anew = new TopicDescription("t", new UUID(1, 2), false, Map.of(), List.of());
 
-        assertThatCode(() -> ClusterWatch.requireSame(read, grown)).doesNotThrowAnyException();
-        assertThatThrownBy(() -> ClusterWatch.requireSame(read, anew)).hasMessageContaining("topic t was deleted");
+        assertThatCode(() -> ClusterWatch.requireSame(read, grown.topicId())).doesNotThrowAnyException();
+        assertThatThrownBy(() -> ClusterWatch.requireSame(read, anew.topicId()))
+                .hasMessageContaining("topic t was deleted");
     }
 
     @Test

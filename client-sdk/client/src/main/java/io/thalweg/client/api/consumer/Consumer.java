@@ -8,6 +8,7 @@ import java.time.Duration;
 import java.util.Collection;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 
@@ -158,6 +159,15 @@ public interface Consumer<K, V> extends AutoCloseable {
      * thread may call this method. It does not contact a broker.
      */
     default Map<TopicPartition, String> tierErrors() {
+        return Map.of();
+    }
+
+    /**
+     * Returns the id of the topic to which the position in each assigned partition belongs, as far as it is known. The
+     * id changes no later than in the poll that returns the first record of a recreated topic. Any thread may call this
+     * method. It does not contact a broker.
+     */
+    default Map<TopicPartition, UUID> topicIds() {
         return Map.of();
     }
 

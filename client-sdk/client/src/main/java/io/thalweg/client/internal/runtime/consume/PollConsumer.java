@@ -26,6 +26,7 @@ import java.util.HashSet;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.regex.Pattern;
@@ -393,6 +394,11 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     @Override
     public Map<TopicPartition, String> tierErrors() {
         return Map.copyOf(session.tierErrors());
+    }
+
+    @Override
+    public Map<TopicPartition, UUID> topicIds() {
+        return reader.topicIds();
     }
 
     /** During close, the calls of a rebalance listener share the deadline of the close. */
