@@ -110,21 +110,17 @@ public final class ProducerTable {
     }
 
     /**
-     * Such a batch is acknowledged and not stored, so there must be no doubt. A Kafka sequence that is far lower than
-     * the remembered ones lies ahead of them, behind the wrap. A Kafka producer may also have started above 0, so
-     * nothing precedes its batches until some were forgotten.
+     * Such a batch is acknowledged and not stored, so there must be no doubt. A Kafka producer may have started
+     * above 0, and its sequences wrap, so a lower sequence does not prove that its batch was stored.
      */
     private static boolean isOlder(RecordBatch batch, ProducerState state) {
-        if (state.batches().isEmpty()) {
+        if (batch.hasKafkaRecords() || state.batches().isEmpty()) {
             return false;
         }
         SequencedBatch oldest = state.batches().get(0);
-        long behind = oldest.firstSequence() - batch.lastSequence();
         return state.epoch() == batch.producerEpoch()
                 && oldest.transactionNumber() == batch.transactionNumber()
-                && behind > 0
-                && (!batch.hasKafkaRecords()
-                        || (behind < KAFKA_SEQUENCES / 2 && state.batches().size() == ProducerState.REMEMBERED));
+                && batch.lastSequence() < oldest.firstSequence();
     }
 
     /** The highest number among a producer's transaction markers, committed or not; 0 if there is none. */

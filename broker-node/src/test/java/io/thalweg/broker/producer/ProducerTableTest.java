@@ -200,7 +200,7 @@ final class ProducerTableTest {
         table.committed(logEnd);
 
         assertThat(table.check(kafka(0, 3, 1))).isEqualTo(new ProducerCheck.OutOfOrder(Integer.MAX_VALUE - 1, 3));
-        assertThat(table.check(kafka(0, Integer.MAX_VALUE - 40, 1))).isInstanceOf(ProducerCheck.OldDuplicate.class);
+        assertThat(table.check(kafka(0, Integer.MAX_VALUE - 40, 1))).isInstanceOf(ProducerCheck.OutOfOrder.class);
     }
 
     @Test
@@ -224,10 +224,12 @@ final class ProducerTableTest {
 
     @Test
     void shouldNotAcknowledgeABatchFromBeforeTheFirstStoredSequence() {
-        appendKafka(0, 9, 1);
-        table.committed(logEnd);
+        for (int sequence = 9; sequence < 9 + 2 * ProducerState.REMEMBERED; sequence++) {
+            appendKafka(0, sequence, 1);
+            table.committed(logEnd);
 
-        assertThat(table.check(kafka(0, 8, 1))).isEqualTo(new ProducerCheck.OutOfOrder(10, 8));
+            assertThat(table.check(kafka(0, 8, 1))).isEqualTo(new ProducerCheck.OutOfOrder(sequence + 1, 8));
+        }
     }
 
     @Test

@@ -5,7 +5,6 @@ import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.record.KafkaHeader;
-import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.produce.Appender;
 import io.thalweg.broker.rpc.produce.SchemaIdCheck;
@@ -195,15 +194,9 @@ final class ProduceAnswer {
             if (sequence != null) {
                 rejected.onAccepted(topicName, result.index(), sequence);
             }
-            long offset = outcome.response().getBaseOffset();
-            if (offset == Appended.UNKNOWN_OFFSET) {
-                // Clients take it for a success without an offset.
-                result.setErrorCode(Errors.DUPLICATE_SEQUENCE_NUMBER.code()).setBaseOffset(NO_OFFSET);
-            } else {
-                result.setBaseOffset(offset);
-                if (outcome.response().getLogAppendTime()) {
-                    result.setLogAppendTimeMs(outcome.response().getAppendTimeMillis());
-                }
+            result.setBaseOffset(outcome.response().getBaseOffset());
+            if (outcome.response().getLogAppendTime()) {
+                result.setLogAppendTimeMs(outcome.response().getAppendTimeMillis());
             }
             closeOne();
         }
