@@ -10,6 +10,11 @@ public record ActiveProducer(long id, SequencedBatch last) {
     /** A listing of one partition stops once it has more producers than this. */
     public static final int MAX_LISTED = 100_000;
 
+    /** Whether it stands for the copied batches, and not for a client. */
+    public boolean isCopier() {
+        return id == ProducerTable.COPIER;
+    }
+
     /** Returns the producers of some rows of a {@link ProducerTable}. */
     public static List<ActiveProducer> of(ProducerRows page) {
         return page.rows().stream()

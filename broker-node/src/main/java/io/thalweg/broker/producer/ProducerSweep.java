@@ -41,7 +41,7 @@ final class ProducerSweep {
         if (isRunning() || beforeMillis <= oldestMillis || (large && beforeMillis - PAUSE_MILLIS < cutoffMillis)) {
             return false;
         }
-        CommittedProducers.Page page = rows.page(ProducerRows.FIRST, FIRST_PAGE_ROWS);
+        CommittedProducers.Page page = expirable(ProducerRows.FIRST, FIRST_PAGE_ROWS);
         if (page.last()) {
             oldestMillis = page.rows().values().stream()
                     .mapToLong(ProducerState::lastAppendMillis)
@@ -73,8 +73,14 @@ final class ProducerSweep {
         return cursor != ProducerRows.NO_MORE;
     }
 
+    private CommittedProducers.Page expirable(long from, int maxRows) {
+        CommittedProducers.Page page = rows.page(from, maxRows);
+        page.rows().remove(ProducerTable.COPIER);
+        return page;
+    }
+
     private void expirePage(int maxRows) {
-        CommittedProducers.Page page = rows.page(cursor, maxRows);
+        CommittedProducers.Page page = expirable(cursor, maxRows);
         page.rows().forEach((producerId, state) -> {
             if (state.lastAppendMillis() < cutoffMillis) {
                 rows.put(producerId, null);

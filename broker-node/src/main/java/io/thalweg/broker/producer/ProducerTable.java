@@ -32,6 +32,12 @@ public final class ProducerTable {
     /** The number of no derived table. */
     public static final byte NO_TABLE = 0;
 
+    /**
+     * The id under which copied batches are remembered, with their source offsets as sequences. This row never expires,
+     * so that a copy can resume after retention has removed all its batches.
+     */
+    public static final long COPIER = Long.MAX_VALUE - 1;
+
     static final long KAFKA_SEQUENCES = 1L << 31;
     /** The leader epoch of an unstamped batch that {@link #allowAnySequence} has marked. No leader has this epoch. */
     private static final long ANY_SEQUENCE = Long.MIN_VALUE;
@@ -84,6 +90,9 @@ public final class ProducerTable {
         if (!batch.hasProducer()) {
             return NEXT;
         }
+        if (batch.producerId() == COPIER) {
+            return new ProducerCheck.Fenced(Integer.MAX_VALUE);
+        }
         ProducerState state = stable().get(batch.producerId());
         Deque<SequencedBatch> pending = overlayByProducer.get(batch.producerId());
         SequencedBatch last = last(state, pending);
@@ -132,15 +141,21 @@ public final class ProducerTable {
 
     /** A stamped batch was appended to the log. */
     public void appended(RecordBatch batch) {
-        if (batch.hasProducer()) {
+        long producerId = rowOf(batch);
+        if (producerId != RecordBatch.NO_PRODUCER) {
             SequencedBatch sequenced = SequencedBatch.of(batch);
-            overlay.add(new Uncommitted(batch.producerId(), sequenced, sequenced.nextOffset(), 0));
+            overlay.add(new Uncommitted(producerId, sequenced, sequenced.nextOffset(), 0));
             overlayByProducer
-                    .computeIfAbsent(batch.producerId(), unused -> new ArrayDeque<>(2))
+                    .computeIfAbsent(producerId, unused -> new ArrayDeque<>(2))
                     .add(sequenced);
         } else if (batch.isControl()) {
             appendedControl(batch);
         }
+    }
+
+    /** The id of the row that remembers a batch, or {@link RecordBatch#NO_PRODUCER}. */
+    static long rowOf(RecordBatch batch) {
+        return batch.isCopy() && !batch.isControl() ? COPIER : batch.producerId();
     }
 
     private void appendedControl(RecordBatch batch) {
@@ -366,7 +381,9 @@ public final class ProducerTable {
         }
         ProducerState state = stable().get(producerId);
         stable().put(producerId, state == null ? ProducerState.first(batch) : state.after(batch));
-        sweep.changed(batch.appendTimeMillis(), state == null);
+        if (producerId != COPIER) {
+            sweep.changed(batch.appendTimeMillis(), state == null);
+        }
     }
 
     private void commit(PendingMarkers.Pending marker) {

@@ -27,9 +27,10 @@ public record SequencedBatch(
         this(producerEpoch, firstSequence, lastSequence, baseOffset, leaderEpoch, appendTimeMillis, 0);
     }
 
+    /** A copied batch has no producer epoch, and gets 0. */
     static SequencedBatch of(RecordBatch batch) {
         return new SequencedBatch(
-                batch.producerEpoch(),
+                Math.max(0, batch.producerEpoch()),
                 batch.baseSequence(),
                 batch.lastSequence(),
                 batch.baseOffset(),

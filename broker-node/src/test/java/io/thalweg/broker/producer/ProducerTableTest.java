@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.ControlRecords;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.KafkaLibrary;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.codec.compression.Codec;
@@ -241,6 +242,22 @@ final class ProducerTableTest {
         appendKafka(1, 0, 3);
         assertThat(originalOffset(table.check(kafka(1, 0, 3)))).isEqualTo(3);
         assertThat(table.check(kafka(0, 3, 1))).isEqualTo(new ProducerCheck.Fenced(1));
+    }
+
+    @Test
+    void shouldKeepTheLastCopiedBatchThroughAnExpiryAndATransfer() {
+        RecordBatch copy = stamped(CopiedBatches.copy(stamped(batch(0, 0, 3), 40), SEED), 42);
+        table.appended(copy);
+        table.appended(CopiedBatches.gap(45, 50, SEED));
+        table.committed(50);
+
+        assertThat(table.hasOlderThan(Long.MAX_VALUE)).isFalse();
+        table.expire(Long.MAX_VALUE);
+
+        assertThat(ActiveProducer.of(table.rows(ProducerRows.FIRST, 1 << 10)))
+                .containsExactly(new ActiveProducer(
+                        ProducerTable.COPIER,
+                        new SequencedBatch(0, 40, 42, 42, copy.leaderEpoch(), copy.appendTimeMillis())));
     }
 
     private void appendKafka(int epoch, int sequence, int records) {

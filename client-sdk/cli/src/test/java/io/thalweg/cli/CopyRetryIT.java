@@ -29,6 +29,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
@@ -87,6 +88,28 @@ final class CopyRetryIT {
         }
 
         assertThat(cluster.records("copy", 0)).hasSize(RECORDS);
+    }
+
+    @Test
+    void shouldResumeFromAStaleCheckpointAfterAllCopiedBatchesAreDeleted() {
+        cluster.run("topic create emptied --partitions 1").ended(0);
+        LogName source = cluster.log("jobs", 0);
+        StoredLogs logs = cluster.client().copying();
+        List<StoredBatch> batches = logs.read(source, 0, -1);
+        Supplier<TargetLog> start = () -> new TargetLog(
+                logs,
+                cluster.log("emptied", 0),
+                source.topicId(),
+                Checkpoint.first("source"),
+                true,
+                true,
+                new TransferSizes(() -> 0));
+        start.get().write(batches.subList(0, batches.size() - 1));
+        cluster.run("topic trim emptied --before latest --yes").ended(0);
+
+        start.get().write(batches);
+
+        assertThat(cluster.records("emptied", 0)).hasSize(1);
     }
 
     @Test

@@ -106,6 +106,7 @@ final class DescribeProducersApi implements ApiTable.Handler<DescribeProducersRe
                 return;
             }
             result.setActiveProducers(found.stream()
+                    .filter(producer -> !producer.isCopier())
                     .map(producer -> state(producer)
                             .setCurrentTxnStartOffset(firstOpenOffsets.getOrDefault(producer.id(), NO_OFFSET)))
                     .toList());

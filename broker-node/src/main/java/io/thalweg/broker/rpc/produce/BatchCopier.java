@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.produce;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.grpc.stub.StreamObserver;
+import io.thalweg.broker.producer.ActiveProducer;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.PartitionLookup;
@@ -24,8 +25,10 @@ import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.CopyBatchesRequest;
 import io.thalweg.proto.v1.CopyBatchesResponse;
 import io.thalweg.proto.v1.ErrorReason;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CompletionException;
 
 /** Serves {@code CopyBatches}. Nothing blocks. Thread-safe. */
 final class BatchCopier {
@@ -51,6 +54,9 @@ final class BatchCopier {
 
     private CompletableFuture<CopyBatchesResponse> serve(PartitionId partition, CopyBatchesRequest request)
             throws RejectedException {
+        if (request.getDescribe()) {
+            return describe(partition, request);
+        }
         if (request.getCompact()) {
             return CompletableFuture.completedFuture(compact(partition, request));
         }
@@ -116,6 +122,31 @@ final class BatchCopier {
                 .setLogEnd(ledPositions(partition).highWatermark())
                 .setCompacting(parts.partitions().requestCleaning(partition, request.getExpectedLogEnd()))
                 .build();
+    }
+
+    private CompletableFuture<CopyBatchesResponse> describe(PartitionId partition, CopyBatchesRequest request)
+            throws RejectedException {
+        if (!request.getBatches().isEmpty()
+                || request.getFillTo() != 0
+                || request.getStartLog()
+                || request.getCompact()) {
+            throw new RejectedException(Failure.invalid("describe cannot be combined with a change."));
+        }
+        var response = CopyBatchesResponse.newBuilder()
+                .setLogEnd(ledPositions(partition).highWatermark());
+        return parts.partitions().producers(partition).thenApply(outcome -> {
+            List<ActiveProducer> producers = outcome.orElseThrow(refusal -> new CompletionException(
+                    new RejectedException(RefusalMapper.failure(refusal, partition, parts.hints()))));
+            producers.stream()
+                    .filter(ActiveProducer::isCopier)
+                    .map(ActiveProducer::last)
+                    .forEach(last -> response.getLastCopiedBuilder()
+                            .setOffset(last.baseOffset())
+                            .setSourceOffset(last.firstSequence())
+                            .setCount(last.nextOffset() - last.baseOffset())
+                            .setAppendTimeMillis(last.appendTimeMillis()));
+            return response.build();
+        });
     }
 
     private PartitionPositions ledPositions(PartitionId partition) throws RejectedException {

@@ -2,6 +2,7 @@ package io.thalweg.cli.copy;
 
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.copy.StoredLogs;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -65,14 +66,18 @@ public record Checkpoint(
 
     /** After a batch of records has gone from one offset to the other. */
     Checkpoint copied(StoredBatch batch, long sourceOffset, long targetOffset) {
-        long end = sourceOffset + batch.count();
+        return copied(new StoredLogs.Copied(targetOffset, sourceOffset, batch.count(), batch.appendTime()));
+    }
+
+    Checkpoint copied(StoredLogs.Copied batch) {
+        long end = batch.sourceOffset() + batch.count();
         return new Checkpoint(
                 source,
-                targetOffset + batch.count(),
+                batch.offset() + batch.count(),
                 Math.max(done, end),
                 end,
                 batch.appendTime(),
-                sourceOffset == targetOffset ? shiftedFrom : Math.min(shiftedFrom, sourceOffset),
+                batch.sourceOffset() == batch.offset() ? shiftedFrom : Math.min(shiftedFrom, batch.sourceOffset()),
                 syncedMillis);
     }
 

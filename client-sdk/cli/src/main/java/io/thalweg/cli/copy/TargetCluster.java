@@ -150,13 +150,14 @@ public final class TargetCluster {
             for (LogName log : source.logs()) {
                 var name = new LogName(
                         new TopicPartition(nameOf(source), log.partition().partition()), id);
-                logs.putIfAbsent(
-                        log.partition(),
-                        open(
-                                storedLogs,
-                                source,
-                                name,
-                                Checkpoint.of(present.checkpoints().get(name.partition()))));
+                Checkpoint checkpoint = Checkpoint.of(present.checkpoints().get(name.partition()));
+                if (checkpoint == null) {
+                    // Batches that were deleted before this copy began are not part of it.
+                    boolean existed = found != null && log.partition().partition() < found.partitions();
+                    checkpoint = Checkpoint.first(source.id().toString())
+                            .endingAt(existed ? copying.ends(name).logStart() : 0);
+                }
+                logs.putIfAbsent(log.partition(), open(storedLogs, source, name, checkpoint));
             }
         });
         // Before the first record: a log with records and no checkpoint is somebody else's.
@@ -220,8 +221,7 @@ public final class TargetCluster {
         }
     }
 
-    private TargetLog open(StoredLogs access, TopicShape source, LogName name, @Nullable Checkpoint checkpoint) {
-        Checkpoint from = checkpoint == null ? Checkpoint.first(source.id().toString()) : checkpoint;
+    private TargetLog open(StoredLogs access, TopicShape source, LogName name, Checkpoint from) {
         return new TargetLog(
                 access, name, source.id(), from, job.mayShift(), featureLevel >= FULL_FEATURE_LEVEL, sizes);
     }

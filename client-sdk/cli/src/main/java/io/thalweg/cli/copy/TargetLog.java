@@ -100,21 +100,35 @@ public final class TargetLog {
             // A copy writes no transactions, and could not read past this one.
             throw CopyFailures.foreignRecords(name, ends.offset());
         }
-        state = state.endingAt(Math.max(state.targetEnd(), ends.logStart()));
+        skipDeleted(ends.logStart());
         while (state.targetEnd() < ends.highWatermark()) {
-            long before = state.targetEnd();
-            List<StoredBatch> batches = readKept(before);
+            List<StoredBatch> batches = readKept(state.targetEnd());
             for (StoredBatch batch : batches) {
                 if (!batch.control() && batch.sourceOffset() < state.recordsEnd()) {
                     throw CopyFailures.foreignRecords(name, batch.offset());
                 }
-                state = batch.control()
-                        ? state.endingAt(batch.nextOffset())
-                        : state.copied(batch, batch.sourceOffset(), batch.offset());
+                if (batch.control()) {
+                    skipDeleted(batch.offset());
+                    state = state.endingAt(batch.nextOffset());
+                } else {
+                    state = state.copied(batch, batch.sourceOffset(), batch.offset());
+                }
             }
             if (batches.isEmpty()) {
-                state = state.endingAt(Math.max(before, logs.ends(name).logStart()));
+                skipDeleted(logStart());
             }
+        }
+    }
+
+    /** Advances over offsets that can no longer be read. The last copied batch may have been among them. */
+    private void skipDeleted(long to) {
+        Checkpoint from = state;
+        if (to > from.targetEnd()) {
+            state = logs.lastCopied(name)
+                    .filter(last -> last.offset() >= from.targetEnd() && last.offset() + last.count() <= to)
+                    .map(from::copied)
+                    .orElse(from)
+                    .endingAt(to);
         }
     }
 

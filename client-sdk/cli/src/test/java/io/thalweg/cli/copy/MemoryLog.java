@@ -14,6 +14,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.Collectors;
@@ -25,6 +26,7 @@ public final class MemoryLog implements StoredLogs {
 
     private final List<StoredBatch> batches = new ArrayList<>();
     private Runnable trouble = () -> {};
+    private Optional<Copied> lastCopied = Optional.empty();
     private int readLimit;
     private long start;
     private long localStart;
@@ -215,11 +217,18 @@ public final class MemoryLog implements StoredLogs {
         List<StoredBatch> taken = copies.stream().limit(3).toList();
         for (StoredBatch batch : taken) {
             fill(batch.offset());
+            lastCopied = Optional.of(new Copied(end, batch.offset(), batch.count(), batch.appendTime()));
             add(batch.count(), batch.appendTime(), false, batch.offset());
             requireEnd(end);
         }
         fill(taken.size() == copies.size() ? fillTo : 0);
         return new Appended(taken.size(), end);
+    }
+
+    @Override
+    public Optional<Copied> lastCopied(LogName log) {
+        trouble.run();
+        return lastCopied;
     }
 
     private void fill(long offset) {

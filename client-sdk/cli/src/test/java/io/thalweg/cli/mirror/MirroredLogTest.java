@@ -221,6 +221,21 @@ final class MirroredLogTest {
     }
 
     @Test
+    void shouldNeitherRepeatNorSkipRecordsAfterTheTargetHasExpired() {
+        target.elect();
+        source.produce(3);
+        start().finish();
+        target.produce(2);
+        target.expire();
+        source.produce(1);
+
+        start().finish();
+
+        assertThat(target.records().values())
+                .containsExactly(source.records().lastEntry().getValue());
+    }
+
+    @Test
     void shouldTellOnceOfRecordsThatExpiredWhileItWasAway() {
         source.produce(3);
         Checkpoint saved = start().finish();

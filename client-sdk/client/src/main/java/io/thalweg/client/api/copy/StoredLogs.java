@@ -3,6 +3,7 @@ package io.thalweg.client.api.copy;
 import io.thalweg.client.api.admin.ListedOffset;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -18,6 +19,13 @@ public interface StoredLogs {
      * @param logEnd the log end offset after those batches and any gaps
      */
     record Appended(int batches, long logEnd) {}
+
+    /**
+     * Where a copied batch was stored.
+     *
+     * @param count the number of offsets that it uses
+     */
+    record Copied(long offset, long sourceOffset, long count, long appendTime) {}
 
     /**
      * Returns a view whose calls throw a {@code RetriableException} at the first transient failure, so that an
@@ -97,5 +105,13 @@ public interface StoredLogs {
      */
     default boolean compact(LogName log, long logEnd) {
         return false;
+    }
+
+    /**
+     * Returns the last committed batch that {@link #append} has stored, even if it has been deleted since. Brokers
+     * before 0.5.0 do not record it, so the result may be empty or an earlier batch.
+     */
+    default Optional<Copied> lastCopied(LogName log) {
+        return Optional.empty();
     }
 }

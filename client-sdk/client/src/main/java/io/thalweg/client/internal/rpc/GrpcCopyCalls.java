@@ -44,6 +44,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -145,6 +146,22 @@ final class GrpcCopyCalls implements CopyCalls {
                 .setCompact(true)
                 .build();
         return call(leader, ProduceServiceGrpc.getCopyBatchesMethod(), request, CopyBatchesResponse::getCompacting);
+    }
+
+    /** An older broker takes this request for an append of nothing too. */
+    @Override
+    public CompletableFuture<Optional<StoredLogs.Copied>> lastCopied(BrokerAddress leader, LogName log) {
+        var request = copyTo(log, 0)
+                .setSourceTopicId(Ids.toBytes(log.topicId()))
+                .setDescribe(true)
+                .build();
+        return call(leader, ProduceServiceGrpc.getCopyBatchesMethod(), request, response -> {
+            var last = response.getLastCopied();
+            return response.hasLastCopied()
+                    ? Optional.of(new StoredLogs.Copied(
+                            last.getOffset(), last.getSourceOffset(), last.getCount(), last.getAppendTimeMillis()))
+                    : Optional.empty();
+        });
     }
 
     @Override

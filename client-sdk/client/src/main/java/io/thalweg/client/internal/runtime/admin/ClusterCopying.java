@@ -27,6 +27,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.UUID;
@@ -114,6 +115,11 @@ public final class ClusterCopying implements Copying {
     @Override
     public boolean compact(LogName log, long logEnd) {
         return onLeader(log, leader -> calls.compact(leader, log, logEnd));
+    }
+
+    @Override
+    public Optional<Copied> lastCopied(LogName log) {
+        return onLeader(log, leader -> calls.lastCopied(leader, log));
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.util.List;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -42,6 +43,8 @@ public interface CopyCalls {
     CompletableFuture<Long> startAtEnd(BrokerAddress leader, LogName log, long logEnd);
 
     CompletableFuture<Boolean> compact(BrokerAddress leader, LogName log, long logEnd);
+
+    CompletableFuture<Optional<StoredLogs.Copied>> lastCopied(BrokerAddress leader, LogName log);
 
     CompletableFuture<ExportedAccess> exportAccess(BrokerAddress broker);
 
