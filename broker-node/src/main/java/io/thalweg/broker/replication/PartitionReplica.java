@@ -294,6 +294,17 @@ public final class PartitionReplica {
         return context.takeActions();
     }
 
+    /** The response to a request; it has no rows if the bucket cannot be read. */
+    public List<ReplicaAction> onTierProducers(ReplicaAction.ReadTierProducers request, ProducerRows rows) {
+        context.tierAlignment().onProducers(context, request.leaderEpoch(), rows);
+        return context.takeActions();
+    }
+
+    /** The epoch of the partition's last recovery; 0 for none. */
+    public long recoveryEpoch() {
+        return context.hasView() ? context.view().recoveryEpoch() : 0;
+    }
+
     /**
      * What a {@link ReplicaAction.Quarantine} asked for could not be copied: the replica stops with all it has.
      *

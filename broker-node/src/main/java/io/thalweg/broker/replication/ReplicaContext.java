@@ -26,6 +26,7 @@ final class ReplicaContext {
     private final ReplicationRules rules;
     private final Outbox outbox = new Outbox();
     private final RecoveredCuts recoveredCuts = new RecoveredCuts(this);
+    private final TierAlignment tierAlignment = new TierAlignment();
     private ReplicaState state;
     /** From the first Follow on that came too early, or to a replica that does not lead. */
     private @Nullable ParkedFollows parked;
@@ -140,7 +141,7 @@ final class ReplicaContext {
             return new IdleState(this);
         }
         replacement.beforeLeading();
-        return TierAlignment.lead(this);
+        return tierAlignment.lead(this);
     }
 
     /**
@@ -366,6 +367,10 @@ final class ReplicaContext {
         if (parked != null) {
             parked.release();
         }
+    }
+
+    TierAlignment tierAlignment() {
+        return tierAlignment;
     }
 
     RecoveredCuts recoveredCuts() {

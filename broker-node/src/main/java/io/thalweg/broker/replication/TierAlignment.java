@@ -1,22 +1,28 @@
 package io.thalweg.broker.replication;
 
+import io.thalweg.broker.producer.ProducerRows;
 import io.thalweg.broker.record.EpochOffset;
+import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.view.TierEnd;
 import java.util.List;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps a leader's log consistent with the partition's records in object storage.
  *
  * <p>Uploaded records are final, but a recovery may elect a replica that lacks them or has other records in their
- * place. Such a replica copies its log to quarantine, and restarts it at the tier end before it leads. It also forgets
- * its producers: with outdated sequences, it would append a retried batch that is already uploaded.
+ * place. Such a replica copies its log to quarantine, and restarts it at the tier end before it leads. It takes its
+ * producers from the uploaded batches: with other sequences, it would append a retried batch that is already uploaded.
  */
 final class TierAlignment {
-    private TierAlignment() {}
+    /** The leader epoch for which the producers were requested; 0 for none. The tier end is fixed until it leads. */
+    private long requestedEpoch;
 
-    /** Returns the state of a replica that is entitled to lead. It is idle while its log is copied to quarantine. */
-    static ReplicaState lead(ReplicaContext context) {
+    private @Nullable ProducerRows producers;
+
+    /** Returns the state of a replica that is entitled to lead. It is idle until it has the copy and the producers. */
+    ReplicaState lead(ReplicaContext context) {
         if (continuesTier(context)) {
             return new LeaderState(context);
         }
@@ -32,9 +38,30 @@ final class TierAlignment {
             return new IdleState(context, true);
         }
         long epoch = context.leaderEpoch().value();
+        if (requestedEpoch != epoch) {
+            requestedEpoch = epoch;
+            producers = null;
+            context.outbox().add(new ReplicaAction.ReadTierProducers(epoch));
+        }
+        if (producers == null) {
+            return new IdleState(context, true);
+        }
+        List<byte[]> rows = producers.rows();
+        producers = null;
+        requestedEpoch = 0;
         log.producers().dropStaged();
-        log.reset(end.offset(), new EpochOffset(epoch, end.offset(), end.chain()), epoch, List.of(), context.outbox());
+        log.reset(end.offset(), new EpochOffset(epoch, end.offset(), end.chain()), epoch, rows, context.outbox());
         return new LeaderState(context);
+    }
+
+    void onProducers(ReplicaContext context, long leaderEpoch, ProducerRows rows) {
+        if (leaderEpoch == requestedEpoch
+                && leaderEpoch == context.leaderEpoch().value()) {
+            producers = rows;
+            if (context.state() instanceof IdleState) {
+                context.reconsider();
+            }
+        }
     }
 
     private static boolean continuesTier(ReplicaContext context) {

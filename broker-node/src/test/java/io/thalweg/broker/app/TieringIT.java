@@ -5,7 +5,10 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.grpc.StatusRuntimeException;
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.rpc.produce.BatchIntake;
 import io.thalweg.broker.runtime.tier.TierSettings;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.harness.Slow;
@@ -18,11 +21,14 @@ import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DescribePartitionsRequest;
 import io.thalweg.proto.v1.EnableTieringRequest;
+import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.ListOffsetsRequest;
+import io.thalweg.proto.v1.ProduceRequest;
 import io.thalweg.proto.v1.RecoverPartitionRequest;
 import io.thalweg.proto.v1.TransactionRef;
 import io.thalweg.proto.v1.TrimPartitionRequest;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -139,8 +145,18 @@ final class TieringIT {
                 .orElseThrow();
         cluster.stop(outdated);
         soon(() -> assertThat(partition(topic).holders()).hasSize(1));
-        produce(topic, 5, 40);
+        produce(topic, 5, 39);
+        var batch = new BatchBuilder(BatchIntake.seed(partition(topic).id()))
+                .producer(7, 0, 0)
+                .add(new byte[0], "39".getBytes(StandardCharsets.UTF_8), 0)
+                .build();
+        var retried = ProduceRequest.newBuilder()
+                .setTopic(topic)
+                .setBatch(ByteString.copyFrom(batch.bytes()))
+                .build();
+        leader(topic).produces().produce(retried);
         awaitOnlyInBucket(topic, 40);
+        long lastEpoch = partition(topic).leaderEpoch().value();
         cluster.kill(lost);
         cluster.startAgain(outdated);
 
@@ -151,6 +167,15 @@ final class TieringIT {
         soon(() -> client().admin().recoverPartition(recovery.setDryRun(true).build()));
         client().admin().recoverPartition(recovery.setDryRun(false).build());
         cluster.awaitServed(topic);
+        assertThat(leader(topic).produces().produce(retried).getBaseOffset()).isEqualTo(39);
+        var position = FetchRequest.newBuilder().setTopic(topic).setOffset(40);
+        soon(() -> leader(topic)
+                .fetches()
+                .fetch(position.setPositionEpoch(lastEpoch).build()));
+        soon(() -> assertThatThrownBy(() -> leader(topic)
+                        .fetches()
+                        .fetch(position.setPositionEpoch(lastEpoch - 1).build()))
+                .hasMessageContaining("OUT_OF_RANGE"));
         produce(topic, 40, 60);
 
         awaitOnlyInBucket(topic, 60);

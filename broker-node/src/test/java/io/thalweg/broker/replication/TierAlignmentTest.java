@@ -4,6 +4,7 @@ import static io.thalweg.broker.replication.ReplicaFixture.only;
 import static io.thalweg.broker.replication.ReplicaFixture.stream;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.producer.ProducerRows;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.action.ReplicaRole;
@@ -53,7 +54,12 @@ final class TierAlignmentTest {
         assertThat(fixture.replica.role()).isEqualTo(ReplicaRole.IDLE);
         assertThat(fixture.replica.positions().logEnd()).isEqualTo(5);
 
-        fixture.replica.onQuarantined();
+        var request = new ReplicaAction.ReadTierProducers(40);
+        assertThat(fixture.replica.onQuarantined()).contains(request);
+        assertThat(fixture.view(1, 40)).doesNotContain(request);
+        fixture.replica.onTierProducers(new ReplicaAction.ReadTierProducers(30), ProducerRows.NONE);
+        assertThat(fixture.replica.role()).isEqualTo(ReplicaRole.IDLE);
+        fixture.replica.onTierProducers(request, ProducerRows.NONE);
         fixture.store();
 
         assertThat(fixture.replica.role()).isEqualTo(ReplicaRole.LEADER);

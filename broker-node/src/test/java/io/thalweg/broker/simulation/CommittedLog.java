@@ -85,7 +85,7 @@ final class CommittedLog {
         everLost = true;
     }
 
-    /** A leader restarts its log at the tier end, which loses the producer rows even if it loses no record. */
+    /** A leader restarts its log at the tier end, which loses the producers of expired segments. */
     void producersLost() {
         everLost = true;
     }

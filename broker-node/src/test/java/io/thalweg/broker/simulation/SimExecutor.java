@@ -9,14 +9,21 @@ import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.runtime.remote.RemoteLog;
+import io.thalweg.broker.runtime.remote.RemotePorts;
+import io.thalweg.broker.runtime.remote.RemoteReads;
+import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Objects;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out what is not for the store: messages, batches for followers, proposals, answers. */
@@ -216,6 +223,32 @@ final class SimExecutor {
                     .in(
                             simulation.clock().between(1, 60),
                             () -> broker.post(life, () -> turn.quarantine(replica, action, source)));
+        }
+
+        @Override
+        public void readTierProducers(ReplicaAction.ReadTierProducers action) {
+            var bucket = Objects.requireNonNull(simulation.tiering()).bucket().stored();
+            var partition = Objects.requireNonNull(broker.image()).partition(replica.uid);
+            var ports = new RemotePorts(
+                    uid -> new SegmentReader(bucket, SimTiering.KEYS, uid),
+                    Runnable::run,
+                    task -> simulation.clock().in(10, task),
+                    simulation.clock()::now);
+            var log = new RemoteLog(
+                    replica.uid,
+                    replica.toString(),
+                    replica.seed,
+                    partition == null ? TierRoot.NONE : partition.tier(),
+                    () -> {});
+            long life = broker.life();
+            new RemoteReads(ports, 1 << 20, Set.of())
+                    .producers(
+                            log,
+                            rows -> broker.post(life, () -> {
+                                if (broker.replica(replica.uid) == replica) {
+                                    turn.call(replica, core -> core.onTierProducers(action, rows));
+                                }
+                            }));
         }
 
         @Override

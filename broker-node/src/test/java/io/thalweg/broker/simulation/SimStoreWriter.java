@@ -165,6 +165,11 @@ final class SimStoreWriter implements ReplicaAction.Handler {
     }
 
     @Override
+    public void readTierProducers(ReplicaAction.ReadTierProducers action) {
+        throw new IllegalStateException("not a store action");
+    }
+
+    @Override
     public void stopReplica(ReplicaAction.StopReplica action) {
         throw new IllegalStateException("not a store action");
     }

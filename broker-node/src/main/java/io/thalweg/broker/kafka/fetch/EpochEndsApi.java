@@ -6,6 +6,7 @@ import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.runtime.access.EpochEnd;
+import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
@@ -32,17 +33,22 @@ final class EpochEndsApi implements ApiTable.Handler<OffsetForLeaderEpochRequest
     @Override
     public CompletableFuture<OffsetForLeaderEpochResponseData> answer(
             OffsetForLeaderEpochRequestData request, KafkaCall call) {
-        OffsetForLeaderEpochResponseData response = new OffsetForLeaderEpochResponseData();
+        var response = CompletableFuture.completedFuture(new OffsetForLeaderEpochResponseData());
         for (OffsetForLeaderTopic topic : request.topics()) {
-            var answers = topic.partitions().stream()
-                    .map(partition -> answer(topic.topic(), partition, call.caller()))
-                    .toList();
-            response.topics()
-                    .mustAdd(new OffsetForLeaderTopicResult()
-                            .setTopic(topic.topic())
-                            .setPartitions(answers));
+            var result = new OffsetForLeaderTopicResult().setTopic(topic.topic());
+            response = response.thenApply(all -> {
+                all.topics().mustAdd(result);
+                return all;
+            });
+            for (OffsetForLeaderPartition partition : topic.partitions()) {
+                var found = LoadPending.run(() -> answer(topic.topic(), partition, call.caller()), parts.readers());
+                response = response.thenCombine(found, (all, end) -> {
+                    result.partitions().add(end);
+                    return all;
+                });
+            }
         }
-        return CompletableFuture.completedFuture(response);
+        return response;
     }
 
     private EpochEndOffset answer(String name, OffsetForLeaderPartition wanted, Caller caller) {
@@ -54,7 +60,8 @@ final class EpochEndsApi implements ApiTable.Handler<OffsetForLeaderEpochRequest
                 return answer;
             }
             PartitionId partition = positions.partition();
-            EpochEnd end = led.found(parts.partitions().endOfEpoch(partition, wanted.leaderEpoch()), partition);
+            EpochEnd end = led.found(
+                    LoadPending.check(parts.partitions().endOfEpoch(partition, wanted.leaderEpoch())), partition);
             return answer.setLeaderEpoch(KafkaIds.leaderEpoch(end.epoch())).setEndOffset(end.offset());
         } catch (LedPartitions.Refused e) {
             return answer.setErrorCode(e.error().code());

@@ -16,6 +16,7 @@ import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.ListOffsetsResponse;
 import java.util.Map;
+import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import thalweg.shaded.kafka.common.message.ListOffsetsRequestData;
@@ -118,10 +119,15 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
             Found found = find(positions, wanted.timestamp(), search);
             if (call.version() >= FIRST_VERSION_WITH_EPOCH && found.offset() >= 0) {
                 // Consumers commit this epoch with the offset, and a Thalweg client that resumes there validates it.
-                long epoch = parts.partitions()
-                        .epochBefore(positions.partition(), found.offset())
-                        .orElse(positions.leaderEpoch());
-                answer.setLeaderEpoch(KafkaIds.leaderEpoch(epoch));
+                OptionalLong epoch = parts.partitions().epochBefore(positions.partition(), found.offset());
+                boolean followsTiered = found.offset() > positions.logStart()
+                        && found.offset()
+                                <= parts.partitions()
+                                        .localStart(positions.partition())
+                                        .orElse(0);
+                if (epoch.isPresent() || !followsTiered) {
+                    answer.setLeaderEpoch(KafkaIds.leaderEpoch(epoch.orElse(positions.leaderEpoch())));
+                }
             }
             return answer.setOffset(found.offset()).setTimestamp(found.timeMillis());
         } catch (LedPartitions.Refused e) {

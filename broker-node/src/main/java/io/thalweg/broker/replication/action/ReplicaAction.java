@@ -70,6 +70,8 @@ public sealed interface ReplicaAction {
 
         void quarantine(Quarantine action);
 
+        void readTierProducers(ReadTierProducers action);
+
         void stopReplica(StopReplica action);
     }
 
@@ -338,6 +340,14 @@ public sealed interface ReplicaAction {
         @Override
         public void dispatch(Handler handler) {
             handler.quarantine(this);
+        }
+    }
+
+    /** Derives the producer rows at the tier end from the uploaded batches. Answer with {@code onTierProducers}. */
+    record ReadTierProducers(long leaderEpoch) implements ReplicaAction {
+        @Override
+        public void dispatch(Handler handler) {
+            handler.readTierProducers(this);
         }
     }
 

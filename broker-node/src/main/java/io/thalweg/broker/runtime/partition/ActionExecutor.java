@@ -12,6 +12,7 @@ import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
 import io.thalweg.broker.runtime.loop.Turn;
+import io.thalweg.broker.runtime.remote.RemoteLog;
 import io.thalweg.broker.runtime.sending.SendRequest;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
@@ -259,6 +260,13 @@ final class ActionExecutor implements ReplicaAction.Handler {
                 environment.readers().of(Lane.BULK));
         new QuarantineCopy(source, part, new QuarantineOutcome(partition, environment, source, part, action.previous()))
                 .begin();
+    }
+
+    @Override
+    public void readTierProducers(ReplicaAction.ReadTierProducers action) {
+        HostedName name = partition.name();
+        var log = new RemoteLog(name.uid(), name.text(), name.seed(), resources.tier(), () -> {});
+        environment.remote().producers(log, rows -> partition.tell(replica -> replica.onTierProducers(action, rows)));
     }
 
     @Override

@@ -8,13 +8,31 @@ import java.util.List;
  * Which leader epoch wrote which offsets of a log. Immutable, so that readers on any thread see one state of it.
  *
  * @param entries in ascending order
+ * @param recoveryEpoch the last recovery, 0 for none; only records of earlier epochs can have been lost
  */
-record EpochHistory(List<EpochOffset> entries) {
+record EpochHistory(List<EpochOffset> entries, long recoveryEpoch) {
     /** No epoch is known at that offset. */
     static final long UNKNOWN = -1;
 
     EpochHistory {
         entries = List.copyOf(entries);
+    }
+
+    EpochHistory(List<EpochOffset> entries) {
+        this(entries, 0);
+    }
+
+    /** Whether a recovery may have truncated the epoch below the first entry. */
+    boolean mayEndEarlier(long epoch) {
+        return epoch < recoveryEpoch
+                && (entries.isEmpty() || epoch < entries.get(0).epoch());
+    }
+
+    /** Whether a recovery may have lost a position, because the entries do not confirm it. */
+    boolean mayHaveLost(long offset, long positionEpoch) {
+        return positionEpoch < recoveryEpoch
+                && epochAt(offset) != positionEpoch
+                && epochAt(offset - 1) != positionEpoch;
     }
 
     /** An epoch from before the first entry ends where that begins. */

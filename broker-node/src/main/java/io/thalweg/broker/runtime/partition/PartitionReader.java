@@ -131,6 +131,9 @@ public final class PartitionReader {
         Refusal refusal = before.leading() || asFollower
                 ? refusal(before, offset, request.positionEpoch())
                 : new Refusal.ByReplica(before.notLeader());
+        if (refusal == null && needsTierToValidate(before, offset, request.positionEpoch())) {
+            refusal = tierRefusal(before, offset, request.positionEpoch().getAsLong());
+        }
         if (refusal != null) {
             return new Outcome.Refused<>(refusal);
         }
@@ -141,10 +144,7 @@ public final class PartitionReader {
             return new Outcome.Found<>(data(before, List.of(), offset));
         }
         if (before.layout().isInTier(offset)) {
-            Refusal unconfirmed = tierRefusal(before, offset, request.positionEpoch());
-            return unconfirmed != null
-                    ? new Outcome.Refused<>(unconfirmed)
-                    : fromTier(before, request, Math.min(end, before.layout().storedStart()), memory);
+            return fromTier(before, request, Math.min(end, before.layout().storedStart()), memory);
         }
         TailSlice recent = recent(before.layout(), offset, end, request.maxBytes());
         CommittedBatches stored = recent != null
@@ -175,13 +175,21 @@ public final class PartitionReader {
                 : again;
     }
 
-    /** The epoch history ends at the stored start, so the uploaded batches themselves validate a position. */
-    private @Nullable Refusal tierRefusal(Published now, long offset, OptionalLong positionEpoch) {
-        long logStart = now.layout().logStart();
-        if (positionEpoch.isEmpty() || offset <= logStart) {
-            return null;
+    /** The epoch history ends at the stored start. A read from there needs the bucket only across a recovery. */
+    private static boolean needsTierToValidate(Published now, long offset, OptionalLong positionEpoch) {
+        LogLayout layout = now.layout();
+        return positionEpoch.isPresent()
+                && offset > layout.logStart()
+                && layout.isInTier(offset - 1)
+                && (layout.isInTier(offset) || now.epochs().mayHaveLost(offset, positionEpoch.getAsLong()));
+    }
+
+    private @Nullable Refusal tierRefusal(Published now, long offset, long positionEpoch) {
+        if (!now.leading()) {
+            return new Refusal.ByReplica(now.notLeader());
         }
-        Outcome<Boolean> other = environment.remote().isOtherHistory(remoteLog(now), offset, positionEpoch.getAsLong());
+        long logStart = now.layout().logStart();
+        Outcome<Boolean> other = environment.remote().isOtherHistory(remoteLog(now), offset, positionEpoch);
         if (other instanceof Outcome.Refused<Boolean> refused) {
             return refused.refusal();
         }
@@ -224,6 +232,7 @@ public final class PartitionReader {
         if (!(before.leading() || asFollower)
                 || offset >= end
                 || before.layout().isInTier(offset)
+                || needsTierToValidate(before, offset, positionEpoch)
                 || refusal(before, offset, positionEpoch) != null
                 || before.transactions().hasBatchesFrom(offset)
                 || tail.read(offset, end, 1) != null) {
@@ -326,7 +335,9 @@ public final class PartitionReader {
     /** As {@code PartitionAccess.epochBefore}. */
     public OptionalLong epochBefore(long offset) {
         Published now = source.get();
-        long epoch = offset > now.layout().cut() ? now.epochs().epochAt(offset - 1) : EpochHistory.UNKNOWN;
+        long epoch = offset > now.layout().cut() || now.layout().hasTier()
+                ? now.epochs().epochAt(offset - 1)
+                : EpochHistory.UNKNOWN;
         return epoch == EpochHistory.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(epoch);
     }
 
@@ -384,9 +395,15 @@ public final class PartitionReader {
     /** As {@code PartitionAccess.endOfEpoch}. */
     public Outcome<EpochEnd> endOfEpoch(long epoch) {
         Published now = source.get();
-        return now.leading()
-                ? new Outcome.Found<>(now.epochs().endOf(epoch, now.positions().logEnd()))
-                : new Outcome.Refused<>(new Refusal.ByReplica(now.notLeader()));
+        if (!now.leading()) {
+            return new Outcome.Refused<>(new Refusal.ByReplica(now.notLeader()));
+        }
+        EpochEnd local = now.epochs().endOf(epoch, now.positions().logEnd());
+        return now.layout().hasTier()
+                        && local.offset() <= now.layout().tierEnd()
+                        && now.epochs().mayEndEarlier(epoch)
+                ? environment.remote().endOfEpoch(remoteLog(now), epoch, local.offset())
+                : new Outcome.Found<>(local);
     }
 
     /** Where the replica stands. */

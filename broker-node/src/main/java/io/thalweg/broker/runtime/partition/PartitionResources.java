@@ -155,6 +155,10 @@ final class PartitionResources {
         return true;
     }
 
+    TierRoot tier() {
+        return tier;
+    }
+
     MetadataTrim trim() {
         return trim;
     }
@@ -164,7 +168,7 @@ final class PartitionResources {
         return new Published(
                 logs.current(),
                 positions,
-                new EpochHistory(replica.epochs()),
+                new EpochHistory(replica.epochs(), replica.recoveryEpoch()),
                 layout(positions),
                 replica.offer(),
                 transactions(positions),

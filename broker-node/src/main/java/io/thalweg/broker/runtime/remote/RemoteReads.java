@@ -1,11 +1,13 @@
 package io.thalweg.broker.runtime.remote;
 
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.producer.ProducerRows;
 import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.record.TransactionalBatches;
+import io.thalweg.broker.runtime.access.EpochEnd;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
 import java.util.function.Supplier;
@@ -49,6 +52,12 @@ public final class RemoteReads {
 
     private static final long LOG_INTERVAL_MILLIS = 10_000;
 
+    /** How long a recovered partition waits for its producers. */
+    static final long PRODUCERS_TIMEOUT_MILLIS = 60_000;
+
+    /** The heap of a {@link TierHistory} search: a block and the result. */
+    private static final int SEARCH_BYTES = 2 << 20;
+
     private final RemotePorts ports;
     private final Set<TierRule> brokenRules;
     private final LoadCache blocks;
@@ -62,6 +71,10 @@ public final class RemoteReads {
             this(log.uid(), segment.version(), segment.nonce(), position);
         }
     }
+
+    private record EpochKey(PartitionUid uid, long epoch, long below) {}
+
+    private record ProducersKey(PartitionUid uid, long tierEnd) {}
 
     private record Damage(String message, long atMillis) {}
 
@@ -115,13 +128,48 @@ public final class RemoteReads {
     public Outcome<Boolean> isOtherHistory(RemoteLog log, long offset, long positionEpoch) {
         return attempt(log, () -> {
             CachedParts parts = new CachedParts(log);
-            if (parts.batchAt(offset, offset).leaderEpoch() == positionEpoch) {
+            if (offset < log.root().endOffset() && parts.batchAt(offset, offset).leaderEpoch() == positionEpoch) {
                 return false;
             }
             // One Gap can replace the withheld batches of several epochs.
             RecordBatch previous = parts.batchAt(offset - 1, offset);
             return previous.leaderEpoch() != positionEpoch && !CompactionRecords.isWithheld(previous);
         });
+    }
+
+    /** As {@link TierHistory#endOfEpoch}. */
+    public Outcome<EpochEnd> endOfEpoch(RemoteLog log, long epoch, long below) {
+        return search(log, new EpochKey(log.uid(), epoch, below), tier -> TierHistory.endOfEpoch(tier, epoch, below))
+                .map(EpochEnd.class::cast);
+    }
+
+    /** Passes {@link TierHistory#producers} to the listener, on any thread; no rows if the bucket keeps failing. */
+    public void producers(RemoteLog log, Consumer<ProducerRows> listener) {
+        awaitProducers(log, ports.millis().getAsLong(), listener);
+    }
+
+    private void awaitProducers(RemoteLog log, long sinceMillis, Consumer<ProducerRows> listener) {
+        var key = new ProducersKey(log.uid(), log.root().endOffset());
+        if (log.root().isEmpty()) {
+            listener.accept(ProducerRows.NONE);
+        } else if (search(log, key, TierHistory::producers) instanceof Outcome.Found<Object> found) {
+            listener.accept((ProducerRows) found.value());
+        } else if (ports.millis().getAsLong() - sinceMillis < PRODUCERS_TIMEOUT_MILLIS) {
+            ports.later().execute(() -> awaitProducers(log, sinceMillis, listener));
+        } else {
+            LOG.warn(
+                    "Partition {} continues without its producers, because reading them from object storage has timed"
+                            + " out. A batch that is retried from before the recovery may be stored twice.",
+                    log.name());
+            listener.accept(ProducerRows.NONE);
+        }
+    }
+
+    /** Runs as one load, because the blocks of a search might not fit into the cache together. */
+    private Outcome<Object> search(RemoteLog log, Object key, Function<TierLog, Object> search) {
+        Supplier<Object> loader =
+                () -> search.apply(new TierLog(log.root(), ports.segments().apply(log.uid())));
+        return attempt(log, () -> blocks.get(new LoadCache.Load(key, SEARCH_BYTES, loader, log.wake())));
     }
 
     /** As {@link TierLog#offsetForTime}. */

@@ -12,6 +12,7 @@ import io.thalweg.broker.log.testing.MemoryQuarantine;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.ChainHash;
+import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Rejection;
@@ -24,6 +25,7 @@ import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.rpc.peer.PeerStreams;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.CommittedFiles;
+import io.thalweg.broker.runtime.access.EpochEnd;
 import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionPositions;
@@ -64,8 +66,10 @@ import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -108,7 +112,7 @@ final class PartitionReaderTest {
                     new RemoteReads(
                             new RemotePorts(
                                     uid -> new SegmentReader(bucket, KEYS, uid), Runnable::run, task -> {}, () -> 0),
-                            1 << 20,
+                            8 << 20,
                             Set.of())),
             tail,
             looks::remove);
@@ -372,6 +376,44 @@ final class PartitionReaderTest {
     private Outcome<CommittedBatches> loaded(long offset, long epoch) {
         return LoadPending.run(
                         () -> LoadPending.check(reader.read(offset, OptionalLong.of(epoch), 1, HEAP)), Runnable::run)
+                .join();
+    }
+
+    @Test
+    void shouldAskTheBucketAboutEarlierEpochsOnlyAfterARecovery() {
+        Published plain = tiered(leader(9, 3, 4));
+        for (long recovery : new long[] {0, 9}) {
+            bucket.setDown(recovery == 0);
+            var epochs = new EpochHistory(List.of(new EpochOffset(9, 3, 0)), recovery);
+            looks.clear();
+            looks.addAll(Collections.nCopies(
+                    20,
+                    new Published(
+                            LOG,
+                            plain.positions(),
+                            epochs,
+                            plain.layout(),
+                            plain.offer(),
+                            TransactionView.NONE,
+                            FollowerServing.NONE,
+                            null)));
+
+            assertThat(loaded(() -> reader.read(3, OptionalLong.of(5), 1, HEAP)))
+                    .isInstanceOf(Outcome.Found.class);
+            if (recovery > 0) {
+                assertThat(loaded(() -> reader.read(3, OptionalLong.of(4), 1, HEAP)))
+                        .isEqualTo(new Outcome.Refused<>(new Refusal.OffsetOutOfRange(3, 0, 4)));
+                assertThat(reader.openFiles(3, OptionalLong.of(4), 1, ReadMode.COMMITTED))
+                        .isNull();
+            }
+            assertThat(loaded(() -> reader.endOfEpoch(4)))
+                    .isEqualTo(new Outcome.Found<>(new EpochEnd(4, recovery == 0 ? 3 : 0)));
+        }
+    }
+
+    private static <T> Outcome<T> loaded(Supplier<Outcome<T>> read) {
+        return LoadPending.run(() -> LoadPending.check(read.get()), Runnable::run)
+                .orTimeout(1, TimeUnit.MINUTES)
                 .join();
     }
 

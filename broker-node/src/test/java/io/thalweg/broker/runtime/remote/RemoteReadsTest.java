@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.producer.ProducerRows;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.ChainHash;
@@ -12,6 +13,7 @@ import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.record.TransactionFixtures;
+import io.thalweg.broker.runtime.access.EpochEnd;
 import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.ReadMode;
@@ -192,6 +194,34 @@ final class RemoteReadsTest {
                     .isTrue();
             await(() -> read(offset));
         }
+    }
+
+    @Test
+    void shouldFindTheEndOfEveryEpochWithAFewRequests() {
+        for (long epoch : IntStream.rangeClosed(4, 44).toArray()) {
+            int before = requests();
+
+            assertThat(await(() -> reads.endOfEpoch(log, epoch, END))).isEqualTo(new EpochEnd(epoch, 10 * (epoch - 4)));
+            assertThat(requests() - before).isLessThanOrEqualTo(4 * 8);
+            advance(LoadCache.PIN_MILLIS);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldWaitForTheProducersOnlyForALimitedTime(boolean bucketReturns) {
+        List<ProducerRows> results = new ArrayList<>();
+        bucket.setDown(true);
+        reads.producers(log, results::add);
+        runLoads();
+        bucket.setDown(!bucketReturns);
+        advance(LoadCache.RETRY_MILLIS);
+        runLoads();
+        assertThat(results).isEmpty();
+
+        advance(bucketReturns ? RemotePorts.TICK_MILLIS : RemoteReads.PRODUCERS_TIMEOUT_MILLIS);
+
+        assertThat(results).hasSize(1);
     }
 
     /** Reads half of a block. */

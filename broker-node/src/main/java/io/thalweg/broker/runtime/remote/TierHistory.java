@@ -1,0 +1,90 @@
+package io.thalweg.broker.runtime.remote;
+
+import io.thalweg.broker.producer.ProducerRows;
+import io.thalweg.broker.producer.RebuiltProducers;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.runtime.access.EpochEnd;
+import io.thalweg.broker.tier.TierBlock;
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierLog;
+import io.thalweg.metadata.model.TierSegment;
+import java.util.ArrayDeque;
+import java.util.Deque;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.TimeUnit;
+
+/** Derives from the uploaded batches what a replica knows only of its local log. The methods wait for the bucket. */
+final class TierHistory {
+    /** Three times the longest default delivery timeout of the supported clients. */
+    private static final long PRODUCER_WINDOW_MILLIS = TimeUnit.MINUTES.toMillis(15);
+
+    /** The partition is unavailable while these bytes are read. */
+    private static final long PRODUCER_WINDOW_BYTES = 256L << 20;
+
+    private TierHistory() {}
+
+    /** Finds the end of an epoch by a binary search over the blocks below an offset, at most the tier end. */
+    static EpochEnd endOfEpoch(TierLog log, long epoch, long below) {
+        long found = epoch;
+        long low = log.root().startOffset();
+        long high = below;
+        while (low < high) {
+            long middle = low + (high - low) / 2;
+            TierSegment segment = log.segmentAt(middle);
+            TierBlock block = log.parts().index(segment).blockAt(middle);
+            for (RecordBatch batch : RecordBatches.of(log.parts().block(segment, block))) {
+                if (batch.leaderEpoch() > epoch) {
+                    high = batch.baseOffset();
+                    break;
+                }
+                found = batch.leaderEpoch();
+                low = batch.nextOffset();
+            }
+        }
+        return new EpochEnd(found, high);
+    }
+
+    /** The state at the tier end of the producers that have batches in the newest segments. */
+    static ProducerRows producers(TierLog log) {
+        var producers = new RebuiltProducers();
+        for (TierSegment segment : newestSegments(log)) {
+            try {
+                for (TierBlock block : log.parts().index(segment).blocks()) {
+                    RecordBatches.of(log.parts().block(segment, block)).forEach(producers::add);
+                }
+            } catch (TierFailure failure) {
+                requireDamage(failure);
+                // The sequences so far may be outdated.
+                producers = new RebuiltProducers();
+            }
+        }
+        return producers.rows();
+    }
+
+    private static Deque<TierSegment> newestSegments(TierLog log) {
+        TierSegment last = Objects.requireNonNull(log.root().last());
+        Deque<TierSegment> segments = new ArrayDeque<>(List.of(last));
+        try {
+            while (segments.getFirst().baseOffset() > log.root().startOffset()) {
+                TierSegment earlier = log.segmentAt(segments.getFirst().baseOffset() - 1);
+                if (last.totals().bytesEnd() - earlier.totals().bytesEnd() >= PRODUCER_WINDOW_BYTES
+                        || last.times().maxAppendMillis() - earlier.times().maxAppendMillis()
+                                > PRODUCER_WINDOW_MILLIS) {
+                    break;
+                }
+                segments.addFirst(earlier);
+            }
+        } catch (TierFailure failure) {
+            requireDamage(failure);
+        }
+        return segments;
+    }
+
+    private static void requireDamage(TierFailure failure) {
+        if (!failure.isDamage()) {
+            throw failure;
+        }
+    }
+}
