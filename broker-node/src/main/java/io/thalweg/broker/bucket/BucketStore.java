@@ -90,9 +90,22 @@ final class BucketStore implements TierStore {
         });
     }
 
+    @Override
+    public void deleteAll(List<String> keys) {
+        Counters counted = counters.apply(Operation.DELETE);
+        withStore(counted, store -> {
+            store.deleteAll(keys, counted.requests()::increment);
+            return keys;
+        });
+    }
+
     private <T> T request(Operation operation, Function<ObjectStore, T> request) {
         Counters counted = counters.apply(operation);
         counted.requests().increment();
+        return withStore(counted, request);
+    }
+
+    private <T> T withStore(Counters counted, Function<ObjectStore, T> request) {
         ObjectStore store = opened.get();
         try {
             if (store == null) {

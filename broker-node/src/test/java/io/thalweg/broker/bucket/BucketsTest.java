@@ -65,6 +65,13 @@ final class BucketsTest {
     }
 
     @Test
+    void shouldSendSeveralDeletionsAsOneBatch() throws IOException {
+        bucketWithKey("valid").deleteAll(List.of("a", "b"));
+
+        assertThat(received.get(0)).contains("<Key>path/a</Key>", "<Key>path/b</Key>");
+    }
+
+    @Test
     void shouldUseAReplacedKeyWithoutARestart() throws IOException {
         TierStore store = bucketWithKey("revoked");
         assertThatThrownBy(() -> store.delete("a"))

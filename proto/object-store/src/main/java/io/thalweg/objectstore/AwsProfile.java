@@ -48,6 +48,21 @@ final class AwsProfile {
         return home == null ? null : Path.of(home, ".aws", fileName);
     }
 
+    /** A variable, or else a key of the profile. Unusable files count as empty, as for the region. */
+    static @Nullable String setting(Environment environment, @Nullable String option, String variable, String key) {
+        String value = environment.variable(variable);
+        try {
+            return value != null
+                    ? value
+                    : new AwsProfile(environment, option == null ? null : Path.of(option))
+                            .property(key)
+                            .filter(found -> !found.isBlank())
+                            .orElse(null);
+        } catch (IllegalArgumentException | ObjectStoreException e) {
+            return null;
+        }
+    }
+
     String name() {
         return name;
     }

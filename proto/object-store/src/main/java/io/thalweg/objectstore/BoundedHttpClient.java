@@ -11,6 +11,7 @@ import java.time.Duration;
 import java.util.ArrayDeque;
 import java.util.Enumeration;
 import java.util.function.LongFunction;
+import java.util.function.UnaryOperator;
 import software.amazon.awssdk.http.AbortableInputStream;
 import software.amazon.awssdk.http.ExecutableHttpRequest;
 import software.amazon.awssdk.http.HttpExecuteRequest;
@@ -23,11 +24,17 @@ import software.amazon.awssdk.http.SdkHttpClient;
  *
  * <p>The timeout of an upload also grows with the bytes sent. Sockets, proxies and the server can buffer a whole
  * object, so a slow server that is making progress can be silent for as long as it needs to store it.
+ *
+ * <p>A consumer may be waiting for a ranged read, so its first attempt is given up after 2 s without progress. The
+ * second has another connection and the full timeout, which a slow server needs.
  */
 record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements SdkHttpClient {
     private static final int RENEWAL_BYTES = 1 << 20;
     private static final int CHUNK_BYTES = 64 << 10;
     private static final int SENT_MEBIBYTES_PER_TIMEOUT = 16;
+
+    private static final Duration FIRST_READ_TIMEOUT = Duration.ofSeconds(2);
+    private static final int FIRST_READ_RENEWAL_BYTES = 128 << 10;
 
     /** Below the read timeout of the socket. */
     private static final Duration MAX_UPLOAD_TIMEOUT = Duration.ofSeconds(75);
@@ -39,17 +46,43 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
 
     @Override
     public ExecutableHttpRequest prepareRequest(HttpExecuteRequest request) {
-        var call = BoundedCall.withoutInterrupt(timeout);
+        if (request.httpRequest().firstMatchingHeader("Range").isEmpty()) {
+            return prepare(request, timeout, RENEWAL_BYTES);
+        }
+        return new ExecutableHttpRequest() {
+            private volatile ExecutableHttpRequest attempt =
+                    prepare(request, FIRST_READ_TIMEOUT, FIRST_READ_RENEWAL_BYTES);
+
+            @Override
+            public HttpExecuteResponse call() throws IOException {
+                try {
+                    return attempt.call();
+                } catch (StalledException e) {
+                    attempt = prepare(request, timeout, RENEWAL_BYTES);
+                    return attempt.call();
+                }
+            }
+
+            @Override
+            public void abort() {
+                attempt.abort();
+            }
+        };
+    }
+
+    private ExecutableHttpRequest prepare(HttpExecuteRequest request, Duration limit, int renewalBytes) {
+        var call = BoundedCall.withoutInterrupt(limit);
+        UnaryOperator<InputStream> renewing = body -> new RenewingStream(body, call, renewalBytes, renewals -> limit);
         HttpExecuteRequest.Builder metered = HttpExecuteRequest.builder().request(request.httpRequest());
         request.contentStreamProvider()
                 .ifPresent(body -> metered.contentStreamProvider(
-                        () -> new RenewingStream(body.newStream(), call, this::uploadTimeout)));
+                        () -> new RenewingStream(body.newStream(), call, RENEWAL_BYTES, this::uploadTimeout)));
         ExecutableHttpRequest prepared = delegate.prepareRequest(metered.build());
         return new ExecutableHttpRequest() {
             @Override
             public HttpExecuteResponse call() throws IOException {
                 try {
-                    return call.run(() -> buffered(prepared.call(), call), prepared::abort);
+                    return call.run(() -> buffered(prepared.call(), renewing), prepared::abort);
                 } catch (BoundedCall.DeadlineException e) {
                     throw new StalledException();
                 }
@@ -69,12 +102,13 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
 
     /** The returned body releases each chunk once it is read, so that the heap holds no further copy of the object. */
     @SuppressWarnings("JdkObsolete") // SequenceInputStream requires an Enumeration.
-    private HttpExecuteResponse buffered(HttpExecuteResponse response, BoundedCall call) throws IOException {
+    private static HttpExecuteResponse buffered(HttpExecuteResponse response, UnaryOperator<InputStream> renewing)
+            throws IOException {
         if (response.responseBody().isEmpty()) {
             return response;
         }
         var chunks = new ArrayDeque<InputStream>();
-        try (var body = new RenewingStream(response.responseBody().get(), call, mebibytes -> timeout)) {
+        try (var body = renewing.apply(response.responseBody().get())) {
             int length;
             do {
                 byte[] chunk = new byte[CHUNK_BYTES];
@@ -104,17 +138,20 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
         delegate.close();
     }
 
-    /** Renews the deadline after each MiB, and ends an abandoned transfer that resumes. */
+    /** Renews the deadline after each fixed amount, and ends an abandoned transfer that resumes. */
     private static final class RenewingStream extends FilterInputStream {
         private final BoundedCall call;
-        private final LongFunction<Duration> timeoutAfterMebibytes;
+        private final LongFunction<Duration> timeoutAfterRenewals;
+        private final int renewalBytes;
         private int bytesSinceRenewal;
-        private long mebibytes;
+        private long renewals;
 
-        RenewingStream(InputStream in, BoundedCall call, LongFunction<Duration> timeoutAfterMebibytes) {
+        RenewingStream(
+                InputStream in, BoundedCall call, int renewalBytes, LongFunction<Duration> timeoutAfterRenewals) {
             super(in);
             this.call = call;
-            this.timeoutAfterMebibytes = timeoutAfterMebibytes;
+            this.renewalBytes = renewalBytes;
+            this.timeoutAfterRenewals = timeoutAfterRenewals;
         }
 
         @Override
@@ -124,9 +161,9 @@ record BoundedHttpClient(SdkHttpClient delegate, Duration timeout) implements Sd
             }
             int count = in.read(buffer, offset, length);
             bytesSinceRenewal += Math.max(count, 0);
-            if (bytesSinceRenewal >= RENEWAL_BYTES) {
+            if (bytesSinceRenewal >= renewalBytes) {
                 bytesSinceRenewal = 0;
-                call.renew(timeoutAfterMebibytes.apply(++mebibytes));
+                call.renew(timeoutAfterRenewals.apply(++renewals));
             }
             return count;
         }

@@ -4,6 +4,7 @@ import java.io.ByteArrayInputStream;
 import java.io.InputStream;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
+import java.util.List;
 import java.util.SortedMap;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -46,6 +47,18 @@ public interface ObjectStore {
 
     /** Does nothing if there is no such object. */
     void delete(String key);
+
+    /**
+     * Deletes objects in any order, with few requests if the store can. After a failure, any of them may remain.
+     *
+     * @param onRequest runs before each request
+     */
+    default void deleteAll(List<String> keys, Runnable onRequest) {
+        for (String key : keys) {
+            onRequest.run();
+            delete(key);
+        }
+    }
 
     /** A new digest of the kind that {@code put} takes. */
     static MessageDigest md5() {

@@ -1,8 +1,6 @@
 package io.thalweg.objectstore;
 
 import java.io.IOException;
-import java.io.UncheckedIOException;
-import java.net.HttpURLConnection;
 import java.net.URI;
 import java.time.Duration;
 import java.util.HashMap;
@@ -11,7 +9,6 @@ import java.util.Map;
 import java.util.Properties;
 import java.util.Set;
 import java.util.function.Supplier;
-import javax.net.ssl.HttpsURLConnection;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
 import software.amazon.awssdk.awscore.defaultsmode.DefaultsMode;
 import software.amazon.awssdk.core.checksums.RequestChecksumCalculation;
@@ -27,6 +24,7 @@ import software.amazon.awssdk.regions.Region;
 import software.amazon.awssdk.retries.DefaultRetryStrategy;
 import software.amazon.awssdk.retries.api.BackoffStrategy;
 import software.amazon.awssdk.retries.api.RetryStrategy;
+import software.amazon.awssdk.services.s3.LegacyMd5Plugin;
 import software.amazon.awssdk.services.s3.S3Client;
 import software.amazon.awssdk.services.s3.S3Configuration;
 import software.amazon.awssdk.services.s3.model.S3Exception;
@@ -40,20 +38,17 @@ final class S3Clients {
     private static final Duration FIRST_DELAY = Duration.ofMillis(100);
     private static final Duration THROTTLED_DELAY = Duration.ofMillis(500);
     private static final Duration MAX_DELAY = Duration.ofSeconds(20);
-    private static final Duration CONNECT_TIMEOUT = Duration.ofSeconds(10);
-
-    /** Only ends the read of a request that {@link BoundedHttpClient} has abandoned. */
-    private static final Duration READ_TIMEOUT = Duration.ofSeconds(90);
 
     private S3Clients() {}
 
     /** The client holds no threads or sockets of its own, so it need not be closed. */
-    static S3Client create(URI endpoint, String region, AwsCredentialsProvider credentials, RequestLimits limits) {
+    static S3Client create(
+            URI endpoint, String region, AwsCredentialsProvider credentials, RequestLimits limits, S3Options options) {
         try {
-            return build(endpoint, region, credentials, limits);
+            return build(endpoint, region, credentials, limits, options);
         } catch (RuntimeException e) {
             // A failure with another cause than a profile file occurs again.
-            return withoutProfileFiles(() -> build(endpoint, region, credentials, limits));
+            return withoutProfileFiles(() -> build(endpoint, region, credentials, limits, options));
         }
     }
 
@@ -80,7 +75,7 @@ final class S3Clients {
     }
 
     private static S3Client build(
-            URI endpoint, String region, AwsCredentialsProvider credentials, RequestLimits limits) {
+            URI endpoint, String region, AwsCredentialsProvider credentials, RequestLimits limits, S3Options options) {
         URI accepted = withoutUnderscores(endpoint);
         ClientOverrideConfiguration.Builder settings = ClientOverrideConfiguration.builder()
                 .defaultProfileFile(ProfileFile.aggregator().build())
@@ -100,14 +95,18 @@ final class S3Clients {
                 // Many servers reject CRC trailers and aws-chunked bodies. S3Store sends Content-MD5 instead.
                 .requestChecksumCalculation(RequestChecksumCalculation.WHEN_REQUIRED)
                 .responseChecksumValidation(ResponseChecksumValidation.WHEN_REQUIRED)
+                // Older servers require it for DeleteObjects too.
+                .addPlugin(LegacyMd5Plugin.create())
                 .serviceConfiguration(S3Configuration.builder()
-                        .pathStyleAccessEnabled(true)
+                        // The SDK would drop the bucket from a host that RestoreHost has changed.
+                        .pathStyleAccessEnabled(!options.virtualHosted() || endpoint.getHost() == null)
                         .chunkedEncodingEnabled(false)
                         // HttpURLConnection discards the error code of a response to "Expect: 100-continue".
                         .expectContinueEnabled(false)
                         .build())
                 .overrideConfiguration(settings.build())
-                .httpClient(new BoundedHttpClient(UrlConnectionHttpClient.create(S3Clients::connect), limits.timeout()))
+                .httpClient(new BoundedHttpClient(
+                        UrlConnectionHttpClient.create(options.connections()::open), limits.timeout()))
                 .build();
     }
 
@@ -126,7 +125,7 @@ final class S3Clients {
                 .build();
     }
 
-    private static boolean isTransient(Throwable failure) {
+    static boolean isTransient(Throwable failure) {
         return failure instanceof S3Exception response
                 && (TRANSIENT_STATUSES.contains(response.statusCode())
                         || response.isThrottlingException()
@@ -149,21 +148,6 @@ final class S3Clients {
         @Override
         public SdkHttpRequest modifyHttpRequest(Context.ModifyHttpRequest context, ExecutionAttributes attributes) {
             return context.httpRequest().toBuilder().host(host).build();
-        }
-    }
-
-    /** Uses the JVM's proxy and trust settings. The SDK turns redirects off. */
-    private static HttpURLConnection connect(URI uri) {
-        try {
-            var connection = (HttpURLConnection) uri.toURL().openConnection();
-            connection.setConnectTimeout((int) CONNECT_TIMEOUT.toMillis());
-            connection.setReadTimeout((int) READ_TIMEOUT.toMillis());
-            if (connection instanceof HttpsURLConnection secure) {
-                secure.setSSLSocketFactory(AbortableTlsSockets.INSTANCE);
-            }
-            return connection;
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
         }
     }
 }

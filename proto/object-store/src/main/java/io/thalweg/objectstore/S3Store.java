@@ -7,6 +7,7 @@ import java.net.URI;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
@@ -14,6 +15,7 @@ import java.util.SortedMap;
 import java.util.TreeMap;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import javax.xml.stream.XMLStreamException;
 import org.jspecify.annotations.Nullable;
 import software.amazon.awssdk.auth.credentials.AwsCredentialsProvider;
@@ -22,10 +24,12 @@ import software.amazon.awssdk.core.exception.RetryableException;
 import software.amazon.awssdk.core.exception.SdkException;
 import software.amazon.awssdk.core.sync.RequestBody;
 import software.amazon.awssdk.services.s3.S3Client;
+import software.amazon.awssdk.services.s3.model.DeletedObject;
 import software.amazon.awssdk.services.s3.model.GetObjectResponse;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Request;
 import software.amazon.awssdk.services.s3.model.ListObjectsV2Response;
 import software.amazon.awssdk.services.s3.model.NoSuchKeyException;
+import software.amazon.awssdk.services.s3.model.ObjectIdentifier;
 import software.amazon.awssdk.services.s3.model.S3Exception;
 import software.amazon.awssdk.services.s3.model.S3Object;
 
@@ -52,7 +56,9 @@ final class S3Store implements ObjectStore {
     private final URI endpoint;
     private final String bucket;
     private final String root;
+    private final S3Options options;
     private volatile String region;
+    private volatile boolean deletesBatches = true;
 
     /** @param root empty, or ends with a slash */
     S3Store(
@@ -61,7 +67,9 @@ final class S3Store implements ObjectStore {
             AwsCredentialsProvider credentials,
             String bucket,
             String root,
-            RequestLimits limits) {
+            RequestLimits limits,
+            S3Options options) {
+        this.options = options;
         this.region = region;
         this.credentials = credentials;
         this.limits = limits;
@@ -73,24 +81,30 @@ final class S3Store implements ObjectStore {
 
     static ObjectStore open(
             StoreLocation resolved, Environment environment, @Nullable String credentialsFile, RequestLimits limits) {
+        URI place = URI.create(resolved.place() + "/");
+        if (place.getAuthority().endsWith("--x-s3")) {
+            throw new IllegalArgumentException("directory buckets (S3 Express One Zone) are not supported, because"
+                    + " they do not list keys in order; use a general purpose bucket");
+        }
+        S3Options options = S3Options.find(URI.create(resolved.endpoint()), environment, credentialsFile);
         S3Credentials found = S3Credentials.find(environment, credentialsFile);
         String region = resolved.region().isEmpty()
                 ? S3Regions.ofEndpoint(resolved.endpoint())
                         .orElse(Objects.requireNonNullElse(found.region(), "us-east-1"))
                 : resolved.region();
-        URI place = URI.create(resolved.place() + "/");
         return new S3Store(
                 URI.create(resolved.endpoint()),
                 region,
                 found.provider(),
                 place.getAuthority(),
                 place.getPath().substring(1),
-                limits);
+                limits,
+                options);
     }
 
     private synchronized S3Client client(String signedRegion) {
         return clientsByRegion.computeIfAbsent(
-                signedRegion, name -> S3Clients.create(endpoint, name, credentials, limits));
+                signedRegion, name -> S3Clients.create(endpoint, name, credentials, limits, options));
     }
 
     /** Repeats a request that timed out or was signed for the wrong region. The SDK retries the other failures. */
@@ -113,7 +127,7 @@ final class S3Store implements ObjectStore {
         }
         throw new ObjectStoreException(
                 Kind.UNREACHABLE,
-                "no response from " + endpoint + ": a request for " + this + " timed out after "
+                "no response from " + route() + ": a request for " + this + " timed out after "
                         + limits.timeout().toSeconds() + " s" + (stalls > 1 ? " (" + stalls + " attempts)" : ""),
                 "check the S3 server, the network and any proxy; then try again");
     }
@@ -125,6 +139,9 @@ final class S3Store implements ObjectStore {
             call(client -> client.putObject(
                     request -> request.bucket(bucket)
                             .key(root + key)
+                            .serverSideEncryption(options.encryption())
+                            .ssekmsKeyId(options.kmsKeyId())
+                            .storageClass(options.storageClass())
                             .contentMD5(Base64.getEncoder().encodeToString(md5)),
                     RequestBody.fromContentProvider(content::get, length, "application/octet-stream")));
         } catch (SdkException e) {
@@ -239,6 +256,54 @@ final class S3Store implements ObjectStore {
         }
     }
 
+    /** A key that a batch does not confirm is deleted alone, which retries it and reports its own error. */
+    @Override
+    public void deleteAll(List<String> keys, Runnable onRequest) {
+        for (int from = 0; from < keys.size(); from += MAX_PAGE_KEYS) {
+            List<String> batch = keys.subList(from, Math.min(keys.size(), from + MAX_PAGE_KEYS));
+            Set<String> deleted = Set.of();
+            if (deletesBatches && batch.size() > 1) {
+                onRequest.run();
+                deleted = deleteBatch(batch);
+            }
+            for (String key : batch) {
+                if (deleted == null || !deleted.contains(root + key)) {
+                    onRequest.run();
+                    delete(key);
+                }
+            }
+            if (deleted == null) {
+                // The single requests have succeeded, so the server lacks only DeleteObjects.
+                deletesBatches = false;
+            }
+        }
+    }
+
+    /** The full keys that are confirmed, or null if the server rejects the request. */
+    private @Nullable Set<String> deleteBatch(List<String> keys) {
+        List<ObjectIdentifier> objects = keys.stream()
+                .map(key -> ObjectIdentifier.builder().key(root + key).build())
+                .toList();
+        try {
+            return call(client -> client.deleteObjects(
+                            request -> request.bucket(bucket).delete(all -> all.objects(objects))))
+                    .deleted()
+                    .stream()
+                    .map(DeletedObject::key)
+                    .collect(Collectors.toSet());
+        } catch (SdkException e) {
+            if (e instanceof S3Exception response && !S3Clients.isTransient(response)) {
+                return null;
+            }
+            throw failure("delete", keys.get(0), e);
+        }
+    }
+
+    private String route() {
+        HttpProxy proxy = options.connections().proxy();
+        return endpoint + (proxy == null ? "" : " through the proxy " + proxy);
+    }
+
     private static boolean isAbsent(SdkException failure) {
         return failure instanceof NoSuchKeyException
                 || (failure instanceof S3Exception response && code(response).equals("NoSuchKey"));
@@ -249,7 +314,7 @@ final class S3Store implements ObjectStore {
         String code = response.awsErrorDetails() == null
                 ? null
                 : response.awsErrorDetails().errorCode();
-        return code != null && code.matches("\\w{1,80}") ? code : "";
+        return code != null && code.matches("[\\w.]{1,80}") ? code : "";
     }
 
     private ObjectStoreException failure(String verb, String key, SdkException failure) {
@@ -269,8 +334,9 @@ final class S3Store implements ObjectStore {
             if (cause instanceof IOException) {
                 return new ObjectStoreException(
                         Kind.UNREACHABLE,
-                        "no response from " + endpoint + ": " + cause,
-                        "check the endpoint, that the server is running, and that Java trusts its certificate");
+                        "no response from " + route() + ": " + cause,
+                        "check the endpoint, that the server is running, and that Java trusts its certificate"
+                                + " or AWS_CA_BUNDLE has its CA");
             }
             if (cause instanceof XMLStreamException) {
                 return notS3();
@@ -293,6 +359,9 @@ final class S3Store implements ObjectStore {
         }
         if (TOKEN_CODES.contains(code(response))) {
             return "renew the session token in the credentials";
+        }
+        if (code(response).startsWith("KMS") || code(response).equals("InvalidStorageClass")) {
+            return "check AWS_S3_STORAGE_CLASS, AWS_S3_SSE_KMS_KEY_ID, and the permissions on the KMS key";
         }
         int status = response.statusCode();
         if (status == FORBIDDEN) {

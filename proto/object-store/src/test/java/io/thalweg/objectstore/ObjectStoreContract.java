@@ -49,6 +49,15 @@ interface ObjectStoreContract {
     }
 
     @Test
+    default void shouldDeleteSeveralObjectsOfWhichOneIsAbsent() {
+        List.of("d/a", "d/b", "d/c").forEach(key -> store().put(key, new byte[1]));
+
+        store().deleteAll(List.of("d/a", "d/absent", "d/c"), () -> {});
+
+        assertThat(store().list("d/")).containsOnlyKeys("d/b");
+    }
+
+    @Test
     default void shouldTakeAbsenceForNoFailure() {
         store().delete("none/x");
 

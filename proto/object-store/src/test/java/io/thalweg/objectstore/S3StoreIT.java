@@ -72,7 +72,8 @@ final class S3StoreIT implements ObjectStoreContract {
                 () -> AwsBasicCredentials.create("key", secret),
                 bucket,
                 "pre/fix/",
-                RequestLimits.COMMAND);
+                RequestLimits.COMMAND,
+                S3Options.DEFAULT);
     }
 
     @Test

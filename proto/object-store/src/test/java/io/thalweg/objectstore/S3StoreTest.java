@@ -21,9 +21,11 @@ import java.time.Year;
 import java.time.ZoneOffset;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.locks.LockSupport;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -67,7 +69,8 @@ final class S3StoreTest {
                 () -> AwsBasicCredentials.create("key", "secret"),
                 "bucket",
                 "",
-                RequestLimits.COMMAND);
+                RequestLimits.COMMAND,
+                S3Options.DEFAULT);
     }
 
     private static void respond(HttpExchange exchange, int status, String body) throws IOException {
@@ -100,7 +103,14 @@ final class S3StoreTest {
         server.start();
         AwsCredentialsProvider counted = () -> AwsBasicCredentials.create("key" + requests.incrementAndGet(), "secret");
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        var store = new S3Store(endpoint, "r", counted, "bucket", "", new RequestLimits(Duration.ofMillis(100), 8, 3));
+        var store = new S3Store(
+                endpoint,
+                "r",
+                counted,
+                "bucket",
+                "",
+                new RequestLimits(Duration.ofMillis(100), 8, 3),
+                S3Options.DEFAULT);
 
         assertThatThrownBy(upload ? () -> store.put("a", new byte[8 << 20]) : () -> store.get("a"))
                 .isInstanceOf(ObjectStoreException.class)
@@ -140,7 +150,14 @@ final class S3StoreTest {
         });
         server.start();
         URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
-        var store = new S3Store(endpoint, "r", () -> AwsBasicCredentials.create("key", "secret"), "bucket", "", limits);
+        var store = new S3Store(
+                endpoint,
+                "r",
+                () -> AwsBasicCredentials.create("key", "secret"),
+                "bucket",
+                "",
+                limits,
+                S3Options.DEFAULT);
 
         store.put("a", new byte[48 << 20]);
 
@@ -211,6 +228,99 @@ final class S3StoreTest {
         assertThat(headers.get(0).getFirst("Host")).isEqualTo(authority.replace(":80", ""));
         assertThat(Signatures.isValid("DELETE", "/bucket/a", headers.get(0), "secret"))
                 .isTrue();
+    }
+
+    /** The server acts as the proxy, so no name is resolved. */
+    @ParameterizedTest
+    @CsvSource({"s3.localhost,bucket.s3.localhost,/a", "s3_server.localhost,s3_server.localhost,/bucket/a"})
+    void shouldApplyTheVariablesForProxyAddressingEncryptionAndStorageClass(
+            String authority, String host, String path) {
+        storeAt(exchange -> respond(exchange, 200, ""));
+        Map<String, String> variables = Map.of(
+                "AWS_ACCESS_KEY_ID", "key",
+                "AWS_SECRET_ACCESS_KEY", "secret",
+                "HTTP_PROXY",
+                        "http://user:p%40ss@127.0.0.1:" + server.getAddress().getPort(),
+                "AWS_S3_ADDRESSING_STYLE", "virtual",
+                "AWS_S3_SSE_KMS_KEY_ID", "alias/logs",
+                "AWS_S3_STORAGE_CLASS", "NEARLINE");
+
+        new StoreLocation("s3://bucket", "http://" + authority, "r")
+                .open(variables, null, RequestLimits.COMMAND)
+                .put("a", new byte[1]);
+
+        Headers sent = headers.get(0);
+        assertThat(sent.getFirst("Host")).isEqualTo(host);
+        assertThat(sent.getFirst("Proxy-Authorization")).isEqualTo("Basic dXNlcjpwQHNz");
+        assertThat(sent.getFirst("x-amz-server-side-encryption")).isEqualTo("aws:kms");
+        assertThat(sent.getFirst("x-amz-server-side-encryption-aws-kms-key-id")).isEqualTo("alias/logs");
+        assertThat(sent.getFirst("x-amz-storage-class")).isEqualTo("NEARLINE");
+        assertThat(Signatures.isValid("PUT", path, sent, "secret")).isTrue();
+    }
+
+    @Test
+    void shouldRejectADirectoryBucket() {
+        var location = new StoreLocation("s3://logs--use1-az4--x-s3", "http://127.0.0.1", "r");
+        Map<String, String> key = Map.of("AWS_ACCESS_KEY_ID", "key", "AWS_SECRET_ACCESS_KEY", "secret");
+
+        assertThatThrownBy(() -> location.open(key, null, RequestLimits.COMMAND))
+                .hasMessageContaining("directory buckets");
+    }
+
+    @Test
+    @Slow
+    void shouldRepeatAStalledRangedReadBeforeItsTimeout() {
+        server.createContext("/", exchange -> {
+            if (requests.incrementAndGet() > 1) {
+                respond(exchange, 200, "abc");
+                exchange.close();
+            }
+        });
+        server.start();
+        URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        var store = new S3Store(
+                endpoint,
+                "r",
+                () -> AwsBasicCredentials.create("key", "secret"),
+                "bucket",
+                "",
+                RequestLimits.BROKER,
+                S3Options.DEFAULT);
+
+        assertThat(store.get("a", 0, 3)).hasSize(3);
+    }
+
+    @Test
+    void shouldDeleteAThousandKeysPerRequestAndReportOneThatFails() {
+        S3Store store = storeAt(exchange -> {
+            String result = bodies.get(bodies.size() - 1)
+                    .replace(
+                            "<Object><Key>locked</Key></Object>",
+                            "<Error><Key>locked</Key><Code>AccessDenied</Code></Error>")
+                    .replaceAll("(</?)Delete\\b", "$1DeleteResult")
+                    .replace("Object>", "Deleted>");
+            respond(exchange, result.isEmpty() ? 403 : 200, result);
+        });
+        var counted = new AtomicInteger();
+
+        store.deleteAll(IntStream.range(0, 1_002).mapToObj(Integer::toString).toList(), counted::incrementAndGet);
+
+        assertThat(counted).hasValue(2);
+        assertThat(headers).hasSize(2).allMatch(sent -> sent.containsKey("Content-MD5"));
+        assertThatThrownBy(() -> store.deleteAll(List.of("a", "locked", "b"), () -> {}))
+                .hasMessage("cannot delete s3://bucket/locked: HTTP 403");
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {400, 403, 405, 501})
+    void shouldDeleteOneByOneIfTheServerRejectsBatches(int status) {
+        S3Store store = storeAt(
+                exchange -> respond(exchange, exchange.getRequestMethod().equals("POST") ? status : 204, ""));
+
+        store.deleteAll(List.of("a", "b"), () -> {});
+        store.deleteAll(List.of("c", "d"), () -> {});
+
+        assertThat(requests).as("one batch and four keys").hasValue(5);
     }
 
     @Test

@@ -9,21 +9,22 @@ import io.thalweg.harness.Slow;
 import java.io.ByteArrayInputStream;
 import java.net.InetSocketAddress;
 import java.net.URI;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.KeyStore;
 import java.time.Duration;
+import java.util.Base64;
+import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
-import javax.net.ssl.HttpsURLConnection;
 import javax.net.ssl.KeyManagerFactory;
 import javax.net.ssl.SSLContext;
-import javax.net.ssl.SSLSocketFactory;
-import javax.net.ssl.TrustManagerFactory;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import software.amazon.awssdk.auth.credentials.AwsBasicCredentials;
 
+/** The client trusts the server only through {@code AWS_CA_BUNDLE}. */
 @Slow
 final class StalledTlsUploadTest {
 
@@ -36,8 +37,6 @@ final class StalledTlsUploadTest {
         server.setHttpsConfigurator(new HttpsConfigurator(tls));
         server.createContext("/", exchange -> {});
         server.start();
-        SSLSocketFactory before = HttpsURLConnection.getDefaultSSLSocketFactory();
-        HttpsURLConnection.setDefaultSSLSocketFactory(tls.getSocketFactory());
         try {
             var store = new S3Store(
                     URI.create("https://127.0.0.1:" + server.getAddress().getPort()),
@@ -45,7 +44,11 @@ final class StalledTlsUploadTest {
                     () -> AwsBasicCredentials.create("key", "secret"),
                     "bucket",
                     "",
-                    new RequestLimits(Duration.ofMillis(500), 1, 1));
+                    new RequestLimits(Duration.ofMillis(500), 1, 1),
+                    S3Options.find(
+                            URI.create("https://127.0.0.1"),
+                            new Environment(Map.of("AWS_CA_BUNDLE", directory + "/ca.pem")),
+                            null));
 
             // On a slow machine, the first attempts time out during the handshake.
             Awaitility.await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> {
@@ -59,7 +62,6 @@ final class StalledTlsUploadTest {
                     .until(() -> senders.stream().noneMatch(Thread::isAlive));
             assertThat(senders).noneMatch(Thread::isInterrupted);
         } finally {
-            HttpsURLConnection.setDefaultSSLSocketFactory(before);
             server.stop(0);
         }
     }
@@ -96,10 +98,13 @@ final class StalledTlsUploadTest {
         KeyStore store = KeyStore.getInstance(file.toFile(), password.toCharArray());
         var keys = KeyManagerFactory.getInstance("PKIX");
         keys.init(store, password.toCharArray());
-        var trust = TrustManagerFactory.getInstance("PKIX");
-        trust.init(store);
+        String certificate = Base64.getMimeEncoder()
+                .encodeToString(store.getCertificate("mykey").getEncoded());
+        Files.writeString(
+                directory.resolve("ca.pem"),
+                "# A comment\n-----BEGIN CERTIFICATE-----\n" + certificate + "\n-----END CERTIFICATE-----\n");
         SSLContext tls = SSLContext.getInstance("TLS");
-        tls.init(keys.getKeyManagers(), trust.getTrustManagers(), null);
+        tls.init(keys.getKeyManagers(), null, null);
         return tls;
     }
 }

@@ -2,6 +2,7 @@ package io.thalweg.cli.backup;
 
 import io.thalweg.cli.copy.Workers;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
@@ -17,6 +18,7 @@ import java.util.regex.Pattern;
  * @param segments keys and sizes of what no kept backup needs, and no running one
  */
 public record Pruning(List<String> kept, List<String> removed, Map<String, Long> segments) {
+    private static final int BATCH_KEYS = 1_000;
 
     private static final Pattern SEGMENT_KEY = Pattern.compile(Backups.DATA + "(" + Backups.ID + ")/[^/]+");
 
@@ -56,6 +58,11 @@ public record Pruning(List<String> kept, List<String> removed, Map<String, Long>
     /** Manifests first: wherever this is interrupted, every backup that is left is whole. */
     public void apply(Backups backups) {
         removed.forEach(id -> backups.store().delete(Backups.keyOf(id)));
-        Workers.each(segments.keySet(), backups.store()::delete);
+        List<String> keys = List.copyOf(segments.keySet());
+        List<List<String>> batches = new ArrayList<>();
+        for (int from = 0; from < keys.size(); from += BATCH_KEYS) {
+            batches.add(keys.subList(from, Math.min(keys.size(), from + BATCH_KEYS)));
+        }
+        Workers.each(batches, batch -> backups.store().deleteAll(batch, () -> {}));
     }
 }

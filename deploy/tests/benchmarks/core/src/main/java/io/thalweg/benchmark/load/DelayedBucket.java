@@ -73,7 +73,8 @@ final class DelayedBucket implements AutoCloseable {
             TimeUnit.NANOSECONDS.sleep(delay.toNanos());
             String path = exchange.getRequestURI().getPath();
             String key = path.substring(Math.min(path.length(), ROOT.length()));
-            switch (key.isEmpty() ? "LIST" : exchange.getRequestMethod()) {
+            String method = exchange.getRequestMethod();
+            switch (key.isEmpty() && method.equals("GET") ? "LIST" : method) {
                 case "LIST" -> list(exchange);
                 case "PUT" -> put(key, exchange);
                 case "GET" -> get(key, exchange);
