@@ -1,92 +1,81 @@
 package io.thalweg.broker.tier;
 
-import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Arrays;
+import java.util.Collections;
 import java.util.List;
-import java.util.NavigableMap;
-import java.util.Objects;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Finds a partition's segments by their keys and trailers, for a restore whose directories are lost. It may also find
- * an abandoned upload. That has the same committed batches, unless a recovery has changed the log since. Blocks, and
- * throws {@link TierFailure}. For one thread.
+ * Finds a partition's objects by their keys and trailers, whether a root references them or not. Blocks, and throws
+ * {@link TierFailure}.
  */
-final class ListedSegments {
+record ListedSegments(TierStore store, TierKeys keys, PartitionUid uid) {
     private static final int PAGE_KEYS = 1_000;
 
-    /** Abandoned uploads may begin within the segment that has an offset. */
-    private static final int MAX_CANDIDATES = 16;
+    /** How many objects {@link #before} looks for, and the factor by which its range grows. */
+    private static final int NEAR_OBJECTS = 256;
 
-    private final TierStore store;
-    private final TierKeys keys;
-    private final Partition partition;
-    private final NavigableMap<Long, List<String>> byBaseOffset = new TreeMap<>();
-
-    ListedSegments(TierStore store, TierKeys keys, Partition partition) {
-        this.store = store;
-        this.keys = keys;
-        this.partition = partition;
-        String prefix = keys.partition(partition.uid());
-        List<String> page = store.list(prefix, "", PAGE_KEYS);
-        page.forEach(this::add);
-        while (page.size() == PAGE_KEYS) {
-            page = store.list(prefix, page.get(PAGE_KEYS - 1), PAGE_KEYS);
-            page.forEach(this::add);
+    /**
+     * The nearest objects that begin below an offset, newest first. A bucket lists only forward, so the listing starts
+     * further and further back.
+     *
+     * @param segmentOffsets the estimated number of offsets in a segment
+     */
+    List<TierKeys.SegmentName> before(long offset, long segmentOffsets) {
+        List<TierKeys.SegmentName> names = new ArrayList<>();
+        long distance = 2 * Math.max(1, segmentOffsets);
+        for (long end = offset; end > 0 && names.size() < NEAR_OBJECTS; end = offset - distance) {
+            distance = distance > offset / NEAR_OBJECTS ? offset : distance * NEAR_OBJECTS;
+            names.addAll(0, between(offset - distance, end));
         }
+        Collections.reverse(names);
+        return names;
     }
 
-    private void add(String key) {
-        TierKeys.SegmentName name = keys.parse(key);
-        if (name != null && name.version() <= partition.tier().version()) {
-            byBaseOffset
-                    .computeIfAbsent(name.baseOffset(), unused -> new ArrayList<>())
-                    .add(key);
-        }
-    }
-
-    /** A segment that contains an offset, or null. */
-    @Nullable
-    TierSegment at(long offset) {
-        List<String> candidates = byBaseOffset.headMap(offset, true).descendingMap().values().stream()
-                .flatMap(List::stream)
-                .limit(MAX_CANDIDATES)
-                .toList();
-        for (String key : candidates) {
-            TierSegment segment = describe(key);
-            if (segment != null
-                    && segment.nextOffset() > offset
-                    && segment.nextOffset() <= partition.tier().endOffset()) {
-                return segment;
+    /** The objects that begin at or above one offset and below another, oldest first. */
+    List<TierKeys.SegmentName> between(long from, long to) {
+        List<TierKeys.SegmentName> names = new ArrayList<>();
+        String after = keys.segment(new TierKeys.SegmentName(uid, from, 0, 0));
+        List<String> page;
+        do {
+            page = store.list(keys.partition(uid), after, PAGE_KEYS);
+            for (String key : page) {
+                TierKeys.SegmentName name = keys.parse(key);
+                if (name != null && name.baseOffset() >= to) {
+                    return names;
+                } else if (name != null && key.equals(keys.segment(name))) {
+                    names.add(name);
+                }
+                after = key;
             }
-        }
-        return null;
+        } while (page.size() == PAGE_KEYS);
+        return names;
     }
 
-    /** The base offset of the next object, or {@link Long#MAX_VALUE}. */
-    long baseOffsetAfter(long offset) {
-        return Objects.requireNonNullElse(byBaseOffset.higherKey(offset), Long.MAX_VALUE);
-    }
-
-    /** A trailer has no checksum of its own, so it must agree with the key, the size and the index. */
-    private @Nullable TierSegment describe(String key) {
+    /** Null if the object is damaged. A trailer has no checksum, so it must agree with the key, size and index. */
+    @Nullable
+    TierSegment describe(TierKeys.SegmentName name) {
+        String key = keys.segment(name);
         try {
             long position = store.size(key) - SegmentCodec.TRAILER_BYTES;
             byte[] trailer = position < 0 ? new byte[0] : store.get(key, position, SegmentCodec.ENTRY_BYTES);
             if (trailer.length != SegmentCodec.ENTRY_BYTES) {
                 return null;
             }
+            // Later directories copy this entry, and its times cannot be checked otherwise.
+            if (!Arrays.equals(trailer, store.get(key, position, SegmentCodec.ENTRY_BYTES))) {
+                throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "Two reads of " + key + " differ.");
+            }
             TierSegment segment = SegmentCodec.entry(ByteBuffer.wrap(trailer));
-            if (!key.equals(keys.segment(partition.uid(), segment))
-                    || position != SegmentCodec.trailerPosition(segment)) {
+            if (!key.equals(keys.segment(uid, segment)) || position != SegmentCodec.trailerPosition(segment)) {
                 return null;
             }
-            List<TierBlock> blocks = new SegmentReader(store, keys, partition.uid())
-                    .index(segment)
-                    .blocks();
+            List<TierBlock> blocks =
+                    new SegmentReader(store, keys, uid).index(segment).blocks();
             return blocks.get(blocks.size() - 1).nextOffset() == segment.nextOffset() ? segment : null;
         } catch (IllegalArgumentException malformed) {
             return null;

@@ -15,7 +15,7 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
      * an object is archived, so the oldest segment is read too.
      */
     public @Nullable DamagedSegment lastIn(String afterKey, TierGarbage.Progress page) {
-        var reader = new SegmentReader(store, keys, uid);
+        var reader = new SegmentReader(store, keys, uid).searching();
         Set<String> listed = Set.copyOf(page.listed());
         String lastKey = page.afterKey();
         TierKeys.SegmentName start = keys.parse(afterKey);
@@ -45,8 +45,9 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
         if (end <= root.startOffset()) {
             return null;
         }
-        TierFailure found = SegmentCheck.of(root, new SegmentReader(store, keys, uid), end - 1, root.endOffset(), 1)
-                .damage();
+        var reader = new SegmentReader(store, keys, uid).searching();
+        TierFailure found =
+                SegmentCheck.of(root, reader, end - 1, root.endOffset(), 1).damage();
         return found instanceof DamagedSegment segment ? segment : null;
     }
 }

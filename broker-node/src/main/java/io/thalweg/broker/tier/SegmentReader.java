@@ -3,7 +3,10 @@ package io.thalweg.broker.tier;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
+import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import org.jspecify.annotations.Nullable;
 
 /** Reads each part with one ranged request, and verifies it. Blocks, and throws {@link TierFailure}. Thread-safe. */
 public final class SegmentReader implements TierParts {
@@ -12,25 +15,68 @@ public final class SegmentReader implements TierParts {
     private final PartitionUid uid;
     private final Set<TierRule> brokenRules;
 
+    /** The results of searches, by the owner of the lost directory; null if this reader does not search. */
+    private final @Nullable Map<TierSegment, TierDirectory> searched;
+
     public SegmentReader(TierStore store, TierKeys keys, PartitionUid uid) {
         this(store, keys, uid, Set.of());
     }
 
     public SegmentReader(TierStore store, TierKeys keys, PartitionUid uid, Set<TierRule> brokenRules) {
+        this(store, keys, uid, brokenRules, null);
+    }
+
+    private SegmentReader(
+            TierStore store,
+            TierKeys keys,
+            PartitionUid uid,
+            Set<TierRule> brokenRules,
+            @Nullable Map<TierSegment, TierDirectory> searched) {
+        this.searched = searched;
         this.store = store;
         this.keys = keys;
         this.uid = uid;
         this.brokenRules = brokenRules;
     }
 
-    /** Rebuilds a lost directory from the preceding segment, so that one lost object costs only its own records. */
+    /**
+     * A reader for one task, which replaces a lost directory by a {@link DirectorySearch}. Its directories may have
+     * {@link Holes}, so an object that they do not list may still be referenced: never use it to find garbage.
+     */
+    @Override
+    public SegmentReader searching() {
+        return new SegmentReader(store, keys, uid, brokenRules, new ConcurrentHashMap<>());
+    }
+
+    public boolean hasSearched() {
+        return searched != null && !searched.isEmpty();
+    }
+
     @Override
     public TierDirectory directory(TierSegment segment) {
+        if (searched == null) {
+            return exactDirectory(segment);
+        }
+        TierDirectory found = searched.get(segment);
+        if (found != null) {
+            return found;
+        }
+        var search = new DirectorySearch(new SegmentReader(store, keys, uid), new ListedSegments(store, keys, uid));
+        found = search.readableDirectory(segment);
+        if (found == null) {
+            found = search.replace(segment);
+            searched.put(segment, found);
+        }
+        return found;
+    }
+
+    /** Rebuilds a lost directory from the preceding segment. */
+    private TierDirectory exactDirectory(TierSegment segment) {
         try {
             return storedDirectory(segment);
         } catch (TierFailure failure) {
             TierSegment.Link link = segment.layout().previous();
-            if (!failure.isDamage() || link.equals(TierSegment.Link.NONE)) {
+            if (!failure.isDamage() || link.equals(TierSegment.Link.NONE) || Holes.isHole(segment)) {
                 throw failure;
             }
             try {
@@ -45,7 +91,7 @@ public final class SegmentReader implements TierParts {
 
     /** The result has the same live entries and page boundaries as the stored directory, which may be restored. */
     private TierDirectory rebuiltDirectory(TierSegment.Link link) {
-        String key = keys.segment(new TierKeys.SegmentName(uid, link.baseOffset(), link.version(), link.nonce()));
+        String key = keyOf(link);
         ByteBuffer trailer = ByteBuffer.wrap(store.get(key, link.trailerPosition(), SegmentCodec.ENTRY_BYTES));
         if (trailer.remaining() != SegmentCodec.ENTRY_BYTES || SegmentCodec.crc(trailer) != link.trailerCrc()) {
             throw new TierFailure(TierFailure.Kind.CORRUPT, "The trailer of " + key + " fails its checksum.");
@@ -77,7 +123,7 @@ public final class SegmentReader implements TierParts {
     }
 
     /** Fails unless the object exists, is not truncated, and is this segment. */
-    void verifyTrailer(TierSegment segment) {
+    public void verifyTrailer(TierSegment segment) {
         read(
                 segment,
                 "the trailer",
@@ -87,6 +133,9 @@ public final class SegmentReader implements TierParts {
     }
 
     private ByteBuffer read(TierSegment segment, String part, int position, int length, int crc) {
+        if (Holes.isHole(segment)) {
+            throw new DamagedSegment(TierFailure.Kind.MISSING, describeHole(segment), segment.nextOffset(), null);
+        }
         ByteBuffer bytes;
         try {
             bytes = ByteBuffer.wrap(store.get(keys.segment(uid, segment), position, length));
@@ -106,6 +155,17 @@ public final class SegmentReader implements TierParts {
             throw new DamagedSegment(TierFailure.Kind.CORRUPT, describe(segment, problem), segment.nextOffset(), null);
         }
         return bytes;
+    }
+
+    private String keyOf(TierSegment.Link link) {
+        return keys.segment(new TierKeys.SegmentName(uid, link.baseOffset(), link.version(), link.nonce()));
+    }
+
+    private String describeHole(TierSegment hole) {
+        TierSegment.Link last = hole.layout().previous();
+        String name = last.baseOffset() < hole.nextOffset() ? keyOf(last) : "under " + keys.partition(uid);
+        return "The object " + name + " with offsets up to " + (hole.nextOffset() - 1)
+                + " is missing or unreadable, or one before it is.";
     }
 
     private String describe(TierSegment segment, String problem) {

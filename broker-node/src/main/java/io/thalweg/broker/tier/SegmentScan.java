@@ -71,6 +71,10 @@ final class SegmentScan {
         records += visible;
     }
 
+    long nextOffset() {
+        return blocks.get(blocks.size() - 1).nextOffset();
+    }
+
     int bytes() {
         return bytes;
     }
@@ -89,7 +93,7 @@ final class SegmentScan {
                 version,
                 nonce,
                 blocks.get(0).baseOffset(),
-                blocks.get(blocks.size() - 1).nextOffset(),
+                nextOffset(),
                 new TierSegment.Layout(
                         bytes,
                         index.length,

@@ -25,10 +25,14 @@ public record TierDirectory(List<Page> pages, List<TierSegment> segments) {
     TierDirectory after(TierSegment owner, int pageEntries) {
         List<TierSegment> page = new ArrayList<>(segments);
         page.add(owner);
-        if (page.size() < pageEntries) {
-            return new TierDirectory(pages, page);
-        }
         List<Page> full = new ArrayList<>(pages);
+        // A search returns everything before a hole as pages.
+        while (!page.isEmpty() && Holes.isHole(page.get(0))) {
+            full.add(Holes.asPage(page.remove(0)));
+        }
+        if (page.size() < pageEntries) {
+            return new TierDirectory(full, page);
+        }
         full.add(new Page(
                 owner,
                 page.stream()
@@ -36,6 +40,11 @@ public record TierDirectory(List<Page> pages, List<TierSegment> segments) {
                         .max()
                         .orElseThrow()));
         return new TierDirectory(full, List.of());
+    }
+
+    /** Whether a search has left a range of offsets without segments, which a later search may find. */
+    public boolean hasHole() {
+        return segments.stream().anyMatch(Holes::isHole);
     }
 
     long maxCreateMillis() {

@@ -66,7 +66,20 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
             }
             return limits.isFromTheFuture(segment.times().maxAppendMillis());
         });
-        return kept.isEmpty() ? root.emptied() : startingWith(kept.getFirst());
+        return kept.isEmpty() ? root.emptied() : startingWith(atOrBefore(kept.getFirst(), parts));
+    }
+
+    /** A root cannot begin with a hole, so the segment before a hole stays until the hole expires. */
+    private TierSegment atOrBefore(TierSegment kept, TierParts parts) {
+        TierSegment segment = kept;
+        while (Holes.isHole(segment)) {
+            segment = new TierLog(root, parts).segmentAt(segment.baseOffset() - 1);
+        }
+        if (Holes.isHole(kept) && segment.equals(root.first())) {
+            // Fails with the damage. The same root would otherwise be committed in every pass.
+            var unused = parts.index(kept);
+        }
+        return segment;
     }
 
     /**
@@ -77,7 +90,7 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
     public TierRoot erase(TierParts parts, long nonce, Consumer<SegmentUpload> send) {
         TierRoot expired = expire(parts);
         TierSegment first = expired.first();
-        if (first == null) {
+        if (first == null || first.nextOffset() <= logStart || hasExpired(first)) {
             return expired;
         }
         StoredBatches batches = new StoredBatches(parts, first);

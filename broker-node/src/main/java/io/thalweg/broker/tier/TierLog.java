@@ -79,17 +79,28 @@ public record TierLog(TierRoot root, TierParts parts) {
         if (last.totals().maxCreateMillis() < timeMillis) {
             return null;
         }
-        long from = Math.max(offset, first.nextOffset());
-        TierDirectory newest = directoryOf(last, from);
-        for (TierDirectory.Page page : newest.pages()) {
-            if (page.maxCreateMillis() >= timeMillis) {
-                TierSegment found = findInPage(directoryOf(page.last(), from), page.last(), wanted);
-                if (found != null) {
-                    return found;
-                }
+        return findUpTo(last, Math.max(offset, first.nextOffset()), timeMillis, wanted);
+    }
+
+    /** The directory of a page has further pages above the offset only if a search has replaced it. */
+    private @Nullable TierSegment findUpTo(
+            TierSegment last, long offset, long timeMillis, Predicate<TierSegment> wanted) {
+        TierDirectory directory = directoryOf(last, offset);
+        long from = offset;
+        for (TierDirectory.Page page : directory.pages()) {
+            TierSegment found =
+                    page.maxCreateMillis() < timeMillis ? null : findUpTo(page.last(), from, timeMillis, wanted);
+            if (found != null) {
+                return found;
+            }
+            from = page.last().nextOffset();
+        }
+        for (TierSegment segment : directory.segments()) {
+            if (wanted.test(segment)) {
+                return segment;
             }
         }
-        return last.nextOffset() > from ? findInPage(newest, last, wanted) : null;
+        return last.nextOffset() > offset && !Holes.isHole(last) && wanted.test(last) ? last : null;
     }
 
     /** What lies between an offset and a segment. */
@@ -97,15 +108,5 @@ public record TierLog(TierRoot root, TierParts parts) {
         return segment.baseOffset() <= fromOffset
                 ? TierDirectory.EMPTY
                 : parts.directory(segment).above(fromOffset);
-    }
-
-    private static @Nullable TierSegment findInPage(
-            TierDirectory directory, TierSegment last, Predicate<TierSegment> wanted) {
-        for (TierSegment segment : directory.segments()) {
-            if (wanted.test(segment)) {
-                return segment;
-            }
-        }
-        return wanted.test(last) ? last : null;
     }
 }

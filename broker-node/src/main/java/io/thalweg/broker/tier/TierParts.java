@@ -12,4 +12,9 @@ public interface TierParts {
 
     /** The batches of a block, from position to limit. */
     ByteBuffer block(TierSegment segment, TierBlock block);
+
+    /** These parts for one task, with lost directories replaced as far as they can be. */
+    default TierParts searching() {
+        return this;
+    }
 }

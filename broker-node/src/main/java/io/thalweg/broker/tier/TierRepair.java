@@ -2,8 +2,10 @@ package io.thalweg.broker.tier;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,9 +26,9 @@ public record TierRepair(
      * Returns the root without the segments to replace, or null if none of the local records is missing from the
      * bucket. Blocks.
      *
-     * @throws TierFailure if the bucket is unavailable, or the local log lacks some of the lost records
+     * @throws TierFailure if the bucket is unavailable, or the local log starts inside the first lost segment
      */
-    public @Nullable TierRoot intactPart(SegmentReader reader) {
+    public @Nullable TierRoot intactPart(SegmentReader reader, BatchSource local, Predicate<RecordBatch> aborted) {
         SegmentCheck check =
                 SegmentCheck.of(root, reader, Math.max(logStart, localStart), root.endOffset(), Integer.MAX_VALUE);
         TierFailure damage = check.damage();
@@ -39,7 +41,9 @@ public record TierRepair(
         }
         if (last == null) {
             last = released != null ? released : new TierLog(root, reader).segmentAt(localStart - 1);
-            if (last.nextOffset() != localStart) {
+            if (Holes.isHole(last)) {
+                last = withoutLocalPart(last, local, aborted);
+            } else if (last.nextOffset() != localStart) {
                 throw damage;
             }
         }
@@ -47,5 +51,20 @@ public record TierRepair(
         TierSegment first = requireNonNull(root.first());
         return new TierRoot(
                 root.version(), last.nextOffset(), 0, first, last.nextOffset() == first.nextOffset() ? first : last);
+    }
+
+    /** Measures the local part of a hole, because retention by size depends on the running totals. */
+    private TierSegment withoutLocalPart(TierSegment hole, BatchSource local, Predicate<RecordBatch> aborted) {
+        long bytes = 0;
+        long records = 0;
+        for (long offset = localStart; offset < hole.nextOffset(); ) {
+            var scan = new SegmentScan(local, aborted);
+            scan.read(
+                    offset, hole.nextOffset(), SegmentSizes.DEFAULT.blockBytes(), SegmentSizes.DEFAULT.segmentBytes());
+            bytes += scan.bytes();
+            records += scan.records();
+            offset = scan.nextOffset();
+        }
+        return Holes.shortened(hole, localStart, bytes, records);
     }
 }

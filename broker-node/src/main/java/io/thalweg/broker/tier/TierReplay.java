@@ -12,7 +12,9 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
@@ -26,7 +28,7 @@ public final class TierReplay {
     private final Partition partition;
     private final TierLog log;
     private final BatchSeed seed;
-    private @Nullable ListedSegments listed;
+    private final Map<TierSegment, List<TierSegment>> unproven = new HashMap<>();
     private @Nullable TierSegment segment;
     private List<TierBlock> blocks = List.of();
 
@@ -34,7 +36,7 @@ public final class TierReplay {
         this.store = store;
         this.keys = new TierKeys(tierId);
         this.partition = partition;
-        this.log = new TierLog(partition.tier(), new SegmentReader(store, keys, partition.uid()));
+        this.log = new TierLog(partition.tier(), new SegmentReader(store, keys, partition.uid()).searching());
         UUID topic = partition.id().topic().value();
         this.seed = new BatchSeed(
                 topic.getMostSignificantBits(),
@@ -86,22 +88,12 @@ public final class TierReplay {
 
     /** Where reading can continue after damage: at the next segment that can be found. */
     public long offsetAfterDamage(long offset) {
-        long next = endOffset();
-        try {
-            TierSegment first = requireNonNull(log.root().first());
-            if (offset < first.nextOffset()) {
-                return first.nextOffset();
-            }
-            List<TierDirectory.Page> pages =
-                    log.directoryOf(requireNonNull(log.root().last()), offset).pages();
-            next = pages.isEmpty() ? next : pages.get(0).last().nextOffset();
-            return log.segmentAt(offset).nextOffset();
-        } catch (TierFailure e) {
-            if (!e.isDamage()) {
-                throw e;
-            }
-            return listed == null ? next : Math.min(next, listed.baseOffsetAfter(offset));
-        }
+        TierSegment damaged = find(offset);
+        return unproven.getOrDefault(damaged, List.of()).stream()
+                .mapToLong(TierSegment::baseOffset)
+                .filter(base -> base > offset)
+                .findFirst()
+                .orElse(damaged.nextOffset());
     }
 
     private TierSegment open(long offset) {
@@ -114,21 +106,43 @@ public final class TierReplay {
     }
 
     private TierSegment find(long offset) {
-        try {
-            return log.segmentAt(offset);
-        } catch (TierFailure failure) {
-            if (!failure.isDamage() || partition.recoveryEpoch() > 0) {
-                throw failure;
-            }
-            if (listed == null) {
-                listed = new ListedSegments(store, keys, partition);
-            }
-            TierSegment found = listed.at(offset);
-            if (found == null) {
-                throw failure;
-            }
+        TierSegment found = log.segmentAt(offset);
+        if (!Holes.isHole(found)) {
             return found;
         }
+        return unproven.computeIfAbsent(found, this::unprovenIn).stream()
+                .filter(listed -> listed.baseOffset() <= offset && offset < listed.nextOffset())
+                .findFirst()
+                .orElse(found);
+    }
+
+    /**
+     * The last resort if the nonces prove nothing about the start of a hole, as with those of release 0.4.0. Takes the
+     * listed objects up to the first sign of a second history: an overlap, or an object that does not fit the hole.
+     */
+    private List<TierSegment> unprovenIn(TierSegment hole) {
+        TierSegment first = requireNonNull(log.root().first());
+        if (hole.baseOffset() > 0 || DirectorySearch.isProven(first.nonce(), hole) || partition.recoveryEpoch() > 0) {
+            return List.of();
+        }
+        TierSegment.Link last = hole.layout().previous();
+        var listed = new ListedSegments(store, keys, partition.uid());
+        List<TierSegment> found = new ArrayList<>();
+        for (TierKeys.SegmentName name : listed.between(first.nextOffset(), hole.nextOffset())) {
+            TierSegment next = listed.describe(name);
+            if (next == null) {
+                continue;
+            }
+            if (!found.isEmpty() && found.get(found.size() - 1).nextOffset() > next.baseOffset()) {
+                found.remove(found.size() - 1);
+                break;
+            }
+            if (next.version() > last.version() || next.nextOffset() > Math.min(last.baseOffset(), hole.nextOffset())) {
+                break;
+            }
+            found.add(next);
+        }
+        return found;
     }
 
     private RecordBatch gapFor(RecordBatch batch) {

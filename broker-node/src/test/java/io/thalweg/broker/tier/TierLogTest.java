@@ -12,6 +12,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
 final class TierLogTest {
@@ -133,6 +134,29 @@ final class TierLogTest {
             log.bucket.put(newest.getKey(), newest.getValue());
             log.sweep(log.root);
             log.verify();
+        }
+    }
+
+    /** The nonces are random, as those of release 0.4.0. There is no proof if the first lost segment ends a page. */
+    @Test
+    void shouldProveTheSegmentBeforeTwoLostOnesByTheChecksumOfTheLostDirectory() {
+        for (int kept : List.of(4, 6, 8)) {
+            TieredLog log = new TieredLog(4);
+            log.fill(kept - 1);
+            log.append(6, () -> 1);
+            log.upload(); // Abandoned, with the same offsets and version as the next.
+            log.root = log.upload();
+            log.root = new TierExpiry(log.root, 12, RetentionLimits.bySize(Long.MAX_VALUE), 0).expire(log.reader);
+            List<TierSegment> intact = log.log().segmentsFrom(0);
+            log.fill(2);
+            List<String> keys = log.referencedKeys();
+            Supplier<TierLog> searching = () -> new TierLog(log.root, log.reader.searching());
+
+            keys.subList(intact.size(), keys.size()).forEach(log.bucket::delete);
+            assertThat(searching.get().segmentsFrom(0)).containsSequence(intact);
+
+            log.bucket.delete(keys.get(intact.size() - 1));
+            assertThat(searching.get().segmentAt(12L * kept - 1)).matches(Holes::isHole);
         }
     }
 

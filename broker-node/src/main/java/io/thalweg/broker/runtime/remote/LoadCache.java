@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.remote;
 
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.tier.TierDirectory;
 import io.thalweg.broker.tier.TierFailure;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -27,6 +28,9 @@ final class LoadCache {
     static final long SLOW_MILLIS = 2_000;
     /** How long a failure is reported before the load is tried again. */
     static final long RETRY_MILLIS = 1_000;
+
+    /** How long a directory with a hole is used before the bucket is searched again. */
+    static final long SEARCH_MILLIS = 10_000;
 
     static final int MAX_QUEUED = 20_000;
     private static final int ENTRY_BYTES = 512;
@@ -70,12 +74,16 @@ final class LoadCache {
 
         final long bytes;
         final long atMillis;
+        final long lifetimeMillis;
         long pinMillis = PIN_MILLIS;
 
         Loaded(Object result, long bytes, long atMillis) {
             this.result = result;
             this.bytes = bytes;
             this.atMillis = atMillis;
+            boolean incomplete = result instanceof TierDirectory directory && directory.hasHole();
+            this.lifetimeMillis =
+                    result instanceof TierFailure ? RETRY_MILLIS : incomplete ? SEARCH_MILLIS : Long.MAX_VALUE;
         }
     }
 
@@ -153,7 +161,7 @@ final class LoadCache {
 
     private @Nullable Loaded find(Object key) {
         Loaded found = loaded.get(key);
-        if (found != null && found.result instanceof TierFailure && now() - found.atMillis >= RETRY_MILLIS) {
+        if (found != null && now() - found.atMillis >= found.lifetimeMillis) {
             loaded.remove(key);
             usedBytes -= found.bytes;
             return null;

@@ -11,6 +11,7 @@ import io.thalweg.broker.runtime.access.EpochEnd;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.SegmentIndex;
 import io.thalweg.broker.tier.TierBlock;
 import io.thalweg.broker.tier.TierDirectory;
@@ -66,9 +67,9 @@ public final class RemoteReads {
     private volatile @Nullable Damage lastDamage;
     private volatile long logAtMillis = Long.MIN_VALUE;
 
-    private record Key(PartitionUid uid, long version, long nonce, int position) {
+    private record Key(PartitionUid uid, long baseOffset, long version, long nonce, int position) {
         Key(RemoteLog log, TierSegment segment, int position) {
-            this(log.uid(), segment.version(), segment.nonce(), position);
+            this(log.uid(), segment.baseOffset(), segment.version(), segment.nonce(), position);
         }
     }
 
@@ -167,8 +168,10 @@ public final class RemoteReads {
 
     /** Runs as one load, because the blocks of a search might not fit into the cache together. */
     private Outcome<Object> search(RemoteLog log, Object key, Function<TierLog, Object> search) {
-        Supplier<Object> loader =
-                () -> search.apply(new TierLog(log.root(), ports.segments().apply(log.uid())));
+        Supplier<Object> loader = () -> {
+            TierParts parts = ports.segments().apply(log.uid());
+            return search.apply(new TierLog(log.root(), parts.searching()));
+        };
         return attempt(log, () -> blocks.get(new LoadCache.Load(key, SEARCH_BYTES, loader, log.wake())));
     }
 
@@ -232,7 +235,11 @@ public final class RemoteReads {
 
     /** A failure counts only when a reader needs the object. A load alone may have been overtaken by retention. */
     private Refusal report(RemoteLog log, TierFailure failure) {
-        String message = "Cannot read partition " + log.name() + " from object storage. " + failure.getMessage();
+        // A trim is no remedy for a reader: it also deletes intact records, which may even be on disk.
+        String cause = failure instanceof DamagedSegment damage
+                ? damage.problem() + " Restore the object, or move the consumers to offset " + damage.nextOffset() + "."
+                : failure.getMessage();
+        String message = "Cannot read partition " + log.name() + " from object storage. " + cause;
         long now = ports.millis().getAsLong();
         if (failure.isDamage()) {
             damagedReads.incrementAndGet();
@@ -258,8 +265,10 @@ public final class RemoteReads {
         public TierDirectory directory(TierSegment segment) {
             TierSegment.Layout layout = segment.layout();
             Key key = new Key(log, segment, layout.dataBytes() + layout.indexBytes());
-            return (TierDirectory)
-                    indexes.get(load(key, PARSED_FACTOR * layout.directoryBytes(), parts -> parts.directory(segment)));
+            return (TierDirectory) indexes.get(load(
+                    key,
+                    PARSED_FACTOR * layout.directoryBytes(),
+                    parts -> parts.searching().directory(segment)));
         }
 
         @Override

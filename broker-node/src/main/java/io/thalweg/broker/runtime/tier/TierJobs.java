@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.tier;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.SegmentCheck;
+import io.thalweg.broker.tier.SegmentLineage;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentUpload;
 import io.thalweg.broker.tier.SegmentWriter;
@@ -15,6 +16,7 @@ import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -23,6 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -43,9 +46,12 @@ final class TierJobs {
     /** A repair can take hours, and must leave threads for the other jobs. */
     private static final int MAX_REPAIRS = 2;
 
+    private static final int PARALLEL_REPAIR_SEGMENTS = TierSettings.PARALLEL_SEGMENTS / MAX_REPAIRS;
+
     private final TierSettings settings;
     private final TierPorts ports;
     private final Set<TierRule> brokenRules;
+    private final SegmentLineage lineage;
     private final List<Job> running = new ArrayList<>();
     private final List<CompletableFuture<?>> repairs = new ArrayList<>();
     private long runningBytes;
@@ -68,6 +74,7 @@ final class TierJobs {
         this.settings = settings;
         this.ports = ports;
         this.brokenRules = brokenRules;
+        this.lineage = new SegmentLineage(ports.random());
     }
 
     /** The exception of a future that is done; null if it has succeeded. */
@@ -107,22 +114,24 @@ final class TierJobs {
     /** Uploads segments. The result is complete only when every request has ended. */
     CompletableFuture<TierProposal> upload(TierKeys keys, Partition partition, LogicalLog log, Range range) {
         long bytes = failedPasses > 0 ? Math.min(range.bytes(), settings.sizes().segmentBytes()) : range.bytes();
-        Range bounded = new Range(range.logStart(), range.from(), range.end(), bytes);
-        List<CompletableFuture<Void>> puts = new ArrayList<>();
-        Consumer<SegmentUpload> send = upload -> puts.add(
-                CompletableFuture.runAsync(() -> upload.send(ports.store(), keys, partition.uid()), ports.executor()));
-        CompletableFuture<TierProposal> scanned =
-                submit(() -> scan(keys, partition, partition.tier(), log, bounded, send));
-        return track(
-                scanned.handle((proposal, failure) -> puts.toArray(CompletableFuture<?>[]::new))
-                        .thenCompose(CompletableFuture::allOf)
-                        .thenCompose(sent -> scanned),
-                bytes);
+        Supplier<Upload> begin = () -> {
+            SegmentReader reader = reader(keys, partition);
+            var upload = new Upload(keys, partition, partition.tier(), reader, log, range);
+            TierSegment last = partition.tier().last();
+            if (reader.hasSearched()
+                    && last != null
+                    && last.baseOffset() >= log.layout().storedStart()) {
+                // This failure starts a repair, which is better than a hole.
+                reader.verifyTrailer(last);
+            }
+            return upload;
+        };
+        return track(submit(() -> begin.get().send(bytes)).thenCompose(sent -> sent), bytes);
     }
 
     /** Drops the expired segments from the root, and if asked to, replaces a partly deleted one. */
     CompletableFuture<TierProposal> expire(TierKeys keys, Partition partition, TierExpiry expiry, boolean erase) {
-        SegmentReader parts = new SegmentReader(ports.store(), keys, partition.uid());
+        SegmentReader parts = reader(keys, partition);
         Consumer<SegmentUpload> send = upload -> upload.send(ports.store(), keys, partition.uid());
         CompletableFuture<TierProposal> result = submit(() -> {
             TierRoot next = erase ? expiry.erase(parts, ports.random().getAsLong(), send) : expiry.expire(parts);
@@ -135,7 +144,7 @@ final class TierJobs {
 
     /** Checks that the segments between two offsets are in the bucket. */
     CompletableFuture<SegmentCheck> check(TierKeys keys, Partition partition, long from, long to) {
-        SegmentReader reader = new SegmentReader(ports.store(), keys, partition.uid());
+        SegmentReader reader = reader(keys, partition);
         return track(submit(() -> SegmentCheck.of(partition.tier(), reader, from, to, MAX_CHECKED_SEGMENTS)), 0);
     }
 
@@ -145,8 +154,10 @@ final class TierJobs {
 
     /** Uploads the local log again, from the first lost segment to the tier end. Is canceled if none is lost. */
     CompletableFuture<TierProposal> repair(TierKeys keys, Partition partition, LogicalLog log, TierRepair repair) {
-        CompletableFuture<TierProposal> result = submit(() -> {
-            TierRoot intact = repair.intactPart(new SegmentReader(ports.store(), keys, partition.uid()));
+        CompletableFuture<CompletableFuture<TierProposal>> begun = submit(() -> {
+            SegmentReader reader = reader(keys, partition);
+            TierRoot intact =
+                    repair.intactPart(reader, BatchSource.of(log.store(), log.id()), log.transactions()::isAborted);
             if (intact == null) {
                 throw new CancellationException();
             }
@@ -158,37 +169,72 @@ final class TierJobs {
                     keys.partition(partition.uid()),
                     range.from(),
                     range.end() - 1);
-            return scan(
-                    keys, partition, intact, log, range, upload -> upload.send(ports.store(), keys, partition.uid()));
+            return new Upload(keys, partition, intact, reader, log, range).sendAll();
         });
+        CompletableFuture<TierProposal> result = begun.thenCompose(sent -> sent);
         repairs.add(result);
         return result;
     }
 
-    private TierProposal scan(
-            TierKeys keys,
-            Partition partition,
-            TierRoot root,
-            LogicalLog log,
-            Range range,
-            Consumer<SegmentUpload> send) {
-        SegmentWriter writer = new SegmentWriter(
-                root,
-                new SegmentReader(ports.store(), keys, partition.uid()),
-                range.logStart(),
-                settings.sizes(),
-                brokenRules.contains(TierRule.UNIQUE_KEYS) ? () -> 0 : ports.random());
-        BatchSource source = BatchSource.of(log.store(), log.id());
-        long next = range.from();
-        for (long bytes = 0;
-                bytes < range.bytes() && next < range.end();
-                bytes += settings.sizes().segmentBytes()) {
-            SegmentUpload upload = writer.add(source, log.transactions()::isAborted, next, range.end());
-            send.accept(upload);
-            next = upload.segment().nextOffset();
+    private SegmentReader reader(TierKeys keys, Partition partition) {
+        return new SegmentReader(ports.store(), keys, partition.uid()).searching();
+    }
+
+    /** The segments of a root's next version. Blocks, so it runs on the executor, on one thread at a time. */
+    private final class Upload {
+        private final TierKeys keys;
+        private final Partition partition;
+        private final LogicalLog log;
+        private final Range range;
+        private final SegmentWriter writer;
+        private long next;
+
+        Upload(TierKeys keys, Partition partition, TierRoot root, SegmentReader reader, LogicalLog log, Range range) {
+            this.keys = keys;
+            this.partition = partition;
+            this.log = log;
+            this.range = range;
+            this.next = range.from();
+            LongSupplier nonces = lineage.after(range.logStart() < root.endOffset() ? root.last() : null);
+            this.writer = new SegmentWriter(
+                    root,
+                    reader,
+                    range.logStart(),
+                    settings.sizes(),
+                    brokenRules.contains(TierRule.UNIQUE_KEYS) ? () -> 0 : nonces);
         }
-        long chain = log.store().chainAt(log.id(), next).orElseThrow(() -> new SourceChangedException(range.from()));
-        return new TierProposal(partition.uid(), partition.leaderEpoch(), writer.root(chain), range.logStart());
+
+        /** Sends a few segments at a time, so that the other jobs get their turns. */
+        CompletableFuture<TierProposal> sendAll() {
+            return send((long) PARALLEL_REPAIR_SEGMENTS * settings.sizes().segmentBytes())
+                    .thenComposeAsync(
+                            sent -> next < range.end() ? sendAll() : CompletableFuture.completedFuture(sent),
+                            ports.executor());
+        }
+
+        /** Sends the next segments in parallel. The result is complete only when every request has ended. */
+        CompletableFuture<TierProposal> send(long maxBytes) {
+            List<CompletableFuture<Void>> puts = new ArrayList<>();
+            CompletableFuture<TierProposal> scanned =
+                    CompletableFuture.supplyAsync(() -> scan(maxBytes, puts), Runnable::run);
+            return CompletableFuture.allOf(puts.toArray(CompletableFuture<?>[]::new))
+                    .thenCompose(sent -> scanned);
+        }
+
+        private TierProposal scan(long maxBytes, List<CompletableFuture<Void>> puts) {
+            BatchSource source = BatchSource.of(log.store(), log.id());
+            for (long bytes = 0;
+                    bytes < maxBytes && next < range.end();
+                    bytes += settings.sizes().segmentBytes()) {
+                SegmentUpload upload = writer.add(source, log.transactions()::isAborted, next, range.end());
+                puts.add(CompletableFuture.runAsync(
+                        () -> upload.send(ports.store(), keys, partition.uid()), ports.executor()));
+                next = upload.segment().nextOffset();
+            }
+            long chain =
+                    log.store().chainAt(log.id(), next).orElseThrow(() -> new SourceChangedException(range.from()));
+            return new TierProposal(partition.uid(), partition.leaderEpoch(), writer.root(chain), range.logStart());
+        }
     }
 
     private <T> CompletableFuture<T> submit(Supplier<T> task) {

@@ -20,6 +20,7 @@ import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.SegmentLineage;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentSizes;
 import io.thalweg.broker.tier.SegmentWriter;
@@ -165,13 +166,33 @@ final class RemoteReadsTest {
         }
 
         assertThat(((Refusal.TierUnavailable) refusal(settle(() -> read(0)))).message())
-                .contains("orders-0", problem);
+                .contains("orders-0", problem)
+                .doesNotContain("trim");
         assertThat(reads.damagedReads() == 0).isEqualTo(problem.equals("is down"));
 
         bucket.objects().put(key, intact);
         bucket.setDown(false);
         advance(LoadCache.RETRY_MILLIS);
         assertThat(await(() -> read(0)).baseOffset()).isZero();
+    }
+
+    @Test
+    void shouldReadBeforeLostSegmentsAndFindOneThatIsPutBack() {
+        List<String> keys = List.copyOf(bucket.objects().keySet());
+        byte[] content = bucket.get(keys.get(19));
+        keys.subList(18, 25).forEach(bucket::delete);
+
+        for (int offset : IntStream.range(0, 18 * 16).toArray()) {
+            assertThat(await(() -> read(offset)).baseOffset()).isEqualTo(offset);
+        }
+        assertThat(await(() -> reads.offsetForTime(log, 1_280, 0))).hasValue(280);
+        assertThat(((Refusal.TierUnavailable) refusal(settle(() -> read(19 * 16)))).message())
+                .contains(keys.get(23), "is missing");
+        assertThat(bucket.requests(MemoryTierStore.Request.LIST)).isEqualTo(1);
+
+        bucket.put(keys.get(19), content);
+        advance(LoadCache.SEARCH_MILLIS);
+        assertThat(await(() -> read(19 * 16)).baseOffset()).isEqualTo(19 * 16);
     }
 
     @Test
@@ -277,7 +298,11 @@ final class RemoteReadsTest {
         store.write(changes);
         var sizes = new SegmentSizes(BLOCK_BYTES, 4 * BLOCK_BYTES, 4);
         var writer = new SegmentWriter(
-                TierRoot.NONE, new SegmentReader(bucket, KEYS, UID), 0, sizes, new Random(1)::nextLong);
+                TierRoot.NONE,
+                new SegmentReader(bucket, KEYS, UID),
+                0,
+                sizes,
+                new SegmentLineage(new Random(1)::nextLong).after(null));
         for (long from = 0; from < END; from += 16) {
             writer.add(BatchSource.of(store, id), batch -> batch.baseOffset() == ABORTED, from, END)
                     .send(bucket, KEYS, UID);

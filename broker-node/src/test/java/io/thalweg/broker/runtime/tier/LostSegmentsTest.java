@@ -3,17 +3,30 @@ package io.thalweg.broker.runtime.tier;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.MemoryTierStore.Request;
+import io.thalweg.broker.tier.SegmentLineage;
+import io.thalweg.broker.tier.SegmentReader;
+import io.thalweg.broker.tier.SegmentSizes;
+import io.thalweg.broker.tier.SegmentWriter;
 import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierLog;
 import io.thalweg.broker.tier.TierReplay;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
+import java.util.Random;
+import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The bucket has ten segments of ten records, in pages of four, and the disk still has all of them. */
@@ -69,20 +82,104 @@ final class LostSegmentsTest {
     }
 
     @Test
-    void shouldKeepTheLocalRecordsOfAnEmptiedBucketAndRecoverWithTheSuggestedTrim() {
+    void shouldUploadTheLocalRecordsAgainIntoAnEmptiedBucket() {
         releaseTo(50);
         lose("0123456789");
         broker.pressure = true;
-        broker.run(200);
-        assertThat(log.storedStart).isEqualTo(50);
-        assertThat(broker.pass.figures().lastError())
-                .contains("is missing", "from offset 50")
-                .doesNotContain("offset 100");
+        broker.run(20);
+        assertThat(restorable()).isEqualTo(offsets(50, 100));
 
         log.trim(50);
         broker.run(200);
 
         assertOnlyInBucket(50, 100);
+    }
+
+    /** Another leader has released the records, so this one does not know the segment before its local log. */
+    @ParameterizedTest
+    @CsvSource({"50,89", "50,56789", "50,3456789", "50,4567", "50,0123456789", "100,89", "100,236789", "100,0123456789"
+    })
+    void shouldUploadAndRepairAfterAnyLossAndDeleteNothingThatIsPutBack(int localStart, String segments) {
+        Map<String, byte[]> all = Map.copyOf(broker.bucket.objects());
+        log.release(localStart);
+        lose(segments);
+        log.append(60);
+        broker.pressure = true;
+
+        broker.run(40);
+        sweep();
+
+        assertThat(readable())
+                .isEqualTo(offsets(0, 160).stream()
+                        .filter(offset -> offset >= localStart || !segments.contains("" + offset / 10))
+                        .toList());
+        broker.bucket.objects().putAll(all);
+        sweep();
+        assertThat(readable()).isEqualTo(offsets(0, 160));
+        assertThat(log.root().bytes()).isEqualTo(160L * TieredBroker.BATCH_BYTES);
+        assertOnlyInBucket(0, 160);
+    }
+
+    @Test
+    void shouldExpireSegmentsBeforeInAndAfterAHole() {
+        releaseTo(100);
+        lose("56789");
+        log.append(20);
+        broker.run(10);
+
+        assertThat(startAfterKeeping(90)).isEqualTo(30);
+        assertThat(startAfterKeeping(50)).as("the segment before the hole").isEqualTo(40);
+        assertThat(startAfterKeeping(10)).isEqualTo(110);
+        assertThat(broker.pass.figures()).isEqualTo(UploadFigures.NONE);
+    }
+
+    private long startAfterKeeping(int records) {
+        broker.alter(Map.of("retention.bytes", "" + records * TieredBroker.BATCH_BYTES));
+        broker.run(200);
+        return log.root().startOffset();
+    }
+
+    /** Both sides of a fork have the same offsets and versions. One continues the run, and the other begins its own. */
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldNeverFindTheSegmentsOfAnotherHistory(boolean asClone) {
+        TierRoot snapshot = log.root();
+        log.append(40);
+        broker.run(10);
+        TierRoot ofClone =
+                uploadElsewhere(snapshot, 140, new SegmentLineage(new Random(2)::nextLong).after(snapshot.last()));
+        Partition partition = asClone ? log.partition().tiered(ofClone, 0) : log.partition();
+
+        loseFrom(partition.tier(), 100);
+
+        assertThat(readable(partition.tier())).isEqualTo(offsets(0, 100));
+        assertThat(restorable(partition)).isEqualTo(offsets(0, 100));
+    }
+
+    @Test
+    void shouldRestoreSegmentsWithRandomNoncesUpToASecondHistory() {
+        log.append(60);
+        TierRoot shared = uploadElsewhere(log.root(), 120, new Random(2)::nextLong);
+        Partition partition = log.partition().tiered(uploadElsewhere(shared, 160, new Random(3)::nextLong), 0);
+        loseFrom(partition.tier(), 130);
+        assertThat(restorable(partition)).isEqualTo(offsets(0, 130));
+
+        uploadElsewhere(shared, 140, new Random(4)::nextLong);
+        assertThat(restorable(partition)).isEqualTo(offsets(0, 120));
+    }
+
+    @Test
+    void shouldSearchALongHistoryWithFewRequests() {
+        log.append(12_000);
+        broker.run(500);
+        loseFrom(log.root(), 11_000);
+        int requests = broker.bucket.requests();
+
+        assertThat(new TierLog(log.root(), reader().searching()).segmentAt(55).baseOffset())
+                .isEqualTo(50);
+
+        assertThat(log.root().endOffset()).isEqualTo(12_100);
+        assertThat(broker.bucket.requests() - requests).isLessThanOrEqualTo(13);
     }
 
     @Test
@@ -130,7 +227,7 @@ final class LostSegmentsTest {
     }
 
     @Test
-    void shouldRestoreEveryIntactSegmentWhicheverAreLost() {
+    void shouldReadAndRestoreEveryIntactSegmentWhicheverAreLost() {
         Map<String, byte[]> all = Map.copyOf(broker.bucket.objects());
         for (int bits = 0; bits < 1 << keys.size(); bits += 3) {
             broker.bucket.objects().putAll(all);
@@ -143,6 +240,7 @@ final class LostSegmentsTest {
                 }
             }
 
+            assertThat(readable()).isEqualTo(intact);
             assertThat(restorable()).isEqualTo(intact);
         }
     }
@@ -165,9 +263,67 @@ final class LostSegmentsTest {
         assertThat(broker.pass.figures()).isEqualTo(UploadFigures.NONE);
     }
 
+    private TierKeys tierKeys() {
+        return new TierKeys(
+                requireNonNull(broker.metadata.image().tiering()).id().toString());
+    }
+
+    private SegmentReader reader() {
+        return new SegmentReader(broker.bucket, tierKeys(), log.partition().uid());
+    }
+
+    private String keyOf(TierSegment segment) {
+        return tierKeys().segment(log.partition().uid(), segment);
+    }
+
+    private void loseFrom(TierRoot root, long offset) {
+        new TierLog(root, reader()).segmentsFrom(offset).forEach(segment -> broker.bucket.delete(keyOf(segment)));
+    }
+
+    /** Uploads as another process does, and commits nothing. */
+    private TierRoot uploadElsewhere(TierRoot root, long end, LongSupplier nonces) {
+        var sizes = new SegmentSizes(TieredBroker.BATCH_BYTES, 10 * TieredBroker.BATCH_BYTES, 4);
+        var writer = new SegmentWriter(root, reader(), 0, sizes, nonces);
+        for (long from = root.endOffset(); from < end; from += 10) {
+            writer.add(BatchSource.of(log.log().store(), log.log().id()), batch -> false, from, end)
+                    .send(broker.bucket, tierKeys(), log.partition().uid());
+        }
+        return writer.root(0);
+    }
+
+    /** Applies the deletion rule to every object, whereas a real sweep may end at a lost directory. */
+    private void sweep() {
+        var exact = new TierLog(log.root(), reader());
+        broker.bucket.objects().keySet().removeIf(key -> {
+            try {
+                return !key.equals(keyOf(
+                        exact.segmentAt(requireNonNull(tierKeys().parse(key)).baseOffset())));
+            } catch (TierFailure undecided) {
+                return false;
+            }
+        });
+    }
+
+    private List<Long> readable() {
+        return readable(log.root());
+    }
+
+    /** The offsets for which a consumer finds an object. */
+    private List<Long> readable(TierRoot root) {
+        return new TierLog(root, reader().searching())
+                .segmentsFrom(0).stream()
+                        .filter(segment -> broker.bucket.objects().containsKey(keyOf(segment)))
+                        .flatMap(segment -> LongStream.range(segment.baseOffset(), segment.nextOffset())
+                                .boxed())
+                        .toList();
+    }
+
     private List<Long> restorable() {
-        String tierId = requireNonNull(broker.metadata.image().tiering()).id().toString();
-        var replay = new TierReplay(broker.bucket, tierId, log.partition());
+        return restorable(log.partition());
+    }
+
+    private List<Long> restorable(Partition partition) {
+        var replay = new TierReplay(broker.bucket, tierKeys().tierId(), partition);
         List<Long> found = new ArrayList<>();
         for (long offset = replay.startOffset(); offset < replay.endOffset(); ) {
             try {
