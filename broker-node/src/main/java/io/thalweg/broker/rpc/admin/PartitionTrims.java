@@ -12,6 +12,7 @@ import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
@@ -56,15 +57,32 @@ final class PartitionTrims {
         try {
             Topic topic = TopicChanges.named(image, request.getTopic(), request.getTopicId());
             requireTrimmable(image, topic);
-            PartitionId partition = PartitionLookup.partition(image, topic, request.getPartition())
-                    .id();
-            long committed = leaderPositions(partition, request.getOffset()).highWatermark();
+            Partition stored = PartitionLookup.partition(image, topic, request.getPartition());
+            PartitionId partition = stored.id();
+            PartitionPositions positions = leaderPositions(partition, request.getOffset());
+            long committed = positions.highWatermark();
             long end = request.getOffset() == HIGH_WATERMARK ? committed : request.getOffset();
+            requireNoHiddenSegments(stored, positions.logStart(), end);
             return end <= committed && isBlocked(partition, end)
                     ? trimAfterMarkers(partition, end, request)
                     : trim(partition, end, request);
         } catch (RejectedException e) {
             return CompletableFuture.failedFuture(e);
+        }
+    }
+
+    /**
+     * A trim commits at least the log start that clients see. After a rollback of the voters, that would delete all
+     * segments. The error is retriable, because retention passes through the same state.
+     */
+    private void requireNoHiddenSegments(Partition partition, long logStart, long offset) throws RejectedException {
+        long tierEnd = partition.tier().endOffset();
+        if (partition.trimmedTo() < tierEnd && tierEnd < logStart && offset <= logStart) {
+            throw refused(
+                    new Refusal.TierUnavailable(
+                            "The tier ends at offset " + tierEnd + ", below the local log, so any trim deletes all its"
+                                    + " records. To do that, trim beyond offset " + logStart + "."),
+                    partition.id());
         }
     }
 

@@ -210,7 +210,8 @@ final class TierLeader {
                 TierFailure.Kind.UNAVAILABLE,
                 "The tier ends at offset " + tierEnd + ", and the disk starts at " + storedStart
                         + ", which the retention does not explain. Were the voters rolled back? Save the tier's records"
-                        + " with `thalweg backup restore --prefix`. Then trim the partition to offset " + storedStart
+                        + " with `thalweg backup restore --prefix`. Then trim the partition beyond offset "
+                        + storedStart
                         + ", which deletes them and resumes the uploads.");
     }
 

@@ -7,14 +7,23 @@ import io.thalweg.broker.rpc.LeaderHints;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TierChange;
+import io.thalweg.metadata.command.TierProposal;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSegment;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.TrimPartitionRequest;
 import io.thalweg.proto.v1.TrimPartitionResponse;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 
@@ -56,6 +65,29 @@ final class PartitionTrimsTest {
         assertThat(trim(to(-1)).join().getLogStart()).isEqualTo(10);
 
         assertThat(partitions.trims).containsExactly(4L, 10L);
+    }
+
+    @Test
+    void shouldNotLetARoutineTrimDeleteSegmentsThatARollbackHasHidden() {
+        metadata = withTopic(FeatureLevel.TIERING);
+        metadata.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), new UUID(5, 5)).command());
+        Partition led = metadata.image().partitions().iterator().next();
+        var segment = new TierSegment(
+                1,
+                1,
+                0,
+                4,
+                new TierSegment.Layout(1, 1, 0, 1, 0, TierSegment.Link.NONE),
+                new TierSegment.Times(0, 0, 0),
+                new TierSegment.Totals(1, 0, 4, 0));
+        var upload = new TierProposal(led.uid(), led.leaderEpoch(), TierRoot.NONE.next(segment, segment, 4, 0), 0);
+        Broker leader = Objects.requireNonNull(metadata.image().broker(Objects.requireNonNull(led.leader())));
+        metadata.elsewhere(new TierChange.Advance(leader.identity(), List.of(upload)).command());
+        partitions.logStart = 7;
+
+        assertRefused(to(1), ErrorReason.ERROR_REASON_OFFSET_NOT_YET_AVAILABLE);
+        assertRefused(to(7), ErrorReason.ERROR_REASON_OFFSET_NOT_YET_AVAILABLE);
+        assertThat(trim(to(8)).join().getLogStart()).isEqualTo(8);
     }
 
     @Test

@@ -33,6 +33,8 @@ final class StandingPartitions extends FakePartitionAccess implements DiskSpace 
     @Nullable
     OpenTransaction blocking;
 
+    long logStart;
+
     @Override
     public Outcome<PartitionPositions> positions(PartitionId partition) {
         if (!hosted) {
@@ -40,7 +42,7 @@ final class StandingPartitions extends FakePartitionAccess implements DiskSpace 
         }
         committed = Math.min(10, committed + committedPerLook);
         return new Outcome.Found<>(new PartitionPositions(
-                partition, true, 1, 0, committed, 10, 10, committed > 0, leased, committed, 0, blocking));
+                partition, true, 1, logStart, committed, 10, 10, committed > 0, leased, committed, 0, blocking));
     }
 
     @Override

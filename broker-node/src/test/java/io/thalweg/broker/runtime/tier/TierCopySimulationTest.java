@@ -106,10 +106,10 @@ final class TierCopySimulationTest {
         claim();
         rest(original);
         assertThat(original.readTier()).isEqualTo(tierEnd);
-        assertThat(original.error()).contains("rolled back", "to offset " + storedStart);
+        assertThat(original.error()).contains("rolled back", "beyond offset " + storedStart);
 
-        original.log.trim(storedStart);
-        original.log.append(10);
+        original.log.append(11);
+        original.log.trim(storedStart + 1);
         rest(original);
         assertThat(original.readTier()).isGreaterThanOrEqualTo(10);
         assertThat(original.error()).isEmpty();
