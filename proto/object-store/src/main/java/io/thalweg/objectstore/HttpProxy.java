@@ -35,8 +35,18 @@ final class HttpProxy extends Authenticator {
         this.login = login == null || login.contains(":") ? login : login + ":";
     }
 
-    /** Null if the variables name no proxy for the endpoint, or the JVM has its own. Resolves no name. */
+    /**
+     * Null if the variables name no proxy for the endpoint, or the JVM has its own. They are often set for other
+     * programs, so they need an opt-in. Resolves no name.
+     */
     static @Nullable HttpProxy find(URI endpoint, Environment environment) {
+        String enabled = environment.variable("AWS_S3_USE_PROXY");
+        if (enabled == null || enabled.equalsIgnoreCase("false")) {
+            return null;
+        }
+        if (!enabled.equalsIgnoreCase("true")) {
+            throw new IllegalArgumentException("AWS_S3_USE_PROXY must be true or false");
+        }
         String variable = endpoint.getScheme().toUpperCase(Locale.ROOT) + "_PROXY";
         String url = environment
                 .first(variable.toLowerCase(Locale.ROOT), variable)

@@ -2,9 +2,9 @@ package io.thalweg.objectstore;
 
 import java.net.URI;
 import java.util.List;
-import java.util.Objects;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
+import software.amazon.awssdk.utils.Logger;
 
 /**
  * The settings of one process for its S3 requests. None of them changes which object a key names.
@@ -24,14 +24,20 @@ record S3Options(
     private static final Pattern NEEDS_VIRTUAL_HOST =
             Pattern.compile("(?i)(s3-fips[.-].*\\.amazonaws|.*\\.aliyuncs)\\.com(:\\d+)?");
 
+    private static final Pattern AWS = Pattern.compile("(?i)s3(\\.dualstack)?([.-][\\w-]+)?\\.amazonaws\\.com(\\.cn)?");
+
     /** Throws {@link IllegalArgumentException} for an invalid value. */
     static S3Options find(URI endpoint, Environment environment, @Nullable String credentialsFile) {
-        String style = Objects.requireNonNullElse(
-                AwsProfile.setting(environment, credentialsFile, "AWS_S3_ADDRESSING_STYLE", "s3.addressing_style"),
-                "auto");
-        if (!List.of("auto", "path", "virtual").contains(style)) {
-            throw new IllegalArgumentException(
-                    "AWS_S3_ADDRESSING_STYLE or the profile's addressing_style must be auto, path or virtual");
+        String style = environment.variable("AWS_S3_ADDRESSING_STYLE");
+        if (style == null) {
+            // A profile is shared with other tools, and another server may have no host names for its buckets.
+            boolean virtual = AWS.matcher(endpoint.getRawAuthority()).matches()
+                    && "virtual"
+                            .equals(AwsProfile.setting(
+                                    environment, credentialsFile, "AWS_S3_ADDRESSING_STYLE", "s3.addressing_style"));
+            style = virtual ? "virtual" : "auto";
+        } else if (!List.of("auto", "path", "virtual").contains(style)) {
+            throw new IllegalArgumentException("AWS_S3_ADDRESSING_STYLE must be auto, path or virtual");
         }
         String kmsKeyId = environment.variable("AWS_S3_SSE_KMS_KEY_ID");
         String encryption = environment.variable("AWS_S3_SSE");
@@ -54,9 +60,19 @@ record S3Options(
                 storageClass,
                 new S3Connections(
                         HttpProxy.find(endpoint, environment),
-                        AbortableTlsSockets.trusting(
+                        sockets(
                                 endpoint.getScheme().equals("https")
                                         ? AwsProfile.setting(environment, credentialsFile, "AWS_CA_BUNDLE", "ca_bundle")
                                         : null)));
+    }
+
+    /** The bundle may be meant for other tools. It only adds CAs, so ignoring it is safe. */
+    private static AbortableTlsSockets sockets(@Nullable String bundle) {
+        try {
+            return AbortableTlsSockets.trusting(bundle);
+        } catch (IllegalArgumentException | ObjectStoreException e) {
+            Logger.loggerFor(S3Options.class).warn(() -> "Ignoring the CA bundle for S3: " + e.getMessage());
+            return AbortableTlsSockets.trusting(null);
+        }
     }
 }

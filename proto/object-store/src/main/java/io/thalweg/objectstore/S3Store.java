@@ -292,10 +292,10 @@ final class S3Store implements ObjectStore {
                     .map(DeletedObject::key)
                     .collect(Collectors.toSet());
         } catch (SdkException e) {
-            if (e instanceof S3Exception response && !S3Clients.isTransient(response)) {
-                return null;
-            }
-            throw failure("delete", keys.get(0), e);
+            return e instanceof S3Exception response && !S3Clients.isTransient(response) ? null : Set.of();
+        } catch (ObjectStoreException e) {
+            // A slow server may time out on a batch, and still delete single keys.
+            return Set.of();
         }
     }
 
@@ -336,7 +336,7 @@ final class S3Store implements ObjectStore {
                         Kind.UNREACHABLE,
                         "no response from " + route() + ": " + cause,
                         "check the endpoint, that the server is running, and that Java trusts its certificate"
-                                + " or AWS_CA_BUNDLE has its CA");
+                                + " or AWS_CA_BUNDLE has its CA; HTTPS_PROXY needs AWS_S3_USE_PROXY=true");
             }
             if (cause instanceof XMLStreamException) {
                 return notS3();

@@ -38,12 +38,19 @@ final class S3OptionsTest {
                 directory.resolve("config"),
                 "[default]\ns3 =\n  addressing_style = virtual\n[profile private]\nca_bundle = absent.pem\n");
 
-        assertThat(options("localhost", Map.of("AWS_CONFIG_FILE", config.toString()))
-                        .virtualHosted())
+        Map<String, String> variables = Map.of("AWS_CONFIG_FILE", config.toString());
+        assertThat(options("s3.eu-west-1.amazonaws.com", variables).virtualHosted())
                 .isTrue();
-        assertThatThrownBy(() ->
-                        options("localhost", Map.of("AWS_CONFIG_FILE", config.toString(), "AWS_PROFILE", "private")))
-                .hasMessage("cannot read absent.pem: no such file");
+        assertThat(options("minio:9000", variables)).isEqualTo(S3Options.DEFAULT);
+        assertThat(options("s3-1.eu-west-1.elb.amazonaws.com", variables)).isEqualTo(S3Options.DEFAULT);
+        assertThat(options("localhost", Map.of("AWS_CONFIG_FILE", config.toString(), "AWS_PROFILE", "private")))
+                .isEqualTo(S3Options.DEFAULT);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"HTTPS_PROXY,http://127.0.0.1:3128", "HTTPS_PROXY,socks5://127.0.0.1", "AWS_CA_BUNDLE,/dev/null"})
+    void shouldIgnoreVariablesThatAreMeantForOtherPrograms(String name, String value) {
+        assertThat(options("minio:9000", Map.of(name, value))).isEqualTo(S3Options.DEFAULT);
     }
 
     @ParameterizedTest
@@ -60,7 +67,9 @@ final class S3OptionsTest {
         "[::1]:9000,'',false"
     })
     void shouldUseTheProxyUnlessTheHostIsExempt(String authority, String exempt, boolean proxied) {
-        S3Options found = options(authority, Map.of("https_proxy", "user:secret@127.0.0.1:3128", "NO_PROXY", exempt));
+        S3Options found = options(
+                authority,
+                Map.of("AWS_S3_USE_PROXY", "true", "https_proxy", "user:secret@127.0.0.1:3128", "NO_PROXY", exempt));
 
         assertThat(String.valueOf(found.connections().proxy())).isEqualTo(proxied ? "127.0.0.1:3128" : "null");
     }
@@ -70,11 +79,10 @@ final class S3OptionsTest {
         "AWS_S3_ADDRESSING_STYLE,host",
         "AWS_S3_SSE,kms",
         "AWS_S3_STORAGE_CLASS,GLACIER",
-        "AWS_CA_BUNDLE,/dev/null",
         "HTTPS_PROXY,socks5://user:secret@127.0.0.1"
     })
     void shouldNameAnInvalidVariable(String name, String value) {
-        assertThatThrownBy(() -> options("s3.localhost", Map.of(name, value)))
+        assertThatThrownBy(() -> options("s3.localhost", Map.of("AWS_S3_USE_PROXY", "true", name, value)))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining(name)
                 .hasMessageNotContaining("secret");

@@ -239,6 +239,7 @@ final class S3StoreTest {
         Map<String, String> variables = Map.of(
                 "AWS_ACCESS_KEY_ID", "key",
                 "AWS_SECRET_ACCESS_KEY", "secret",
+                "AWS_S3_USE_PROXY", "true",
                 "HTTP_PROXY",
                         "http://user:p%40ss@127.0.0.1:" + server.getAddress().getPort(),
                 "AWS_S3_ADDRESSING_STYLE", "virtual",
@@ -321,6 +322,35 @@ final class S3StoreTest {
         store.deleteAll(List.of("c", "d"), () -> {});
 
         assertThat(requests).as("one batch and four keys").hasValue(5);
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    @Slow
+    void shouldDeleteOneByOneIfABatchFailsOrStalls(boolean stalls) {
+        server.createContext("/", exchange -> {
+            boolean batch = exchange.getRequestMethod().equals("POST");
+            requests.addAndGet(batch ? 0 : 1);
+            if (!batch || !stalls) {
+                respond(exchange, batch ? 500 : 204, "");
+                exchange.close();
+            }
+        });
+        server.start();
+        URI endpoint = URI.create("http://127.0.0.1:" + server.getAddress().getPort());
+        var limits = new RequestLimits(Duration.ofSeconds(3), 1, 1);
+        var store = new S3Store(
+                endpoint,
+                "r",
+                () -> AwsBasicCredentials.create("key", "secret"),
+                "bucket",
+                "",
+                limits,
+                S3Options.DEFAULT);
+
+        store.deleteAll(List.of("a", "b"), () -> {});
+
+        assertThat(requests).hasValue(2);
     }
 
     @Test
