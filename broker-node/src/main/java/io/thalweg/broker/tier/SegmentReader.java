@@ -48,6 +48,10 @@ public final class SegmentReader implements TierParts {
         return new SegmentReader(store, keys, uid, brokenRules, new ConcurrentHashMap<>());
     }
 
+    ListedSegments listed() {
+        return new ListedSegments(store, keys, uid);
+    }
+
     public boolean hasSearched() {
         return searched != null && !searched.isEmpty();
     }
@@ -61,7 +65,7 @@ public final class SegmentReader implements TierParts {
         if (found != null) {
             return found;
         }
-        var search = new DirectorySearch(new SegmentReader(store, keys, uid), new ListedSegments(store, keys, uid));
+        var search = new DirectorySearch(new SegmentReader(store, keys, uid), listed());
         found = search.readableDirectory(segment);
         if (found == null) {
             found = search.replace(segment);

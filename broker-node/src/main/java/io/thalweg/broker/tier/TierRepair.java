@@ -26,7 +26,8 @@ public record TierRepair(
      * Returns the root without the segments to replace, or null if none of the local records is missing from the
      * bucket. Blocks.
      *
-     * @throws TierFailure if the bucket is unavailable, or the local log starts inside the first lost segment
+     * @throws TierFailure if the bucket is unavailable, the local log starts inside the first lost segment, or a
+     *     repair would hide earlier objects
      */
     public @Nullable TierRoot intactPart(SegmentReader reader, BatchSource local, Predicate<RecordBatch> aborted) {
         SegmentCheck check =
@@ -41,7 +42,7 @@ public record TierRepair(
         }
         if (last == null) {
             last = released != null ? released : new TierLog(root, reader).segmentAt(localStart - 1);
-            if (Holes.isHole(last)) {
+            if (Holes.isHole(last) && !wouldHideObjects(last, reader)) {
                 last = withoutLocalPart(last, local, aborted);
             } else if (last.nextOffset() != localStart) {
                 throw damage;
@@ -51,6 +52,14 @@ public record TierRepair(
         TierSegment first = requireNonNull(root.first());
         return new TierRoot(
                 root.version(), last.nextOffset(), 0, first, last.nextOffset() == first.nextOffset() ? first : last);
+    }
+
+    /** A shortened hole excludes the lost objects, so putting them back would no longer prove the earlier ones. */
+    private boolean wouldHideObjects(TierSegment hole, SegmentReader reader) {
+        long from = Math.max(hole.baseOffset(), requireNonNull(root.first()).nextOffset());
+        return hole.nextOffset() > localStart
+                && reader.listed().between(from, localStart).stream()
+                        .anyMatch(name -> !DirectorySearch.isProven(name.nonce(), hole));
     }
 
     /** Measures the local part of a hole, because retention by size depends on the running totals. */

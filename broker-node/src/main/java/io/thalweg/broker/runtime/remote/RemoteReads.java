@@ -24,9 +24,11 @@ import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -144,25 +146,27 @@ public final class RemoteReads {
                 .map(EpochEnd.class::cast);
     }
 
-    /** Passes {@link TierHistory#producers} to the listener, on any thread; no rows if the bucket keeps failing. */
+    /** Passes {@link TierHistory#producers} to the listener, on any thread; fewer or no rows after a timeout. */
     public void producers(RemoteLog log, Consumer<ProducerRows> listener) {
-        awaitProducers(log, ports.millis().getAsLong(), listener);
+        awaitProducers(log, ports.millis().getAsLong(), new AtomicReference<>(ProducerRows.NONE), listener);
     }
 
-    private void awaitProducers(RemoteLog log, long sinceMillis, Consumer<ProducerRows> listener) {
+    private void awaitProducers(
+            RemoteLog log, long sinceMillis, AtomicReference<ProducerRows> partial, Consumer<ProducerRows> listener) {
         var key = new ProducersKey(log.uid(), log.root().endOffset());
         if (log.root().isEmpty()) {
             listener.accept(ProducerRows.NONE);
-        } else if (search(log, key, TierHistory::producers) instanceof Outcome.Found<Object> found) {
+        } else if (search(log, key, tier -> TierHistory.producers(tier, partial::set))
+                instanceof Outcome.Found<Object> found) {
             listener.accept((ProducerRows) found.value());
         } else if (ports.millis().getAsLong() - sinceMillis < PRODUCERS_TIMEOUT_MILLIS) {
-            ports.later().execute(() -> awaitProducers(log, sinceMillis, listener));
+            ports.later().execute(() -> awaitProducers(log, sinceMillis, partial, listener));
         } else {
             LOG.warn(
-                    "Partition {} continues without its producers, because reading them from object storage has timed"
+                    "Partition {} may lack some of its producers, because reading them from object storage has timed"
                             + " out. A batch that is retried from before the recovery may be stored twice.",
                     log.name());
-            listener.accept(ProducerRows.NONE);
+            listener.accept(Objects.requireNonNull(partial.get()));
         }
     }
 

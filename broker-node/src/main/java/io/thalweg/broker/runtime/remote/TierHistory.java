@@ -9,11 +9,14 @@ import io.thalweg.broker.tier.TierBlock;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierLog;
 import io.thalweg.metadata.model.TierSegment;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** Derives from the uploaded batches what a replica knows only of its local log. The methods wait for the bucket. */
 final class TierHistory {
@@ -25,31 +28,67 @@ final class TierHistory {
 
     private TierHistory() {}
 
-    /** Finds the end of an epoch by a binary search over the blocks below an offset, at most the tier end. */
+    /**
+     * Finds the end of an epoch by a binary search over the blocks below an offset, at most the tier end. Lost blocks
+     * count toward the epoch before them, so that no valid position appears truncated.
+     */
     static EpochEnd endOfEpoch(TierLog log, long epoch, long below) {
         long found = epoch;
+        long end = below;
         long low = log.root().startOffset();
         long high = below;
         while (low < high) {
             long middle = low + (high - low) / 2;
-            TierSegment segment = log.segmentAt(middle);
-            TierBlock block = log.parts().index(segment).blockAt(middle);
-            for (RecordBatch batch : RecordBatches.of(log.parts().block(segment, block))) {
+            ByteBuffer block = firstIntactBlock(log, middle, high);
+            if (block == null) {
+                high = middle;
+                continue;
+            }
+            for (RecordBatch batch : RecordBatches.of(block)) {
                 if (batch.leaderEpoch() > epoch) {
-                    high = batch.baseOffset();
+                    end = batch.baseOffset();
+                    high = Math.min(middle, end);
                     break;
                 }
                 found = batch.leaderEpoch();
                 low = batch.nextOffset();
             }
         }
-        return new EpochEnd(found, high);
+        return new EpochEnd(found, end);
     }
 
-    /** The state at the tier end of the producers that have batches in the newest segments. */
-    static ProducerRows producers(TierLog log) {
+    private static @Nullable ByteBuffer firstIntactBlock(TierLog log, long from, long to) {
+        for (long offset = from; offset < to; ) {
+            TierSegment segment = log.segmentAt(offset);
+            long next = segment.nextOffset();
+            try {
+                TierBlock block = log.parts().index(segment).blockAt(offset);
+                next = block.nextOffset();
+                return log.parts().block(segment, block);
+            } catch (TierFailure failure) {
+                requireDamage(failure);
+                offset = next;
+            }
+        }
+        return null;
+    }
+
+    /**
+     * The state at the tier end of the producers that have batches in the newest segments.
+     *
+     * @param partial first receives the state from the last segment alone, in case the others take too long
+     */
+    static ProducerRows producers(TierLog log, Consumer<ProducerRows> partial) {
+        ProducerRows ofLast =
+                producersIn(log, List.of(Objects.requireNonNull(log.root().last())));
+        partial.accept(ofLast);
+        Deque<TierSegment> segments = newestSegments(log);
+        return segments.size() == 1 ? ofLast : producersIn(log, segments);
+    }
+
+    private static ProducerRows producersIn(TierLog log, Iterable<TierSegment> segments) {
         var producers = new RebuiltProducers();
-        for (TierSegment segment : newestSegments(log)) {
+        for (TierSegment segment : segments) {
             try {
                 for (TierBlock block : log.parts().index(segment).blocks()) {
                     RecordBatches.of(log.parts().block(segment, block)).forEach(producers::add);

@@ -25,6 +25,7 @@ import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentSizes;
 import io.thalweg.broker.tier.SegmentWriter;
 import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierLog;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
@@ -243,6 +244,28 @@ final class RemoteReadsTest {
         advance(bucketReturns ? RemotePorts.TICK_MILLIS : RemoteReads.PRODUCERS_TIMEOUT_MILLIS);
 
         assertThat(results).hasSize(1);
+    }
+
+    @Test
+    void shouldFindTheEndOfAnEpochAroundLostSegments() {
+        List.copyOf(bucket.objects().keySet()).subList(10, 14).forEach(bucket::delete);
+
+        for (long epoch : IntStream.rangeClosed(4, 44).toArray()) {
+            long end = 10 * (epoch - 4);
+            assertThat(await(() -> reads.endOfEpoch(log, epoch, END)).offset())
+                    .isEqualTo(end >= 160 && end < 224 ? 224 : end);
+            advance(LoadCache.PIN_MILLIS);
+        }
+    }
+
+    @Test
+    void shouldOfferTheProducersOfTheLastSegmentBeforeReadingTheOthers() {
+        List<Integer> requestsSoFar = new ArrayList<>();
+
+        TierHistory.producers(
+                new TierLog(log.root(), new SegmentReader(bucket, KEYS, UID)), rows -> requestsSoFar.add(requests()));
+
+        assertThat(requestsSoFar).as("an index and four blocks").containsExactly(5);
     }
 
     /** Reads half of a block. */

@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.tier;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.MemoryTierStore.Request;
@@ -12,6 +13,7 @@ import io.thalweg.broker.tier.SegmentWriter;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierLog;
+import io.thalweg.broker.tier.TierRepair;
 import io.thalweg.broker.tier.TierReplay;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
@@ -131,6 +133,33 @@ final class LostSegmentsTest {
         assertThat(startAfterKeeping(50)).as("the segment before the hole").isEqualTo(40);
         assertThat(startAfterKeeping(10)).isEqualTo(110);
         assertThat(broker.pass.figures()).isEqualTo(UploadFigures.NONE);
+    }
+
+    @Test
+    void shouldNameTheTrimThatDropsTheSegmentBeforeAHole() {
+        releaseTo(100);
+        lose("56789");
+        log.trim(50);
+        broker.run(200);
+        assertThat(broker.pass.figures().lastError()).contains("trim the partition to offset 90");
+
+        log.trim(90);
+        broker.run(200);
+
+        assertThat(log.root().startOffset()).isEqualTo(90);
+    }
+
+    @Test
+    void shouldNotHideIntactSegmentsWithRandomNoncesByARepair() {
+        log.append(100);
+        TierRoot root = uploadElsewhere(log.root(), 200, new Random(2)::nextLong);
+        loseFrom(root, 170);
+        var repair = new TierRepair(root, 0, 150, null);
+        BatchSource local = BatchSource.of(log.log().store(), log.log().id());
+
+        assertThatThrownBy(() -> repair.intactPart(reader().searching(), local, batch -> false))
+                .isInstanceOf(TierFailure.class)
+                .hasMessageContaining("is missing");
     }
 
     private long startAfterKeeping(int records) {
