@@ -3,14 +3,20 @@ package io.thalweg.serde.avro;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.RegistrySerde;
 import io.thalweg.client.api.schema.SchemaDefinition;
 import io.thalweg.client.api.schema.SchemaReference;
+import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.testing.FakeSchemas;
+import java.lang.reflect.Proxy;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.generic.GenericRecordBuilder;
@@ -134,7 +140,8 @@ final class AvroRegistryTest {
         byte[] prefixed = serde(V1).serialize("staff", ada(V1));
         byte[] header = {0, 0, 0, 0, 1};
 
-        for (byte[] value : List.of(new byte[] {6, 'a', 'd', 'a'}, prefixed)) {
+        for (byte[] value : List.of(
+                new byte[] {6, 'a', 'd', 'a'}, prefixed, AvroSerde.of(V1).serialize("staff", ada(V1)))) {
             assertThat(serde(V2).deserializeWithSchemaHeader("staff", ByteBuffer.wrap(value), header))
                     .isEqualTo(ada(V2));
         }
@@ -153,6 +160,31 @@ final class AvroRegistryTest {
 
         assertThatThrownBy(() -> read(employee(millis + ",{'name':'age','type':'int','default':0}"), value))
                 .hasMessageContaining("Employee.hired");
+    }
+
+    @Test
+    void shouldAskOnlyOnceForACopiedHeaderThatIsUnknownOrForbidden() {
+        byte[] value = serde(V1).serialize("staff", ada(V1));
+        byte[] header = new byte[17];
+        header[0] = 1;
+        for (ErrorReason reason : List.of(ErrorReason.SCHEMA_NOT_FOUND, ErrorReason.FORBIDDEN)) {
+            var lookups = new AtomicInteger();
+            var failing = (SchemaRegistry) Proxy.newProxyInstance(
+                    getClass().getClassLoader(), new Class<?>[] {SchemaRegistry.class}, (proxy, method, args) -> {
+                        if (!method.getName().equals("idOf")) {
+                            return method.invoke(registry, args);
+                        }
+                        lookups.incrementAndGet();
+                        return CompletableFuture.failedFuture(ThalwegException.of(reason, "scripted"));
+                    });
+            var serde = AvroSerde.of(V1).registry(failing);
+
+            for (int i = 0; i < 3; i++) {
+                assertThat(serde.deserializeWithSchemaHeader("staff", ByteBuffer.wrap(value), header))
+                        .isEqualTo(ada(V1));
+            }
+            assertThat(lookups).hasValue(1);
+        }
     }
 
     @Test

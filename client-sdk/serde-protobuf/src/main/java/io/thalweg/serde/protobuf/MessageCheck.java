@@ -43,6 +43,7 @@ final class MessageCheck {
     /** The messages for a writer that counts map entries although the schema skips them, or the reverse. */
     private final Map<List<Integer>, Written> alternatives;
 
+    private final boolean countsEntries;
     private final boolean acceptsAmbiguous;
     private final Consumer<String> warnings;
     private final AtomicBoolean warned = new AtomicBoolean();
@@ -62,7 +63,7 @@ final class MessageCheck {
         ownName = path.stream().map(Descriptor::getName).collect(Collectors.joining("."));
         ownDepth = path.size();
         topLevelCount = file.getMessageTypeCount();
-        boolean countsEntries = file.getSourceCodeInfo().getLocationList().stream()
+        countsEntries = file.getSourceCodeInfo().getLocationList().stream()
                 .anyMatch(location -> location.getLeadingComments().equals(COUNTS_ENTRIES));
         byIndexes = index(file, countsEntries);
         alternatives = index(file, !countsEntries);
@@ -111,8 +112,9 @@ final class MessageCheck {
             throw new IllegalArgumentException("schema " + schemaId + " has no message with the indexes " + indexes);
         }
         if (other != null && !other.name().equals(written.name()) && fits(other, data)) {
-            boolean fitsBoth = fits(written, data);
-            checkAmbiguous(fitsBoth ? written : other, fitsBoth ? other : written);
+            // A tag that does not fit may also be an unknown field.
+            boolean asIndexed = !countsEntries || fits(written, data);
+            checkAmbiguous(asIndexed ? written : other, asIndexed ? other : written);
         } else if (!readable.contains(written.name())) {
             throw new IllegalArgumentException(mismatch(written));
         }

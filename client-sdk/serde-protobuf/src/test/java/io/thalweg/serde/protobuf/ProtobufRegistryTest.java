@@ -79,15 +79,15 @@ final class ProtobufRegistryTest {
     }
 
     @Test
-    void shouldCheckTheIndexesInAHeader() {
+    void shouldIgnoreAHeaderBecauseItMayBeCopied() {
         byte[] own = HexFormat.of().parseHex("0000000001020e");
         byte[] other = HexFormat.of().parseHex("00000000010210");
 
         assertThat(strings.deserializeWithSchemaHeader("t", hex("0a0161"), own)).isEqualTo(StringValue.of("a"));
         assertThat(strings.deserializeWithSchemaHeader("t", hex("0000000001 020e 0a0161"), other))
                 .isEqualTo(StringValue.of("a"));
-        assertThatThrownBy(() -> strings.deserializeWithSchemaHeader("t", hex("0a0161"), other))
-                .hasMessageContaining("BytesValue");
+        assertThat(strings.deserializeWithSchemaHeader("t", hex("0a0161"), other))
+                .isEqualTo(StringValue.of("a"));
     }
 
     @Test
@@ -113,6 +113,20 @@ final class ProtobufRegistryTest {
         assertThat(accepting.deserialize("e", hex("0000000002 040002"))).isEqualTo(credit);
         assertThatThrownBy(() -> accepting.deserialize("e", hex("0000000002 040004")))
                 .hasMessageContaining("E.Debit");
+    }
+
+    @Test
+    void shouldNotTakeAnUnknownFieldForThatOfASibling() throws Exception {
+        String text = """
+                name: 'e.proto' message_type { name: 'E' nested_type { name: 'MEntry' options { map_entry: true } }
+                  nested_type { name: 'Credit' field { name: 'a' number: 1 type: TYPE_INT32 } }
+                  nested_type { name: 'Debit' } }
+                """;
+        var debit = nested(text, "Debit").preload("e").deserialize("e", hex("0000000002 040002 0805"));
+
+        assertThat(debit.getUnknownFields().hasField(1)).isTrue();
+        assertThatThrownBy(() -> nested(text, "Credit").deserialize("e", hex("0000000002 040002 0805")))
+                .hasMessageContaining("belongs to message E.Debit");
     }
 
     @Test

@@ -39,6 +39,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     private static final byte GUID_MAGIC = 1;
     private static final int GUID_BYTES = 1 + 2 * Long.BYTES;
     private static final int MAX_CACHED = 10_000;
+    private static final long MISS_NANOS = 10_000_000_000L;
 
     private final SchemaRegistry registry;
     private final SchemaFormat<T> format;
@@ -49,6 +50,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     private final Map<String, Serializer<T>> writers = new ConcurrentHashMap<>();
     private final Map<Integer, Deserializer<T>> readers = new ConcurrentHashMap<>();
     private final Map<ByteBuffer, Deserializer<T>> headerReaders = new ConcurrentHashMap<>();
+    private final Map<ByteBuffer, Miss> headerMisses = new ConcurrentHashMap<>();
     private final Map<String, Deserializer<T>> plainReaders = new ConcurrentHashMap<>();
 
     // Most serdes use one topic and one id, and then need no lookup. The records are immutable, so races are harmless.
@@ -56,6 +58,8 @@ public final class RegistrySerde<T> implements Serde<T> {
     private @Nullable IdReader<T> newestReader;
 
     private record TopicWriter<T>(String topic, Serializer<T> writer) {}
+
+    private record Miss(long nanos, ThalwegException failure) {}
 
     private record IdReader<T>(int id, Deserializer<T> reader) {}
 
@@ -149,28 +153,65 @@ public final class RegistrySerde<T> implements Serde<T> {
     @Override
     public T deserializeWithSchemaHeader(String topic, ByteBuffer data, byte[] header) {
         boolean hasGuid = header.length >= GUID_BYTES && header[0] == GUID_MAGIC;
-        // JSON needs no schema. Only Avro data can itself start with a zero.
-        if (!(hasGuid || startsWithId(ByteBuffer.wrap(header)))
-                || format.type() == SchemaType.JSON
-                || (format.type() != SchemaType.AVRO && startsWithId(data))) {
+        // An application may have copied the header from another record, so only Avro, which needs it, uses it.
+        if (format.type() != SchemaType.AVRO || !(hasGuid || startsWithId(ByteBuffer.wrap(header)))) {
             return deserialize(topic, data);
         }
-        int idBytes = hasGuid ? GUID_BYTES : HEADER_BYTES;
-        // The rest of the header has Protobuf's message indexes.
-        ByteBuffer joined = ByteBuffer.allocate(header.length + data.remaining())
-                .put(header)
-                .put(data.duplicate())
-                .position(idBytes);
+        ByteBuffer name = ByteBuffer.wrap(Arrays.copyOf(header, hasGuid ? GUID_BYTES : HEADER_BYTES));
+        if (startsWithId(data)) {
+            return either(
+                    () -> headerReaderUnlessMissed(name).deserialize(topic, data.duplicate()),
+                    () -> deserialize(topic, data));
+        }
+        Supplier<T> byHeader = () -> headerReader(name).deserialize(topic, data);
+        return startsWithFingerprint(data)
+                ? either(() -> deserialize(topic, data.duplicate()), byHeader)
+                : byHeader.get();
+    }
+
+    /** Avro's single-object encoding, which the serde writes without a registry. */
+    private static boolean startsWithFingerprint(ByteBuffer data) {
+        return data.remaining() >= 2 + Long.BYTES
+                && data.get(data.position()) == (byte) 0xC3
+                && data.get(data.position() + 1) == 1;
+    }
+
+    /** If neither reading succeeds, a failure of the registry takes precedence, because the record may be valid. */
+    private T either(Supplier<T> first, Supplier<T> second) {
         try {
-            return headerReader(ByteBuffer.wrap(Arrays.copyOf(header, idBytes))).deserialize(topic, joined);
+            return first.get();
         } catch (RuntimeException e) {
-            if (!startsWithId(data)
-                    || (e instanceof ThalwegException failure
-                            && failure.reason() == ErrorReason.REGISTRY_UNAVAILABLE)) {
+            if (isOutage(e)) {
                 throw e;
             }
-            // An application may have copied the headers of the record from which it derived this one.
-            return deserialize(topic, data);
+            try {
+                return second.get();
+            } catch (RuntimeException other) {
+                throw hasReason(other, ErrorReason.REGISTRY_UNAVAILABLE) ? other : e;
+            }
+        }
+    }
+
+    private static boolean isOutage(RuntimeException e) {
+        return hasReason(e, ErrorReason.REGISTRY_UNAVAILABLE) && !hasReason(e.getCause(), ErrorReason.FORBIDDEN);
+    }
+
+    private static boolean hasReason(@Nullable Throwable e, ErrorReason reason) {
+        return e instanceof ThalwegException failure && failure.reason() == reason;
+    }
+
+    private Deserializer<T> headerReaderUnlessMissed(ByteBuffer name) {
+        Miss miss = headerMisses.get(name);
+        if (miss != null && System.nanoTime() - miss.nanos() < MISS_NANOS) {
+            throw miss.failure();
+        }
+        try {
+            return headerReader(name);
+        } catch (ThalwegException e) {
+            if (!isOutage(e)) {
+                cache(headerMisses, name, new Miss(System.nanoTime(), e));
+            }
+            throw e;
         }
     }
 
