@@ -40,7 +40,8 @@ public final class ScheduledBatches {
 
     /**
      * Limits the wish to the batches below the first unfinished job. That job need not be scheduled itself, because it
-     * may have waited for a scheduled job of its key.
+     * may have waited for a scheduled job of its key. The last scheduled batch stays with such jobs, so that the next
+     * pass keeps them too.
      *
      * @param maxBytes the most that may stay beyond the retention; nothing stays unless this reaches a scheduled batch
      */
@@ -54,10 +55,11 @@ public final class ScheduledBatches {
             @Override
             public void accept(BatchOutline batch) {
                 boolean needed = batch.nextOffset() > unfinishedOffset;
+                boolean precedesJobs = batch.nextOffset() == scheduledEnd && unfinishedOffset < wish.logStart();
                 if (bytesLeft > maxBytes) {
                     deletedEnd = batch.nextOffset();
                     losesJobs |= needed && isScheduled(batch);
-                } else if (needed && deletedEnd < scheduledEnd) {
+                } else if ((needed || precedesJobs) && deletedEnd < scheduledEnd) {
                     start = Math.min(start, batch.baseOffset());
                 }
                 bytesLeft -= batch.length();

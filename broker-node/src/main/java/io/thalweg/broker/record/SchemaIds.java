@@ -6,7 +6,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
 import java.util.function.IntPredicate;
-import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +32,13 @@ public final class SchemaIds {
     public record Violation(
             int index, boolean inKey, @Nullable String id) {}
 
-    /** Tests the schemas of keys, or of values. */
-    public record Accepted(IntPredicate ids, Predicate<UUID> guids) {}
+    /**
+     * Tests the schemas of keys, or of values.
+     *
+     * @param guids returns the id of a GUID, or {@link #NONE}
+     * @param avro whether an id is that of an Avro schema; only such data can look like a prefix
+     */
+    public record Accepted(IntPredicate ids, ToIntFunction<UUID> guids, IntPredicate avro) {}
 
     private SchemaIds() {}
 
@@ -106,15 +111,19 @@ public final class SchemaIds {
                 length = header.valueLength();
             }
         }
-        if (length >= GUID_BYTES && bytes.get(position) == 1) {
-            var guid = new UUID(bytes.getLong(position + 1), bytes.getLong(position + 1 + Long.BYTES));
-            return accepted.guids().test(guid) ? null : new Violation(index, inKey, guid.toString());
-        }
-        int id = read(bytes, position, length);
-        if (id == NONE) {
+        UUID guid = length >= GUID_BYTES && bytes.get(position) == 1
+                ? new UUID(bytes.getLong(position + 1), bytes.getLong(position + 1 + Long.BYTES))
+                : null;
+        int id = guid == null ? read(bytes, position, length) : accepted.guids().applyAsInt(guid);
+        if (guid == null && id == NONE) {
             return new Violation(index, inKey, prefixId == NONE ? null : Integer.toString(prefixId));
         }
-        return accepted.ids().test(id) ? null : new Violation(index, inKey, Integer.toString(id));
+        if (!accepted.ids().test(id)) {
+            return new Violation(index, inKey, guid == null ? Integer.toString(id) : guid.toString());
+        }
+        return prefixId == NONE || accepted.avro().test(id)
+                ? null
+                : new Violation(index, inKey, Integer.toString(prefixId));
     }
 
     private static boolean hasGuid(RecordWalk walk) {

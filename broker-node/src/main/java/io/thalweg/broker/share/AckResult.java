@@ -6,7 +6,5 @@ public enum AckResult {
     LOCK_LOST,
     /** A native worker rejected a record of a group without a dead-letter topic. */
     NO_DEAD_LETTER_TOPIC,
-    RENEWAL_DISABLED,
-    /** Retention could remove the record before the delay of its release ends. */
-    DELAY_BEYOND_RETENTION
+    RENEWAL_DISABLED
 }

@@ -105,8 +105,12 @@ final class Failures {
         range.abandoned = false;
         // Kafka's consumers release what they cannot deserialize. A native worker can unlock it instead.
         range.excused &= release.claim() instanceof LockClaim.Member;
-        int delayMillis = release.delayMillis().orElse(backoffMillis(range, now));
-        fail(range, Math.min(delayMillis, ShareSettings.MAX_LOCK_MILLIS), release.message(), now);
+        int delayMillis = release.delayMillis().orElse(backoffMillis(range));
+        fail(
+                range,
+                shortened(range, Math.min(delayMillis, ShareSettings.MAX_LOCK_MILLIS), now),
+                release.message(),
+                now);
     }
 
     /** Ends a lock whose worker has not reported an outcome. */
@@ -114,19 +118,22 @@ final class Failures {
         range.abandoned |= !range.excused;
         fail(
                 range,
-                backOff ? backoffMillis(range, now) : 0,
+                backOff ? shortened(range, backoffMillis(range), now) : 0,
                 "The lock ended before the worker reported an outcome",
                 now);
     }
 
-    /** A back-off that would outlast the record ends after half of the record's remaining time instead. */
-    private int backoffMillis(UnfinishedRange range, ShareTime now) {
-        int millis = doubled(settings.backoffMillis(), range.failures, settings.maxBackoffMillis());
+    private int backoffMillis(UnfinishedRange range) {
+        return doubled(settings.backoffMillis(), range.failures, settings.maxBackoffMillis());
+    }
+
+    /** A delay that would outlast the record ends after half of the record's remaining time instead. */
+    private int shortened(UnfinishedRange range, int millis, ShareTime now) {
         return expiresDuring(range, millis, now) ? (int) (retainedMillis(range, now) / 2) : millis;
     }
 
     /** Whether a delivery that fails now would wait for its retry until retention can remove the record. */
-    boolean expiresDuring(UnfinishedRange range, int delayMillis, ShareTime now) {
+    private boolean expiresDuring(UnfinishedRange range, int delayMillis, ShareTime now) {
         long retainedMillis = retainedMillis(range, now);
         return retainedMillis >= MIN_RETAINED_MILLIS
                 && delayMillis >= retainedMillis

@@ -135,12 +135,6 @@ final class Locks {
                 && settings.deadLetterTopic() == null) {
             return AckResult.NO_DEAD_LETTER_TOPIC;
         }
-        if (ack.outcome() == ShareOutcome.RELEASE
-                && found.stream()
-                        .anyMatch(range ->
-                                failures.expiresDuring(range, ack.delayMillis().orElse(0), now))) {
-            return AckResult.DELAY_BEYOND_RETENTION;
-        }
         for (UnfinishedRange range : found) {
             switch (ack.outcome() != ShareOutcome.RELEASE || limits.keeps(ShareRule.BACK_OFF)
                     ? ack.outcome()

@@ -66,6 +66,16 @@ final class ScheduledBatchesTest {
     }
 
     @Test
+    void shouldKeepTheJobsThatWaitedForAFinishedOne() {
+        partition.retain(expiredFor(1).keepFrom(4, 45_000).wish());
+        partition.retain(expiredFor(2).keepFrom(5, 45_000).wish());
+        assertThat(partition.readAll()).hasSize(4);
+
+        partition.retain(expiredFor(3).keepFrom(7, 45_000).wish());
+        assertThat(partition.readAll()).isEmpty();
+    }
+
+    @Test
     void shouldMeasureRetentionFromTheDueTimeAndObeyATrim() {
         assertThat(expiredFor(60_000).isEmpty()).isFalse();
         assertThat(expiredFor(60_001).isEmpty()).isTrue();

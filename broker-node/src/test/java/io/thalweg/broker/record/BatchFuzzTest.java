@@ -78,8 +78,8 @@ final class BatchFuzzTest implements FuzzRules {
 
     private static void readSchemaIds(RecordBatch batch) {
         try {
-            SchemaIds.firstViolation(batch, new SchemaIds.Accepted(id -> true, guid -> true), null);
-            SchemaIds.firstViolation(batch, null, new SchemaIds.Accepted(id -> true, guid -> true));
+            SchemaIds.firstViolation(batch, new SchemaIds.Accepted(id -> true, guid -> 1, id -> true), null);
+            SchemaIds.firstViolation(batch, null, new SchemaIds.Accepted(id -> true, guid -> 1, id -> true));
         } catch (MalformedBatchException e) {
             assertThat(e.getMessage()).isNotEmpty();
         }

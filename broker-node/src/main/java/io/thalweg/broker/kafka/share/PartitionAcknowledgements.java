@@ -91,7 +91,6 @@ final class PartitionAcknowledgements {
                 case APPLIED -> null;
                 case LOCK_LOST -> "the member does not hold their locks, which may have expired";
                 case NO_DEAD_LETTER_TOPIC -> "the group has no dead-letter topic";
-                case DELAY_BEYOND_RETENTION -> "the record would expire before its next delivery";
                 case RENEWAL_DISABLED -> "the group has " + ShareSettingCatalogue.RENEW_ENABLE + "=false";
             };
             if (cause != null) {

@@ -86,6 +86,10 @@ public final class Appender {
 
     /** As the other, for a request that is checked. */
     public void append(AppendRequest request, Object writer, Consumer<Outcome> answer) {
+        if (usesReservedId(request)) {
+            refuse(Failure.invalid("The producer id is reserved for dead letters; request one from a broker."), answer);
+            return;
+        }
         submit(request, writer, outcome -> {
             Failure failure = outcome.failure();
             if (failure != null) {
@@ -111,6 +115,15 @@ public final class Appender {
             }
         });
         return result;
+    }
+
+    /** A dead letter with the same id would be dropped as a duplicate. */
+    private boolean usesReservedId(AppendRequest request) {
+        if (request.batch().producerId() < Forwarder.FIRST_RESERVED_PRODUCER_ID) {
+            return false;
+        }
+        Topic topic = parts.view().image().topic(request.partition().topic());
+        return topic != null && topic.config().acceptsDeadLetters();
     }
 
     private void submit(AppendRequest request, Object writer, Consumer<Outcome> answer) {

@@ -10,8 +10,8 @@ import java.time.Instant;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 import java.util.function.LongSupplier;
-import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -23,20 +23,25 @@ public final class DueTimeCheck {
     /** How long the response of the coordinators is used for a topic. */
     private static final long REFRESH_MILLIS = 10_000;
 
+    /** Up to this age, the answer that a topic has no queue is also used during its refresh. */
+    private static final long MAX_STALE_MILLIS = 60_000;
+
     /** Allows for the producer's clock, however short the retention is. */
     private static final long MIN_DELAY_MILLIS = 1_000;
 
     private static final int MAX_TOPICS = 10_000;
 
-    private record Answer(long askedMillis, CompletableFuture<Boolean> scheduled) {}
+    private record Answer(long askedMillis, CompletableFuture<Boolean> scheduled, boolean acceptsMeanwhile) {}
 
-    private final Supplier<CompletableFuture<Predicate<TopicId>>> scheduledTopics;
+    private final Supplier<CompletableFuture<BiPredicate<TopicId, Boolean>>> scheduledTopics;
     private final LongSupplier wallMillis;
     private final Map<TopicId, Answer> answers = new ConcurrentHashMap<>();
-    private volatile CompletableFuture<Predicate<TopicId>> latest = CompletableFuture.completedFuture(topic -> false);
+    private volatile CompletableFuture<BiPredicate<TopicId, Boolean>> latest =
+            CompletableFuture.completedFuture((topic, before) -> false);
 
-    /** @param scheduledTopics finds the topics that a scheduled queue reads */
-    public DueTimeCheck(Supplier<CompletableFuture<Predicate<TopicId>>> scheduledTopics, LongSupplier wallMillis) {
+    /** @param scheduledTopics finds the topics that a scheduled queue reads, given the previous answer for each */
+    public DueTimeCheck(
+            Supplier<CompletableFuture<BiPredicate<TopicId, Boolean>>> scheduledTopics, LongSupplier wallMillis) {
         this.scheduledTopics = scheduledTopics;
         this.wallMillis = wallMillis;
     }
@@ -58,18 +63,22 @@ public final class DueTimeCheck {
             if (answers.size() >= MAX_TOPICS) {
                 answers.clear();
             }
-            known = new Answer(nowMillis, isScheduled(topic.id()));
+            boolean before = known != null && known.scheduled().getNow(false);
+            boolean recent = known != null && nowMillis - known.askedMillis() < MAX_STALE_MILLIS;
+            known = new Answer(nowMillis, isScheduled(topic.id(), before), recent && !before);
             answers.put(topic.id(), known);
         }
-        return known.scheduled();
+        return known.acceptsMeanwhile() && !known.scheduled().isDone()
+                ? CompletableFuture.completedFuture(false)
+                : known.scheduled();
     }
 
     /** Topics share the call in progress. A race only causes a second call. */
-    private CompletableFuture<Boolean> isScheduled(TopicId topic) {
+    private CompletableFuture<Boolean> isScheduled(TopicId topic, boolean before) {
         if (latest.isDone()) {
             latest = scheduledTopics.get();
         }
-        return latest.handle((topics, problem) -> problem == null && topics.test(topic));
+        return latest.handle((topics, problem) -> problem == null ? topics.test(topic, before) : before);
     }
 
     static Failure failure(TopicConfig config, RecordBatch batch) {

@@ -9,6 +9,9 @@ import java.util.function.Predicate;
 
 /** Takes batches to the leaders of their partitions, on this broker or another. Thread-safe, never blocks. */
 public interface Forwarder {
+    /** The first producer id of dead letters, far above the ids that the metadata allocates. */
+    long FIRST_RESERVED_PRODUCER_ID = 1L << 62;
+
     /** Returns this broker's image: at once if it meets the condition, and otherwise after trying to catch up. */
     CompletableFuture<ClusterImage> imageWith(Predicate<ClusterImage> condition);
 

@@ -20,6 +20,8 @@ import io.thalweg.proto.v1.Record;
 import io.thalweg.proto.v1.RecordSet;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -121,13 +123,15 @@ final class RoutedProduce {
             List<Record> records = request.getRecords().getRecordsList();
             int[] chosen = partitions.choose(image, topic, records.size(), index -> key(records.get(index)));
             List<AppendRequest> batches = split(request, topic, chosen);
-            return checkSchemaIds(topic, request, batches).thenCompose(valid -> {
-                Map<Integer, CompletableFuture<ProduceResponse>> appends = new TreeMap<>();
-                for (AppendRequest batch : batches) {
-                    appends.put(batch.partition().index(), forward(batch, patienceNanos, abandoned));
-                }
-                return SplitOutcome.of(chosen, appends);
-            });
+            return checkSchemaIds(topic, request, batches)
+                    .thenCompose(valid -> checkDueTimes(topic, request, batches))
+                    .thenCompose(valid -> {
+                        Map<Integer, CompletableFuture<ProduceResponse>> appends = new TreeMap<>();
+                        for (AppendRequest batch : batches) {
+                            appends.put(batch.partition().index(), forward(batch, patienceNanos, abandoned));
+                        }
+                        return SplitOutcome.of(chosen, appends);
+                    });
         } catch (RejectedException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -153,6 +157,30 @@ final class RoutedProduce {
         return ids.refreshAfter(ids.refreshes()).thenCompose(refreshed -> {
             parts.budget().giveBack(all.length());
             return outcome(ids.recheck(topic, all, refreshed));
+        });
+    }
+
+    /** As {@link #checkSchemaIds}, for a job that is due after its retention. */
+    private CompletableFuture<Void> checkDueTimes(Topic topic, ProduceRequest request, List<AppendRequest> batches) {
+        RecordBatch latest = Collections.max(
+                        batches, Comparator.comparingLong(each -> each.batch().maxCreateTimeMillis()))
+                .batch();
+        CompletableFuture<Boolean> tooLate =
+                batches.size() == 1 ? null : parts.dueTimes().check(topic, latest);
+        if (tooLate == null) {
+            return outcome(null);
+        }
+        int bytes = request.getSerializedSize();
+        if (!parts.budget().take(bytes)) {
+            return CompletableFuture.failedFuture(
+                    new RejectedException(parts.budget().exhausted()));
+        }
+        return tooLate.thenCompose(rejected -> {
+            parts.budget().giveBack(bytes);
+            return rejected
+                    ? CompletableFuture.failedFuture(
+                            new RejectedException(DueTimeCheck.failure(topic.config(), latest)))
+                    : outcome(null);
         });
     }
 

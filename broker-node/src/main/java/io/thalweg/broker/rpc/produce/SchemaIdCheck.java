@@ -11,6 +11,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.SchemaImage;
 import io.thalweg.metadata.model.SchemaValidation;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.schema.SchemaType;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.HashMap;
 import java.util.Map;
@@ -105,15 +106,19 @@ public final class SchemaIdCheck {
 
     private SchemaIds.Accepted idsOf(String subject, boolean mayHash) {
         var schemas = view.image().schemas();
-        return new SchemaIds.Accepted(id -> schemas.hasId(subject, id), guid -> {
-            Guids known = guidsBySubject.get(subject);
-            if (mayHash
-                    && (known == null
-                            || known.revision() != schemas.subject(subject).revision())) {
-                known = hash(schemas, subject);
-            }
-            return known != null && schemas.hasId(subject, known.ids().getOrDefault(guid, SchemaIds.NONE));
-        });
+        return new SchemaIds.Accepted(
+                id -> schemas.hasId(subject, id),
+                guid -> {
+                    Guids known = guidsBySubject.get(subject);
+                    if (mayHash
+                            && (known == null
+                                    || known.revision()
+                                            != schemas.subject(subject).revision())) {
+                        known = hash(schemas, subject);
+                    }
+                    return known == null ? SchemaIds.NONE : known.ids().getOrDefault(guid, SchemaIds.NONE);
+                },
+                id -> Objects.requireNonNull(schemas.schema(id)).type() == SchemaType.AVRO);
     }
 
     private Guids hash(SchemaImage schemas, String subject) {

@@ -296,6 +296,39 @@ final class AppenderTest {
     }
 
     @Test
+    void shouldKeepTheProducerIdsOfDeadLettersFromClients() {
+        Appender appender = appender(FeatureLevel.SCHEMAS, Map.of(TopicConfig.DEAD_LETTERS, "true"));
+        RecordBatch batch = new BatchBuilder(BatchIntake.seed(PARTITION))
+                .producer(Forwarder.FIRST_RESERVED_PRODUCER_ID, 0, 0)
+                .add(new byte[1], new byte[1], 5)
+                .build();
+
+        append(appender, batch);
+        appender.appendForwarded(new AppendRequest(PARTITION, batch, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS));
+
+        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_INVALID_REQUEST);
+        assertThat(stored).hasSize(1);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"AVRO, 1", "PROTOBUF, 0", "JSON, 0"})
+    void shouldLetAHeaderOverrideAPrefixOnlyForAvro(SchemaType type, int accepted) {
+        Appender appender = validating("value");
+        register("t-value", 1, type);
+        var header = new RecordHeader("__value_schema_id", ByteBuffer.wrap(new byte[] {0, 0, 0, 0, 1}), false);
+        var record = new PlainRecord(null, ByteBuffer.wrap(new byte[] {0, 0, 0, 0, 9}), List.of(header), 5);
+
+        append(
+                appender,
+                new BatchBuilder(BatchIntake.seed(PARTITION)).add(record).build());
+        refreshes.forEach(refresh -> refresh.complete(view.image()));
+        work();
+
+        assertThat(stored).hasSize(accepted);
+        assertThat(errors).hasSize(1 - accepted);
+    }
+
+    @Test
     void shouldRejectABatchThatIsTooLargeToCheck() {
         append(validating("value"), batch(17 << 20));
         work();
@@ -309,8 +342,12 @@ final class AppenderTest {
 
     /** The ids must be registered in order. */
     private void register(String subject, int id) {
+        register(subject, id, SchemaType.AVRO);
+    }
+
+    private void register(String subject, int id, SchemaType type) {
         UUID hash = new UUID(0, id);
-        var schema = new StoredSchema(SchemaType.AVRO, CompressedText.of(""), List.of(), hash, hash, 0);
+        var schema = new StoredSchema(type, CompressedText.of(""), List.of(), hash, hash, 0);
         var schemas = view.image().schemas();
         long revision = schemas.subject(subject).revision();
         publish(

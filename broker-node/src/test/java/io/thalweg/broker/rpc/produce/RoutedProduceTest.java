@@ -37,6 +37,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BiPredicate;
 import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.stream.IntStream;
@@ -51,6 +52,8 @@ final class RoutedProduceTest {
     private final Map<Integer, ErrorReason> failures = new HashMap<>();
     private final AppendBudget budget = new AppendBudget(1 << 20, 1);
     private final TopicCheck rights = new TopicCheck(new ScriptedAccess().caller("ann"), Operation.WRITE);
+    private CompletableFuture<BiPredicate<TopicId, Boolean>> census = new CompletableFuture<>();
+    private long censusMillis = NOW;
     private RoutedProduce routed = routed(FeatureLevel.QUEUES);
 
     @Test
@@ -128,6 +131,27 @@ final class RoutedProduceTest {
     }
 
     @Test
+    void shouldSendNothingWithADistantJobOnceAQueueIsKnown() {
+        var request = request("c-42", "a");
+        request.getRecordsBuilder().getRecordsBuilder(1).setCreateTimeDeltaMillis(1_000_000_000);
+        census.complete((topic, before) -> false);
+        assertThat(produce(request)).isCompleted();
+
+        census = new CompletableFuture<>();
+        censusMillis += 10_000;
+        assertThat(produce(request)).as("during a refresh").isCompleted();
+        sent.clear();
+        census.complete((topic, before) -> true);
+        assertThat(failure(request).message()).contains("Raise retention.ms");
+
+        census = CompletableFuture.completedFuture((topic, before) -> before);
+        censusMillis += 10_000;
+        assertThat(failure(request).message()).contains("Raise retention.ms");
+        assertThat(sent).isEmpty();
+        assertThat(budget.held()).isZero();
+    }
+
+    @Test
     void shouldForwardOnlyPlainRecordsOnRequestAndAtItsFeatureLevel() {
         ProduceRequest.Builder explicit = request("a").setPartition(3);
         assertThat(routed.serves(new ProduceCall(explicit.build(), ByteBuffer.allocate(0))))
@@ -189,7 +213,7 @@ final class RoutedProduceTest {
                 budget,
                 new RewriteQueues(Runnable::run),
                 new SchemaIdCheck(view, CompletableFuture::new),
-                new DueTimeCheck(CompletableFuture::new, () -> Long.MAX_VALUE));
+                new DueTimeCheck(() -> census, () -> censusMillis));
         return new RoutedProduce(parts, forwarder, () -> NOW);
     }
 

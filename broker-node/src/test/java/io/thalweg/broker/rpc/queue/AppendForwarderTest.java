@@ -136,7 +136,7 @@ final class AppendForwarderTest {
     }
 
     @Test
-    void shouldSendEachDeadLetterToItsKeysPartitionWhateverItsSize() {
+    void shouldSendEachDeadLetterToItsKeysPartitionInOrderWhateverItsSize() throws InterruptedException {
         brokers.topic("dead", 2, DEAD_LETTERS);
         byte[] key = "c-42".getBytes(StandardCharsets.UTF_8);
         List<Letter> records = IntStream.of(800, 801, 5_000)
@@ -145,17 +145,17 @@ final class AppendForwarderTest {
 
         CompletableFuture<Void> written = deadLetters.append("dead", records);
 
-        assertThat(brokers.appends)
-                .map(append -> append.request().batch().recordCount())
-                .containsExactly(1, 1, 1);
-        assertThat(brokers.appends).allSatisfy(append -> {
+        brokers.nextAppend().fail(ErrorReason.ERROR_REASON_NOT_LEADER);
+        for (Letter letter : records) {
+            TwoBrokers.Append append = brokers.nextAppend();
+            assertThat(append.request().batch().producerId()).isEqualTo((1L << 62) + letter.id());
+            assertThat(append.request().batch().recordCount()).isEqualTo(1);
             assertThat(append.request().partition().index()).isEqualTo(Murmur2.partition(key, 2));
             assertThat(append.request().acks()).isEqualTo(Acks.ALL);
-        });
-        brokers.appends.remove().succeed();
-        assertThat(written).isNotDone();
-        brokers.appends.forEach(TwoBrokers.Append::succeed);
-        assertThat(written).isCompleted();
+            assertThat(written).isNotDone();
+            append.succeed();
+        }
+        assertThat(written).succeedsWithin(TwoBrokers.TIMEOUT);
     }
 
     @Test

@@ -21,7 +21,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
-import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -102,18 +101,18 @@ final class WaitingRecordsTest {
         assertThat(rig.log.reads).isZero();
     }
 
-    @Test
-    void shouldNotLetARecordExpireDuringItsRetryDelay() {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldNotLetARecordExpireDuringItsRetryDelay(boolean explicit) {
         LeaderRig rig = new LeaderRig(BACKOFF_MS, "2h");
         rig.produce("a");
         rig.wallMillis += 23 * HOUR;
         Acquired job = rig.receive(1);
         var claim = new LockClaim.Delivery(job.stateEpoch(), job.ownerEpoch(), 1);
-        var release = new Acknowledgement(0, 0, claim, RELEASE, OptionalInt.of((int) HOUR), "");
+        var release = new Acknowledgement(
+                0, 0, claim, RELEASE, explicit ? OptionalInt.of((int) HOUR) : OptionalInt.empty(), "");
 
-        assertThat(rig.await(rig.leaders.acknowledge(KEY, List.of(release))))
-                .containsExactly(AckResult.DELAY_BEYOND_RETENTION);
-        rig.ack(job, RELEASE);
+        assertThat(rig.await(rig.leaders.acknowledge(KEY, List.of(release)))).containsExactly(AckResult.APPLIED);
 
         rig.advance(HOUR / 2 - 1);
         assertThat(offsets(rig.receive(1))).isEmpty();

@@ -36,9 +36,9 @@ public final class ScheduledQueues {
                 .thenApply(groups -> new ScheduledQueues(groups, complete.get()));
     }
 
-    /** Whether such a queue is known to read the topic. */
-    public boolean read(TopicId topic) {
-        return readers.containsKey(topic);
+    /** Whether such a queue reads the topic. One that did so before may belong to a coordinator that is silent. */
+    public boolean read(TopicId topic, boolean before) {
+        return readers.containsKey(topic) || (before && !complete);
     }
 
     /** Returns {@code Long.MAX_VALUE} if no such queue reads the topic, and 0 if a coordinator has not responded. */

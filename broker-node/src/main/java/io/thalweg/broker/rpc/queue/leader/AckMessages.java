@@ -74,9 +74,6 @@ public final class AckMessages {
             case NO_DEAD_LETTER_TOPIC ->
                 QueueFailures.encode(Failure.invalid("Group " + group + " has no dead-letter topic, so a record cannot"
                         + " be rejected; set errors.deadletterqueue.topic.name, or accept or release the record."));
-            case DELAY_BEYOND_RETENTION ->
-                QueueFailures.encode(Failure.invalid("The record would expire before delay_millis has passed; release"
-                        + " it with a shorter delay, or raise the topic's retention.ms."));
             case RENEWAL_DISABLED ->
                 QueueFailures.encode(Failure.invalid(
                         "Group " + group + " does not allow renewals; set share.renew.acknowledge.enable=true."));

@@ -17,7 +17,9 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -34,9 +36,6 @@ public final class ForwardedDeadLetters implements DeadLetterWriter {
     private static final int APPEND_TIMEOUT_MILLIS = 10_000;
     private static final int TIMEOUT_SECONDS = 30;
 
-    /** Far above the ids that the metadata allocates. */
-    private static final long FIRST_PRODUCER_ID = 1L << 62;
-
     private static final int KEYLESS_RUN = 256;
 
     private final Forwarder forwarder;
@@ -49,7 +48,7 @@ public final class ForwardedDeadLetters implements DeadLetterWriter {
     public CompletableFuture<Void> append(String topic, List<Letter> letters) {
         return forwarder
                 .imageWith(image -> accepts(image.topic(topic)))
-                .thenCompose(image -> send(requests(target(image, topic), letters)))
+                .thenCompose(image -> send(letters, requests(target(image, topic), letters)))
                 .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS);
     }
 
@@ -78,7 +77,7 @@ public final class ForwardedDeadLetters implements DeadLetterWriter {
             var partition = new PartitionId(
                     topic.id(), partitionOf(letter, topic.partitions().size()));
             BatchBuilder batch = new BatchBuilder(BatchIntake.seed(partition))
-                    .producer(FIRST_PRODUCER_ID + letter.id(), 0, 0)
+                    .producer(Forwarder.FIRST_RESERVED_PRODUCER_ID + letter.id(), 0, 0)
                     .add(letter.record());
             requests.add(request(topic, partition, batch));
         }
@@ -112,10 +111,21 @@ public final class ForwardedDeadLetters implements DeadLetterWriter {
         return new AppendRequest(partition, batch, Acks.ALL, OptionalLong.empty(), APPEND_TIMEOUT_MILLIS);
     }
 
-    private CompletableFuture<Void> send(List<AppendRequest> requests) {
+    /** Concurrent appends have no order, so a letter waits for the previous one of its key. */
+    private CompletableFuture<Void> send(List<Letter> letters, List<AppendRequest> requests) {
         long patienceNanos = TimeUnit.MILLISECONDS.toNanos(APPEND_TIMEOUT_MILLIS);
-        return CompletableFuture.allOf(requests.stream()
-                .map(request -> forwarder.append(request, patienceNanos, () -> false))
-                .toArray(CompletableFuture<?>[]::new));
+        Map<ByteBuffer, CompletableFuture<?>> lastOfKey = new HashMap<>();
+        var appends = new CompletableFuture<?>[requests.size()];
+        for (int i = 0; i < appends.length; i++) {
+            AppendRequest request = requests.get(i);
+            ByteBuffer key = letters.get(i).record().key();
+            appends[i] = lastOfKey
+                    .getOrDefault(key, CompletableFuture.allOf())
+                    .thenCompose(stored -> forwarder.append(request, patienceNanos, () -> false));
+            if (key != null) {
+                lastOfKey.put(key, appends[i]);
+            }
+        }
+        return CompletableFuture.allOf(appends);
     }
 }
