@@ -1,6 +1,7 @@
 package io.thalweg.broker.app;
 
 import io.grpc.ManagedChannel;
+import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.VoterSettings;
 import io.thalweg.metadata.model.Endpoint;
@@ -11,6 +12,7 @@ import io.thalweg.proto.v1.VoterPeer;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.TimeUnit;
@@ -102,12 +104,30 @@ final class CloneCheck {
     }
 
     private Future<DescribeVoterResponse> describe(ManagedChannel channel) {
-        return MetadataServiceGrpc.newFutureStub(channel)
+        var request = DescribeVoterRequest.newBuilder()
+                .setClusterId(clusterId())
+                .setAskingBroker(settings.node().broker().value())
+                .build();
+        var response = new CompletableFuture<DescribeVoterResponse>();
+        MetadataServiceGrpc.newStub(channel)
                 .withDeadlineAfter(TIMEOUT_SECONDS, TimeUnit.SECONDS)
-                .describeVoter(DescribeVoterRequest.newBuilder()
-                        .setClusterId(clusterId())
-                        .setAskingBroker(settings.node().broker().value())
-                        .build());
+                .describeVoter(request, new StreamObserver<>() {
+                    @Override
+                    public void onNext(DescribeVoterResponse value) {
+                        response.complete(value);
+                    }
+
+                    @Override
+                    public void onError(Throwable failure) {
+                        response.completeExceptionally(failure);
+                    }
+
+                    @Override
+                    public void onCompleted() {
+                        response.complete(DescribeVoterResponse.getDefaultInstance());
+                    }
+                });
+        return response;
     }
 
     private String clusterId() {
