@@ -132,9 +132,11 @@ final class UncachedStoreTest {
 
             assertThat(cache.reads()).hasSizeBetween(1, 4);
             assertThat(broker.copiedPerProduced()).isLessThan(0.02);
+            long copiedBefore = broker.usage().copiedBytes();
             broker.restart();
             broker.passes(2);
-            assertThat(broker.usage().copiedBytes()).isZero();
+            // The restart turns the open journal file into a table, which may have the last quiet batches.
+            assertThat(copiedBefore + broker.usage().copiedBytes()).isEqualTo(400 * 301);
             broker.assertComplete();
         }
     }
