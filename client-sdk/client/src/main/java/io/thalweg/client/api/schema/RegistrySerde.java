@@ -17,6 +17,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -39,7 +40,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     private static final byte GUID_MAGIC = 1;
     private static final int GUID_BYTES = 1 + 2 * Long.BYTES;
     private static final int MAX_CACHED = 10_000;
-    private static final long MISS_NANOS = 10_000_000_000L;
+    private static final int RECORDS_PER_MISS = 1_000;
 
     private final SchemaRegistry registry;
     private final SchemaFormat<T> format;
@@ -59,7 +60,7 @@ public final class RegistrySerde<T> implements Serde<T> {
 
     private record TopicWriter<T>(String topic, Serializer<T> writer) {}
 
-    private record Miss(long nanos, ThalwegException failure) {}
+    private record Miss(AtomicInteger uses, ThalwegException failure) {}
 
     private record IdReader<T>(int id, Deserializer<T> reader) {}
 
@@ -159,9 +160,15 @@ public final class RegistrySerde<T> implements Serde<T> {
         }
         ByteBuffer name = ByteBuffer.wrap(Arrays.copyOf(header, hasGuid ? GUID_BYTES : HEADER_BYTES));
         if (startsWithId(data)) {
-            return either(
-                    () -> headerReaderUnlessMissed(name).deserialize(topic, data.duplicate()),
-                    () -> deserialize(topic, data));
+            try {
+                return either(
+                        () -> headerReaderUnlessMissed(name).deserialize(topic, data.duplicate()),
+                        () -> deserialize(topic, data));
+            } catch (RuntimeException e) {
+                // The record may need its header, so a retry asks the registry again.
+                headerMisses.remove(name);
+                throw e;
+            }
         }
         Supplier<T> byHeader = () -> headerReader(name).deserialize(topic, data);
         return startsWithFingerprint(data)
@@ -202,14 +209,15 @@ public final class RegistrySerde<T> implements Serde<T> {
 
     private Deserializer<T> headerReaderUnlessMissed(ByteBuffer name) {
         Miss miss = headerMisses.get(name);
-        if (miss != null && System.nanoTime() - miss.nanos() < MISS_NANOS) {
+        if (miss != null && miss.uses().incrementAndGet() < RECORDS_PER_MISS) {
             throw miss.failure();
         }
+        headerMisses.remove(name);
         try {
             return headerReader(name);
         } catch (ThalwegException e) {
             if (!isOutage(e)) {
-                cache(headerMisses, name, new Miss(System.nanoTime(), e));
+                cache(headerMisses, name, new Miss(new AtomicInteger(), e));
             }
             throw e;
         }
