@@ -189,7 +189,12 @@ final class ModelWorker {
     private long promisedMillis(ShareOutcome outcome, OptionalInt delay) {
         return outcome == ShareOutcome.RENEW
                 ? delay.orElse(world.settings.minLockMillis)
-                : delay.orElse(world.settings.minBackoffMillis) - world.maxClockLagMillis;
+                : shortest(delay.orElse(world.settings.minBackoffMillis)) - world.maxClockLagMillis;
+    }
+
+    /** A delay that outlasts the record's retention ends after half of the rest, if that is at least two seconds. */
+    private int shortest(int delayMillis) {
+        return world.settings.minRetentionMillis < Long.MAX_VALUE && delayMillis >= 2_000 ? 1_000 : delayMillis;
     }
 
     /** Forgets all records, and starts again. */
