@@ -1,6 +1,5 @@
 package io.thalweg.cli.backup.command;
 
-import java.time.temporal.ChronoUnit;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
@@ -28,6 +27,7 @@ import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.copy.ExportedAccess;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -203,7 +203,8 @@ final class BackupRestore implements Callable<Integer> {
     private void warnOfRetention(Manifest manifest) {
         if (deletedSince != null) {
             // An age would select other catalogs later.
-            terminal.note("to resume this restore, use --deleted-since " + deletedSince.truncatedTo(ChronoUnit.SECONDS));
+            terminal.note(
+                    "to resume this restore, use --deleted-since " + deletedSince.truncatedTo(ChronoUnit.SECONDS));
             if (!options.overrides("retention.ms")) {
                 terminal.note("the topics get their earlier retention, which may delete the records again; use"
                         + " --config retention.ms=-1 --config retention.bytes=-1 to keep them");
