@@ -86,6 +86,13 @@ final class ReplicaLog {
         lastAppendTimeMillis = Math.max(lastAppendTimeMillis, newestAppendMillis);
     }
 
+    /** The same for an empty log whose former batches are in the tier. */
+    void stayBehindTier(long appendMillis) {
+        if (logEnd() == logStart()) {
+            stayBehindProducers(appendMillis);
+        }
+    }
+
     /** Learns the tail above the high watermark: chains are computed forward, so the one at its start must be known. */
     private void scan(List<RecordBatch> tail) {
         long reached = highWatermark();

@@ -24,7 +24,7 @@ final class TierAlignment {
     /** Returns the state of a replica that is entitled to lead. It is idle until it has the copy and the producers. */
     ReplicaState lead(ReplicaContext context) {
         if (continuesTier(context)) {
-            return new LeaderState(context);
+            return leaderAfterTier(context);
         }
         ReplicaLog log = context.log();
         TierEnd end = context.view().tierEnd();
@@ -51,6 +51,11 @@ final class TierAlignment {
         requestedEpoch = 0;
         log.producers().dropStaged();
         log.reset(end.offset(), new EpochOffset(epoch, end.offset(), end.chain()), epoch, rows, context.outbox());
+        return leaderAfterTier(context);
+    }
+
+    private static LeaderState leaderAfterTier(ReplicaContext context) {
+        context.log().stayBehindTier(context.view().tierEnd().appendMillis());
         return new LeaderState(context);
     }
 

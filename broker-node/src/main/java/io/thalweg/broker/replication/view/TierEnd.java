@@ -9,14 +9,16 @@ import io.thalweg.metadata.model.TierRoot;
  * @param offset the offset after the last uploaded batch; never decreases
  * @param chain chain hash of everything below the offset
  * @param retained whether the clients' log start is below the offset
+ * @param appendMillis the latest append time in the last segment; 0 if there is none
  */
-public record TierEnd(long offset, long chain, boolean retained) {
+public record TierEnd(long offset, long chain, boolean retained, long appendMillis) {
     /** The tier end of a partition that has uploaded nothing. */
-    public static final TierEnd NONE = new TierEnd(0, 0, false);
+    public static final TierEnd NONE = new TierEnd(0, 0, false, 0);
 
     public static TierEnd of(Partition partition) {
         TierRoot root = partition.tier();
         boolean retained = !root.isEmpty() && partition.trimmedTo() < root.endOffset();
-        return root.endOffset() == 0 ? NONE : new TierEnd(root.endOffset(), root.endChain(), retained);
+        long appendMillis = root.last() == null ? 0 : root.last().times().maxAppendMillis();
+        return root.endOffset() == 0 ? NONE : new TierEnd(root.endOffset(), root.endChain(), retained, appendMillis);
     }
 }
