@@ -91,8 +91,17 @@ public final class FeatureLevel {
     /** The schema registry. */
     public static final int SCHEMAS = 4;
 
+    /** The registry's setting {@code normalize}, and imports that keep more of the source's state. */
+    public static final int EXTENDED_SCHEMAS = 5;
+
+    /** Queues store what a new leader needs to serve scheduled jobs at once. */
+    public static final int DURABLE_JOBS = 5;
+
+    /** Segments of the tier have the state of their producers. */
+    public static final int TIER_PRODUCERS = 5;
+
     /** The highest level that this software supports. A new cluster starts at it. */
-    public static final int SUPPORTED = 4;
+    public static final int SUPPORTED = 5;
 
     private FeatureLevel() {}
 }

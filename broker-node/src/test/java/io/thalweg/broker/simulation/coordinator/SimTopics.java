@@ -32,7 +32,7 @@ public final class SimTopics {
     public static final TopicId COORDINATOR = new TopicId(new UUID(0, 2));
     private static final BrokerId BROKER = new BrokerId(1);
     private static final ClusterImage WITHOUT_TOPICS = withoutTopics(FeatureLevel.SUPPORTED);
-    private static final ClusterImage BEFORE_UPGRADE = withoutTopics(FeatureLevel.SUPPORTED - 1);
+    private static final ClusterImage BEFORE_UPGRADE = withoutTopics(FeatureLevel.QUEUES);
 
     private final SimClock clock;
     private final LongSupplier delay;

@@ -84,7 +84,8 @@ record LevelChange(String name, String before, String after, String note) {
                                     "start of a latest queue in a topic created later",
                                     "end",
                                     "beginning",
-                                    "The queue also delivers the jobs from before its first read of that topic.")));
+                                    "The queue also delivers the jobs from before its first read of that topic.")),
+            5, List.of());
 
     /** The brokers may be newer than this command line, which must not claim that their level changes nothing. */
     static final LevelChange UNKNOWN = new LevelChange(
