@@ -44,6 +44,19 @@ final class Holes {
                 hole.version(), hole.nonce(), hole.baseOffset(), endOffset, hole.layout(), hole.times(), totals);
     }
 
+    /** An empty hole at the end of a segment. As a root's first entry, it lets sweeps delete exactly up to there. */
+    static TierSegment after(TierSegment segment) {
+        TierSegment.Totals old = segment.totals();
+        return new TierSegment(
+                segment.version(),
+                segment.nonce(),
+                segment.nextOffset(),
+                segment.nextOffset(),
+                new TierSegment.Layout(0, 1, 0, 1, 0, TierSegment.Link.NONE),
+                segment.times(),
+                new TierSegment.Totals(old.bytesEnd(), old.recordsEnd(), old.recordsEnd(), old.maxCreateMillis()));
+    }
+
     static TierDirectory.Page asPage(TierSegment hole) {
         long end = hole.nextOffset();
         return new TierDirectory.Page(

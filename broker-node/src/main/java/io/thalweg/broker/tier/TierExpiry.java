@@ -69,17 +69,20 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
         return kept.isEmpty() ? root.emptied() : startingWith(atOrBefore(kept.getFirst(), parts));
     }
 
-    /** A root cannot begin with a hole, so the segment before a hole stays until the hole expires. */
+    /** A root cannot begin with a hole, so an empty entry precedes it until it expires. */
     private TierSegment atOrBefore(TierSegment kept, TierParts parts) {
+        if (!Holes.isHole(kept)) {
+            return kept;
+        }
         TierSegment segment = kept;
-        while (Holes.isHole(segment)) {
+        while (Holes.isHole(segment) && !segment.equals(root.first())) {
             segment = new TierLog(root, parts).segmentAt(segment.baseOffset() - 1);
         }
-        if (Holes.isHole(kept) && segment.equals(root.first())) {
+        if (Holes.isHole(segment)) {
             // Fails with the damage. The same root would otherwise be committed in every pass.
             var unused = parts.index(kept);
         }
-        return segment;
+        return Holes.after(segment);
     }
 
     /**

@@ -11,6 +11,7 @@ import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentSizes;
 import io.thalweg.broker.tier.SegmentWriter;
 import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierGarbage;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierLog;
 import io.thalweg.broker.tier.TierRepair;
@@ -23,6 +24,7 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -130,13 +132,37 @@ final class LostSegmentsTest {
         broker.run(10);
 
         assertThat(startAfterKeeping(90)).isEqualTo(30);
-        assertThat(startAfterKeeping(50)).as("the segment before the hole").isEqualTo(40);
+        assertThat(startAfterKeeping(50)).as("the start of the hole").isEqualTo(50);
         assertThat(startAfterKeeping(10)).isEqualTo(110);
         assertThat(broker.pass.figures()).isEqualTo(UploadFigures.NONE);
     }
 
     @Test
-    void shouldNameTheTrimThatDropsTheSegmentBeforeAHole() {
+    void shouldDeleteWhatIsTrimmedBeforeAHoleAndNothingThatIsPutBackIntoIt() {
+        Map<String, byte[]> all = Map.copyOf(broker.bucket.objects());
+        var garbage = new TierGarbage(broker.bucket, tierKeys(), Set.of());
+        releaseTo(100);
+        lose("56789");
+        log.trim(65);
+        broker.run(200);
+        long version = log.root().version();
+
+        garbage.sweep(log.partition().uid(), log.root(), log.root(), "");
+        broker.run(200);
+        assertThat(broker.bucket.objects()).isEmpty();
+        assertThat(log.root().version() - version).as("commits, which back off").isLessThan(20);
+
+        log.append(20);
+        broker.run(200);
+        assertThat(restorable()).isEqualTo(offsets(100, 120));
+        keys.subList(5, 10).forEach(key -> broker.bucket.put(key, requireNonNull(all.get(key))));
+        garbage.sweep(log.partition().uid(), log.root(), log.root(), "");
+        broker.run(200);
+        assertThat(readable()).isEqualTo(offsets(60, 120));
+    }
+
+    @Test
+    void shouldNameTheTrimThatDropsAHole() {
         releaseTo(100);
         lose("56789");
         log.trim(50);
