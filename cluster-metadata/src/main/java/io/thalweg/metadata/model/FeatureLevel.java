@@ -97,9 +97,6 @@ public final class FeatureLevel {
     /** Queues store what a new leader needs to serve scheduled jobs at once. */
     public static final int DURABLE_JOBS = 5;
 
-    /** Segments of the tier have the state of their producers. */
-    public static final int TIER_PRODUCERS = 5;
-
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 5;
 
