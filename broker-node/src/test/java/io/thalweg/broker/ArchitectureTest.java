@@ -49,7 +49,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row("group", "record", "coordinator", "transaction", MODEL)
                 .row("share", "record", "coordinator", "group", MODEL)
                 .row("security", HASH, MODEL, IMAGE)
-                .row("tier", "record", "log", "transaction", MODEL, IMAGE, CODEC)
+                .row("tier", "record", "producer", "log", "transaction", MODEL, IMAGE, CODEC)
                 .row("compaction", "record", "log", "transaction", "tier", MODEL)
                 .row("runtime", ABOVE, MODEL, COMMAND, IMAGE)
                 .shell("storage", "record", "log")

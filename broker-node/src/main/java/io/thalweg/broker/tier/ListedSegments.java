@@ -71,7 +71,7 @@ record ListedSegments(TierStore store, TierKeys keys, PartitionUid uid) {
                 throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "Two reads of " + key + " differ.");
             }
             TierSegment segment = SegmentCodec.entry(ByteBuffer.wrap(trailer));
-            if (!key.equals(keys.segment(uid, segment)) || position != SegmentCodec.trailerPosition(segment)) {
+            if (!key.equals(keys.segment(uid, segment)) || position < SegmentCodec.trailerPosition(segment)) {
                 return null;
             }
             List<TierBlock> blocks =

@@ -14,15 +14,17 @@ import java.util.zip.CRC32C;
  * The bytes of a segment. Numbers are big-endian.
  *
  * <pre>
- * segment   = blocks, index, directory, trailer
+ * segment   = blocks, index, directory, trailer, [length, producers, trailer]
  * index     = MAGIC, count, count * (the fields of a TierBlock, length of its bits, bits)
  * directory = MAGIC, count, count * (entry, highest create time), count, count * entry
+ * producers = checksum, first covered offset, the rows of RebuiltProducers
  * trailer   = the segment's own entry, MAGIC
  * entry     = the fields of a TierSegment
  * </pre>
  *
  * <p>Each checksum is stored with the reference to its part, so an intact object under the wrong key is detected too.
- * The trailer is read before a release, and if a later segment's directory is lost.
+ * The trailer is read before a release, and if a later segment's directory is lost. Release 0.4.0 neither writes
+ * nor reads anything after the first trailer. The second one lets a search describe an object from its size.
  */
 final class SegmentCodec {
 
@@ -63,9 +65,13 @@ final class SegmentCodec {
     }
 
     /** Everything that follows the blocks. */
-    static byte[] footer(byte[] index, byte[] directory, TierSegment segment) {
-        ByteBuffer out = ByteBuffer.allocate(index.length + directory.length + TRAILER_BYTES);
-        return putEntry(out.put(index).put(directory), segment).putInt(MAGIC).array();
+    static byte[] footer(byte[] index, byte[] directory, TierSegment segment, byte[] producers) {
+        ByteBuffer out = ByteBuffer.allocate(
+                index.length + directory.length + Integer.BYTES + producers.length + 2 * TRAILER_BYTES);
+        putEntry(out.put(index).put(directory), segment).putInt(MAGIC);
+        return putEntry(out.putInt(producers.length).put(producers), segment)
+                .putInt(MAGIC)
+                .array();
     }
 
     /** Decodes bytes that have passed their checksum. */

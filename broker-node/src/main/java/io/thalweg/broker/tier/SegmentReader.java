@@ -126,6 +126,25 @@ public final class SegmentReader implements TierParts {
         return read(segment, "a block", block.position(), block.length(), block.crc());
     }
 
+    @Override
+    public @Nullable SegmentProducers producers(TierSegment segment) {
+        String key = keys.segment(uid, segment);
+        int position = SegmentCodec.trailerPosition(segment) + SegmentCodec.TRAILER_BYTES;
+        try {
+            ByteBuffer head = ByteBuffer.wrap(store.get(key, position, Integer.BYTES));
+            int length = head.remaining() == Integer.BYTES ? head.getInt() : 0;
+            return length <= 0 || length > SegmentProducers.MAX_BYTES
+                    ? null
+                    : SegmentProducers.decode(
+                            ByteBuffer.wrap(store.get(key, (long) position + Integer.BYTES, length)), segment);
+        } catch (TierFailure failure) {
+            if (!failure.isDamage()) {
+                throw failure;
+            }
+            return null;
+        }
+    }
+
     /** Fails unless the object exists, is not truncated, and is this segment. */
     public void verifyTrailer(TierSegment segment) {
         read(

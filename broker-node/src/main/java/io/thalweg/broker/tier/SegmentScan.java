@@ -17,6 +17,7 @@ final class SegmentScan {
 
     private final BatchSource source;
     private final Predicate<RecordBatch> aborted;
+    private final SegmentProducers producers;
     private final MessageDigest md5 = SegmentCodec.newMd5();
     private final List<TierBlock> blocks = new ArrayList<>();
     private int bytes;
@@ -24,7 +25,8 @@ final class SegmentScan {
     private long minAppendMillis = Long.MAX_VALUE;
     private long maxAppendMillis = Long.MIN_VALUE;
 
-    SegmentScan(BatchSource source, Predicate<RecordBatch> aborted) {
+    SegmentScan(BatchSource source, Predicate<RecordBatch> aborted, SegmentProducers producers) {
+        this.producers = producers;
         this.source = source;
         this.aborted = aborted;
     }
@@ -55,6 +57,7 @@ final class SegmentScan {
                 visible += batch.recordCount();
             }
             number++;
+            producers.table().add(batch);
             maxCreateMillis = Math.max(maxCreateMillis, batch.maxCreateTimeMillis());
             maxAppendMillis = Math.max(maxAppendMillis, batch.appendTimeMillis());
             // A copied gap has no append time. An erasure keeps leading markers, so they must not make one due.
@@ -107,7 +110,7 @@ final class SegmentScan {
                         recordsEnd - records,
                         recordsEnd,
                         Math.max(maxCreateMillis, predecessors.maxCreateMillis())));
-        byte[] footer = SegmentCodec.footer(index, directory, segment);
+        byte[] footer = SegmentCodec.footer(index, directory, segment, producers.finish(segment));
         return new SegmentUpload(segment, source, blocks, footer, md5.digest(footer));
     }
 }

@@ -3,6 +3,7 @@ package io.thalweg.broker.tier;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
+import java.util.Objects;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -19,12 +20,13 @@ public final class SegmentWriter {
     private final LongSupplier random;
     private @Nullable TierSegment first;
     private @Nullable TierSegment last;
+    private SegmentProducers producers;
 
     /** The directory of the next segment. */
     private TierDirectory directory = TierDirectory.EMPTY;
 
     /**
-     * Reads the directory of the newest segment, if it is needed.
+     * Reads the directory and the producers of the newest segment, if they are needed.
      *
      * @param logStart the log start to be proposed; if it has reached the tier end, the old segments are dropped
      * @param random gives the nonces that make keys unique
@@ -34,6 +36,7 @@ public final class SegmentWriter {
         this.logStart = logStart;
         this.sizes = sizes;
         this.random = random;
+        this.producers = SegmentProducers.startingAt(Math.max(logStart, root.endOffset()));
         TierSegment oldest = root.first();
         TierSegment newest = root.last();
         if (oldest != null && newest != null && logStart < root.endOffset()) {
@@ -42,6 +45,7 @@ public final class SegmentWriter {
             directory = new TierLog(root, parts)
                     .directoryOf(newest, oldest.nextOffset())
                     .after(newest, sizes.pageEntries());
+            producers = Objects.requireNonNullElse(parts.producers(newest), producers);
         }
     }
 
@@ -53,7 +57,7 @@ public final class SegmentWriter {
      * @throws SourceChangedException if the log does not have the batches, or they would leave a gap or an overlap
      */
     public SegmentUpload add(BatchSource source, Predicate<RecordBatch> aborted, long fromOffset, long endOffset) {
-        SegmentScan scan = new SegmentScan(source, aborted);
+        SegmentScan scan = new SegmentScan(source, aborted, producers);
         scan.read(fromOffset, endOffset, sizes.blockBytes(), sizes.segmentBytes());
         SegmentUpload upload = scan.finish(
                 root.version() + 1,

@@ -8,6 +8,7 @@ import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
 
@@ -71,7 +72,10 @@ final class StoredBatches implements BatchSource {
 
     /** Prepares a segment with the batches from an offset on. It will be the first, so its directory is empty. */
     SegmentUpload copyFrom(long offset, long version, long nonce) {
-        SegmentScan scan = new SegmentScan(this, batch -> abortedOffsets.contains(batch.baseOffset()));
+        // The table ignores the batches that it already covers.
+        SegmentProducers producers =
+                Objects.requireNonNullElse(parts.producers(segment), SegmentProducers.startingAt(offset));
+        SegmentScan scan = new SegmentScan(this, batch -> abortedOffsets.contains(batch.baseOffset()), producers);
         scan.read(offset, segment.nextOffset(), 0, Integer.MAX_VALUE);
         return scan.finish(
                 version,

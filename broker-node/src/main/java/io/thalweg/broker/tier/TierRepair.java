@@ -67,7 +67,7 @@ public record TierRepair(
         long bytes = 0;
         long records = 0;
         for (long offset = localStart; offset < hole.nextOffset(); ) {
-            var scan = new SegmentScan(local, aborted);
+            var scan = new SegmentScan(local, aborted, SegmentProducers.startingAt(offset));
             scan.read(
                     offset, hole.nextOffset(), SegmentSizes.DEFAULT.blockBytes(), SegmentSizes.DEFAULT.segmentBytes());
             bytes += scan.bytes();

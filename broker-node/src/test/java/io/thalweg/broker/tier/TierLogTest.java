@@ -163,9 +163,10 @@ final class TierLogTest {
     @Test
     void shouldNotRebuildADirectoryFromACorruptTrailer() {
         tier.fill(4);
+        int trailer = SegmentCodec.trailerPosition(tier.log().segmentAt(30));
         tier.bucket.delete(tier.keyAt(40));
         byte[] previous = Objects.requireNonNull(tier.bucket.objects().get(tier.keyAt(30)));
-        previous[previous.length - 5] ^= 1;
+        previous[trailer + SegmentCodec.ENTRY_BYTES - 1] ^= 1;
 
         assertThatThrownBy(() -> tier.keyAt(20)).hasMessageContaining("to offset 48");
     }
@@ -235,7 +236,10 @@ final class TierLogTest {
         tier.fill(7);
 
         String key = tier.keyAt(83);
-        assertThat(key + " " + SegmentCodec.crc(ByteBuffer.wrap(tier.bucket.get(key))))
+        byte[] object = tier.bucket.get(key);
+        int bytesOfRelease04 = SegmentCodec.trailerPosition(tier.log().segmentAt(83)) + SegmentCodec.TRAILER_BYTES;
+        assertThat(key + " " + SegmentCodec.crc(ByteBuffer.wrap(object, 0, bytesOfRelease04)))
                 .isEqualTo("tier/1/00000000000000000072-1-f6b55bba28da1b7e 962057344");
+        assertThat(SegmentCodec.crc(ByteBuffer.wrap(object))).isEqualTo(-641787043);
     }
 }

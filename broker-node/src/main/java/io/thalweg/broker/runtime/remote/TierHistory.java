@@ -5,6 +5,7 @@ import io.thalweg.broker.producer.RebuiltProducers;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.runtime.access.EpochEnd;
+import io.thalweg.broker.tier.SegmentProducers;
 import io.thalweg.broker.tier.TierBlock;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierLog;
@@ -74,16 +75,24 @@ final class TierHistory {
     }
 
     /**
-     * The state at the tier end of the producers that have batches in the newest segments.
+     * The producers at the tier end. If the last segment's table is missing or began only recently, as after an upgrade
+     * from 0.4.0, they are derived from the newest batches.
      *
      * @param partial first receives the state from the last segment alone, in case the others take too long
      */
     static ProducerRows producers(TierLog log, Consumer<ProducerRows> partial) {
-        ProducerRows ofLast =
-                producersIn(log, List.of(Objects.requireNonNull(log.root().last())));
+        TierSegment last = Objects.requireNonNull(log.root().last());
+        SegmentProducers stored = log.parts().producers(last);
+        ProducerRows ofLast = stored == null
+                ? producersIn(log, List.of(last))
+                : stored.table().rows();
+        long covered = stored == null ? last.baseOffset() : stored.fromOffset();
+        if (covered <= log.root().startOffset()) {
+            return ofLast;
+        }
         partial.accept(ofLast);
         Deque<TierSegment> segments = newestSegments(log);
-        return segments.size() == 1 ? ofLast : producersIn(log, segments);
+        return covered <= segments.getFirst().baseOffset() ? ofLast : producersIn(log, segments);
     }
 
     private static ProducerRows producersIn(TierLog log, Iterable<TierSegment> segments) {

@@ -25,7 +25,6 @@ import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentSizes;
 import io.thalweg.broker.tier.SegmentWriter;
 import io.thalweg.broker.tier.TierKeys;
-import io.thalweg.broker.tier.TierLog;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
@@ -256,16 +255,6 @@ final class RemoteReadsTest {
                     .isEqualTo(end >= 160 && end < 224 ? 224 : end);
             advance(LoadCache.PIN_MILLIS);
         }
-    }
-
-    @Test
-    void shouldOfferTheProducersOfTheLastSegmentBeforeReadingTheOthers() {
-        List<Integer> requestsSoFar = new ArrayList<>();
-
-        TierHistory.producers(
-                new TierLog(log.root(), new SegmentReader(bucket, KEYS, UID)), rows -> requestsSoFar.add(requests()));
-
-        assertThat(requestsSoFar).as("an index and four blocks").containsExactly(5);
     }
 
     /** Reads half of a block. */
