@@ -4,16 +4,19 @@ import { test } from "node:test";
 import { registeredSchema } from "../src/decode/registered";
 import { diff } from "../src/schemas/text";
 
+const version = (type: string, text: string) => ({
+  subject: "",
+  version: 1,
+  id: 1,
+  deleted: false,
+  guid: "",
+  countingWriters: false,
+  schema: { type, text, references: [] },
+});
+
 function decoder(type: string, text: string, ...imports: string[]) {
-  const of = (text: string) => ({
-    subject: "",
-    version: 1,
-    id: 1,
-    deleted: false,
-    guid: "",
-    schema: { type, text, references: [] },
-  });
-  const { decode } = registeredSchema(1, { version: of(text), dependencies: imports.map(of) });
+  const dependencies = imports.map((each) => version(type, each));
+  const { decode } = registeredSchema(1, { version: version(type, text), dependencies, mixedWriters: false });
   return (hex: string, ambiguous: (note: string) => void = assert.fail) =>
     decode(Buffer.from(`0000000001${hex}`, "hex"), false, ambiguous);
 }
@@ -44,6 +47,14 @@ test("an index that depends on how map entries count is reported", () => {
     assert.equal(decode("0400000805"), '{"credit":5}');
     assert.equal(decode("0400040805"), '{"debit":5}');
   }
+});
+
+test("both messages are shown if the schema had both kinds of writers", () => {
+  const text =
+    "message E { message MEntry { option map_entry = true; } message A { int32 a = 1; } message B { int32 b = 1; } }";
+  const { decode } = registeredSchema(1, { version: version("PROTOBUF", text), dependencies: [], mixedWriters: true });
+  assert.equal(decode(Buffer.from("00000000010400020805", "hex")), '{"@ambiguous":{"E.A":{"a":5},"E.B":{"b":5}}}');
+  assert.equal(decode(Buffer.from("00000000010400040805", "hex")), '{"b":5}');
 });
 
 test("Avro uses its references, and JSON must be JSON", () => {

@@ -167,18 +167,22 @@ interface Meaning {
 }
 
 /** Follows the rule of `thalweg consume`. The first meaning remains possible even with unknown fields. */
-function choose(meanings: Meaning[], ambiguous?: (note: string) => void): Meaning | undefined {
+function choose(meanings: Meaning[], mixedWriters: boolean, ambiguous?: (note: string) => void): string | undefined {
   const exact = meanings.filter(({ hasUnknownFields }) => !hasUnknownFields);
   const [best, other] = new Set(exact.length ? [...exact, meanings[0]] : meanings);
+  if (best && other && mixedWriters && exact.length !== 1) {
+    ambiguous?.(`ambiguous: it is ${best.name} if its writer counted map entries, and otherwise ${other.name}`);
+    return `{"@ambiguous":{"${best.name}":${best.json},"${other.name}":${other.json}}}`;
+  }
   if (best && other)
     ambiguous?.(
       `shown as ${best.name}, but ambiguous: if its writer counted map entries differently, it is ${other.name}`,
     );
-  return best;
+  return best?.json;
 }
 
 /** Decodes the data after a schema id. */
-export function registeredProtobuf(text: string, imports: string[]): Decode {
+export function registeredProtobuf(text: string, imports: string[], mixedWriters = false): Decode {
   const file = parseProto(text);
   const types = new Map([...imports.map(parseProto), file].flatMap((each) => [...each]));
   return (bytes, cut, ambiguous) => {
@@ -197,8 +201,8 @@ export function registeredProtobuf(text: string, imports: string[]): Decode {
           failure ??= thrown;
         }
       }
-      const best = choose(meanings, ambiguous);
-      if (best) return best.json;
+      const json = choose(meanings, mixedWriters, ambiguous);
+      if (json) return json;
     }
     throw failure;
   };

@@ -54,13 +54,17 @@ const json: Decode = (bytes, cut) => {
 };
 
 /** Parses on first use, so that the record view reports a schema that the console cannot parse. */
-export function registeredSchema(id: number, { version, dependencies }: GetSchemaResponse): Schema {
+export function registeredSchema(id: number, { version, dependencies, mixedWriters }: GetSchemaResponse): Schema {
   const { type, text } = version?.schema ?? fail("the response has no schema");
   const imports = dependencies.map(({ schema }) => schema?.text ?? "");
   const format = type === "AVRO" ? "Avro" : type === "JSON" ? "JSON" : "Protobuf";
   let parsed: Decode | undefined;
   const decode: Decode = (bytes, cut, ambiguous) => {
-    parsed ??= { Avro: registeredAvro, Protobuf: registeredProtobuf, JSON: () => json }[format](text, imports);
+    parsed ??= { Avro: registeredAvro, Protobuf: registeredProtobuf, JSON: () => json }[format](
+      text,
+      imports,
+      mixedWriters,
+    );
     return parsed(bytes.subarray(HEADER_BYTES), cut, ambiguous);
   };
   return { id, format, decode };

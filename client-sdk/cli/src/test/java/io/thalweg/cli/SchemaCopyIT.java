@@ -1,5 +1,7 @@
 package io.thalweg.cli;
 
+import static io.thalweg.cli.TeamUser.profile;
+import static io.thalweg.cli.TeamUser.runAs;
 import static io.thalweg.client.api.schema.SchemaAdmin.GLOBAL;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -237,6 +239,15 @@ final class SchemaCopyIT {
     }
 
     @Test
+    void shouldCarryGuidsNormalizeAndTheKindOfWriters(@TempDir Path store) {
+        var extras = new CopiedExtras(source, target);
+        extras.checkRestore(store);
+        for (String kind : List.of("thalweg", "kafka")) {
+            extras.checkMirror(kind + ".extras", mirror(kind, kind + ".extras --until-end", login));
+        }
+    }
+
+    @Test
     void shouldReserveTheIdsOfSchemasThatAreNotCopied() {
         for (String kind : List.of("thalweg", "kafka")) {
             source.run("topic create " + kind + ".dead --partitions 1").ended(0);
@@ -299,23 +310,6 @@ final class SchemaCopyIT {
                 .ended(4, "other");
     }
 
-    /** Creates a user with these ACLs, and returns its profile. */
-    private static Path profile(CopiedCluster cluster, Path file, String... acls) throws IOException {
-        cluster.run("user create team").ended(0);
-        cluster.run("token create team --file", file + ".token").ended(0);
-        Stream.of(acls).forEach(acl -> cluster.run("acl allow team " + acl).ended(0));
-        return Files.writeString(
-                Path.of(cluster.name()).resolveSibling("team.properties"),
-                Files.readString(Path.of(cluster.name())).replaceAll("(?m)^token.file.*$", "") + "\ntoken.file=" + file
-                        + ".token\n");
-    }
-
-    private static CommandRun runAs(Path profile, String words, Object... more) {
-        return CommandRun.of(CopiedCluster.arguments(
-                words,
-                Stream.concat(Stream.of(more), Stream.of("--profile", profile)).toArray()));
-    }
-
     @Test
     void shouldExplainAWrongLoginAndAnUnknownCertificate(@TempDir Path directory) throws IOException {
         source.run("topic create _schemas --partitions 1").ended(0);
@@ -345,6 +339,7 @@ final class SchemaCopyIT {
                   - {subject: unit-value, file: unit.proto}
                   - subject: item-value
                     compatibility: full
+                    normalize: true
                     type: protobuf
                     references: [{name: unit.proto, subject: unit-value}]
                     schema: |
@@ -354,7 +349,7 @@ final class SchemaCopyIT {
                 """;
         Path file = Files.writeString(directory.resolve("cluster.yaml"), yaml);
 
-        target.run("apply -f", file).ended(0, "default -> FULL");
+        target.run("apply -f", file).ended(0, "default -> FULL", "normalize default -> true");
         assertThat(copy.subjects("item", true).join()).isEmpty();
         target.run("apply --yes -f", file).ended(0);
         target.run("apply -f", file).ended(0, "\"changes\":[]");
@@ -374,7 +369,7 @@ final class SchemaCopyIT {
         target.run("apply -f", file).ended(2, "cluster.yaml:3");
         Files.writeString(
                 file, yaml + "  - {subject: unit-value, schema: x}\n  - {subject: a, file: no.avsc}\n  - {subject: b}");
-        target.run("apply -f", file).ended(2, ":11: put this entry before", ":12: file", ":13: the entry needs");
+        target.run("apply -f", file).ended(2, ":12: put this entry before", ":13: file", ":14: the entry needs");
     }
 
     @Test

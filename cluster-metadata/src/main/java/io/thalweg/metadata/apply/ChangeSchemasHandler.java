@@ -18,6 +18,7 @@ import io.thalweg.metadata.model.schema.SubjectVersion;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Applies one change of the schema registry, completely or not at all. It compares hashes and never parses, so voters
@@ -40,6 +41,10 @@ final class ChangeSchemasHandler {
         if (image.counters().featureLevel() < FeatureLevel.SCHEMAS) {
             return FinaliseFeaturesHandler.notFinalised("the schema registry", FeatureLevel.SCHEMAS);
         }
+        String extension = extensionIn(command.change());
+        if (extension != null && image.counters().featureLevel() < FeatureLevel.EXTENDED_SCHEMAS) {
+            return FinaliseFeaturesHandler.notFinalised(extension, FeatureLevel.EXTENDED_SCHEMAS);
+        }
         var handler = new ChangeSchemasHandler(image.schemas(), image.index());
         CommandReply reply = handler.apply(command.change());
         if (!reply.accepted() || !handler.edit.differsFrom(image.schemas())) {
@@ -56,6 +61,23 @@ final class ChangeSchemasHandler {
         }
         image.schemas(next);
         return reply;
+    }
+
+    /** Names a part of the change that release 0.4.0 would ignore; null if there is none. */
+    private static @Nullable String extensionIn(SchemaChange change) {
+        boolean normalize = change instanceof SchemaChange.Configure configure
+                && configure.config().normalize() != null;
+        if (change instanceof SchemaChange.Import all) {
+            if (all.undeletes()) {
+                return "the import of a soft-deleted version";
+            }
+            if (all.schemas().values().stream().anyMatch(schema -> schema.sourceGuid() != null)) {
+                return "the import of a GUID";
+            }
+            normalize =
+                    all.subjects().stream().anyMatch(subject -> subject.config().normalize() != null);
+        }
+        return normalize ? "the setting 'normalize'" : null;
     }
 
     private CommandReply apply(SchemaChange change) {
@@ -181,7 +203,7 @@ final class ChangeSchemasHandler {
             StoredSchema schema = change.schemas().get(version.id());
             CommandReply reply = schema == null
                     ? CommandReply.rejected(RejectionReason.INVALID_REQUEST, version.describe() + " has no schema")
-                    : importVersion(version, schema);
+                    : importVersion(version, schema, change.undeletes());
             if (!reply.accepted()) {
                 return reply;
             }
@@ -197,7 +219,7 @@ final class ChangeSchemasHandler {
         return CommandReply.done();
     }
 
-    private CommandReply importVersion(SubjectVersion version, StoredSchema schema) {
+    private CommandReply importVersion(SubjectVersion version, StoredSchema schema, boolean undeletes) {
         SchemaImage now = current();
         StoredSchema owner = now.schema(version.id());
         if (owner != null && !owner.hash().equals(schema.hash())) {
@@ -207,6 +229,12 @@ final class ChangeSchemasHandler {
             String verb = now.tombstones().containsKey(version.id()) ? "belonged" : "may have belonged";
             return idConflict(version, verb + " to another schema, which was permanently deleted");
         }
+        if (owner != null && schema.sourceGuid() != null) {
+            if (owner.sourceGuid() != null && !owner.sourceGuid().equals(schema.sourceGuid())) {
+                return idConflict(version, "has the GUID " + owner.sourceGuid());
+            }
+            edit.setSourceGuid(version.id(), schema.sourceGuid());
+        }
         SubjectVersion existing = now.version(version.subject(), version.number());
         if (existing == null) {
             return add(version, schema);
@@ -214,9 +242,12 @@ final class ChangeSchemasHandler {
         if (existing.id() != version.id()) {
             return conflict(version, "it exists with the id " + existing.id() + " instead of " + version.id());
         }
+        Subject subject = now.subject(version.subject());
         if (version.deleted() && !existing.deleted()) {
-            Subject subject = now.subject(version.subject());
             edit.softDelete(existing);
+            update(subject, subject.config(), 0);
+        } else if (undeletes && existing.deleted() && !version.deleted()) {
+            edit.undelete(existing);
             update(subject, subject.config(), 0);
         }
         return CommandReply.done();

@@ -19,6 +19,7 @@ import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -51,7 +52,9 @@ final class SchemaCodec {
                     .setConfig(write(configure.config()));
         } else {
             var all = (SchemaChange.Import) change;
-            StoredSchemas.Builder part = message.getImportSchemasBuilder().setHighestId(all.highestId());
+            StoredSchemas.Builder part = message.getImportSchemasBuilder()
+                    .setHighestId(all.highestId())
+                    .setUndeletes(all.undeletes());
             all.schemas().forEach((id, schema) -> part.addSchemas(write(id, schema)));
             all.versions().forEach(version -> part.addVersions(write(version)));
             all.subjects().forEach(subject -> part.addSubjects(write(subject)));
@@ -163,7 +166,7 @@ final class SchemaCodec {
                 .map(each -> new Subject(
                         each.getName(), config(each.getConfig()), each.getHighestVersion(), each.getRevision()))
                 .toList();
-        return new SchemaChange.Import(schemas, versions, subjects, message.getHighestId());
+        return new SchemaChange.Import(schemas, versions, subjects, message.getHighestId(), message.getUndeletes());
     }
 
     private static StoredSchemas.Schema.Builder write(int id, StoredSchema schema) {
@@ -174,6 +177,9 @@ final class SchemaCodec {
                 .setHash(write(schema.hash()))
                 .setNormalizedHash(write(schema.normalizedHash()))
                 .setDepth(schema.depth());
+        if (schema.sourceGuid() != null) {
+            message.setSourceGuid(write(schema.sourceGuid()));
+        }
         for (SchemaLink link : schema.references()) {
             message.addReferencesBuilder()
                     .setName(link.name())
@@ -202,9 +208,11 @@ final class SchemaCodec {
     }
 
     private static StoredSchemas.Config.Builder write(SchemaConfig config) {
-        return StoredSchemas.Config.newBuilder()
+        var message = StoredSchemas.Config.newBuilder()
                 .setCompatibility(config.compatibilityName())
                 .setMode(config.modeName());
+        Optional.ofNullable(config.normalize()).ifPresent(message::setNormalize);
+        return message;
     }
 
     private static ByteString write(UUID hash) {
@@ -223,14 +231,16 @@ final class SchemaCodec {
                         .toList(),
                 hash(message.getHash()),
                 hash(message.getNormalizedHash()),
-                message.getDepth());
+                message.getDepth(),
+                message.getSourceGuid().isEmpty() ? null : hash(message.getSourceGuid()));
     }
 
     private static SchemaConfig config(StoredSchemas.Config message) {
         String level = message.getCompatibility();
         return new SchemaConfig(
                 level.isEmpty() ? null : SchemaConfig.Compatibility.valueOf(level),
-                message.getMode().isEmpty() ? null : SchemaConfig.Mode.valueOf(message.getMode()));
+                message.getMode().isEmpty() ? null : SchemaConfig.Mode.valueOf(message.getMode()),
+                message.hasNormalize() ? message.getNormalize() : null);
     }
 
     private static UUID hash(ByteString bytes) {

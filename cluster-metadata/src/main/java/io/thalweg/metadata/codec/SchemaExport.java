@@ -14,6 +14,8 @@ import io.thalweg.proto.v1.SubjectSummary;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
 
@@ -71,6 +73,8 @@ public final class SchemaExport {
                 .setId(version.id())
                 .setDeleted(version.deleted())
                 .setSchema(definition)
+                .setGuid(Objects.toString(schema.sourceGuid(), ""))
+                .setCountingWriters(schema.hasCountingWriters())
                 .build();
     }
 
@@ -82,6 +86,7 @@ public final class SchemaExport {
                 .setMode(subject.config().modeName())
                 .setHighestVersion(subject.highestVersion())
                 .setVersions(live.size());
+        Optional.ofNullable(subject.config().normalize()).ifPresent(summary::setNormalize);
         if (!live.isEmpty()) {
             SubjectVersion latest = live.get(0);
             summary.setLatestVersion(latest.number())

@@ -35,15 +35,28 @@ public sealed interface SchemaChange {
      * ignored.
      *
      * @param schemas the schema of each version, by id
+     * @param undeletes whether a version that is not deleted ends the soft deletion of an existing one
      */
     record Import(
-            Map<Integer, StoredSchema> schemas, List<SubjectVersion> versions, List<Subject> subjects, int highestId)
+            Map<Integer, StoredSchema> schemas,
+            List<SubjectVersion> versions,
+            List<Subject> subjects,
+            int highestId,
+            boolean undeletes)
             implements SchemaChange {
         /** Copies the collections. */
         public Import {
             schemas = Collections.unmodifiableMap(new TreeMap<>(schemas));
             versions = List.copyOf(versions);
             subjects = List.copyOf(subjects);
+        }
+
+        public Import(
+                Map<Integer, StoredSchema> schemas,
+                List<SubjectVersion> versions,
+                List<Subject> subjects,
+                int highestId) {
+            this(schemas, versions, subjects, highestId, false);
         }
     }
 }

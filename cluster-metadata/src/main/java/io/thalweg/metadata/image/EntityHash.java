@@ -262,6 +262,9 @@ final class EntityHash {
         for (SchemaLink link : schema.references()) {
             hash.add(link.name()).add(link.subject()).add(link.version()).add(link.id());
         }
+        if (schema.sourceGuid() != null) {
+            hash.add(schema.sourceGuid());
+        }
         return hash.add(schema.hash())
                 .add(schema.normalizedHash())
                 .add(schema.depth())
@@ -292,6 +295,9 @@ final class EntityHash {
     static long of(Subject subject) {
         EntityHash hash = new EntityHash(19).add(subject.name()).add(subject.highestVersion());
         hash.add(subject.config().compatibilityName()).add(subject.config().modeName());
+        if (subject.config().normalize() != null) {
+            hash.add(subject.config().normalize().toString());
+        }
         return hash.add(subject.revision()).value();
     }
 

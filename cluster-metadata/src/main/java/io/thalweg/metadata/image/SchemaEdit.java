@@ -25,6 +25,7 @@ public final class SchemaEdit {
     TreePSet<SubjectVersion> byId;
     TreePSet<SubjectVersion> bySequence;
     TreePSet<Identity> identities;
+    TreePSet<Identity> sourceGuids;
     TreePSet<Edge> edges;
     TreePMap<Integer, Long> tombstones;
     int forgottenBelow;
@@ -44,6 +45,7 @@ public final class SchemaEdit {
         byId = TreePSet.empty(Comparator.comparingInt(SubjectVersion::id).thenComparing(BY_NAME));
         bySequence = TreePSet.empty(Comparator.comparingLong(SubjectVersion::sequence));
         identities = TreePSet.empty(Comparator.comparing(Identity::hash).thenComparingInt(Identity::id));
+        sourceGuids = TreePSet.empty(identities.comparator());
         edges = TreePSet.empty(Comparator.comparing((Edge edge) -> edge.link().subject())
                 .thenComparingInt(edge -> edge.link().version())
                 .thenComparingInt(Edge::referrer));
@@ -56,6 +58,7 @@ public final class SchemaEdit {
         byId = base.byId;
         bySequence = base.bySequence;
         identities = base.identities;
+        sourceGuids = base.sourceGuids;
         edges = base.edges;
         tombstones = base.tombstones;
         forgottenBelow = base.forgottenBelow();
@@ -78,6 +81,9 @@ public final class SchemaEdit {
         if (!schemas.containsKey(id)) {
             schemas = schemas.plus(id, schema);
             identities = identities.plus(new Identity(schema.hash(), id));
+            if (schema.sourceGuid() != null) {
+                sourceGuids = sourceGuids.plus(new Identity(schema.sourceGuid(), id));
+            }
             schema.references().forEach(link -> edges = edges.plus(new Edge(link, id)));
             entriesHash += EntityHash.of(id, schema);
             bytes += SchemaLimits.bytes(schema);
@@ -100,19 +106,35 @@ public final class SchemaEdit {
         add(version.asDeleted());
     }
 
+    public void undelete(SubjectVersion version) {
+        unlist(version);
+        add(new SubjectVersion(version.subject(), version.number(), version.id(), false, version.sequence()));
+    }
+
+    public void setSourceGuid(int id, UUID guid) {
+        add(id, removeSchema(id).withSourceGuid(guid));
+    }
+
     /** Removes a version, and its schema if no other version has it. */
     public void remove(SubjectVersion version) {
         unlist(version);
         int id = version.id();
         if (image(0).versionsWithId(id).findAny().isEmpty()) {
-            StoredSchema schema = requireNonNull(schemas.get(id));
-            schemas = schemas.minus(id);
-            identities = identities.minus(new Identity(schema.hash(), id));
-            schema.references().forEach(link -> edges = edges.minus(new Edge(link, id)));
-            entriesHash -= EntityHash.of(id, schema);
-            bytes -= SchemaLimits.bytes(schema);
-            addTombstone(id, EntityHash.fingerprint(schema));
+            addTombstone(id, EntityHash.fingerprint(removeSchema(id)));
         }
+    }
+
+    private StoredSchema removeSchema(int id) {
+        StoredSchema schema = requireNonNull(schemas.get(id));
+        schemas = schemas.minus(id);
+        identities = identities.minus(new Identity(schema.hash(), id));
+        if (schema.sourceGuid() != null) {
+            sourceGuids = sourceGuids.minus(new Identity(schema.sourceGuid(), id));
+        }
+        schema.references().forEach(link -> edges = edges.minus(new Edge(link, id)));
+        entriesHash -= EntityHash.of(id, schema);
+        bytes -= SchemaLimits.bytes(schema);
+        return schema;
     }
 
     /** Records the id of a deleted schema. Above the limit, the lowest id loses its tombstone. */

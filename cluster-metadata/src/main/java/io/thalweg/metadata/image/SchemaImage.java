@@ -34,6 +34,7 @@ public final class SchemaImage {
     final TreePSet<SubjectVersion> byId;
     final TreePSet<SubjectVersion> bySequence;
     final TreePSet<SchemaEdit.Identity> identities;
+    final TreePSet<SchemaEdit.Identity> sourceGuids;
     final TreePSet<SchemaEdit.Edge> edges;
     final TreePMap<Integer, Long> tombstones;
     final long entriesHash;
@@ -49,6 +50,7 @@ public final class SchemaImage {
         this.byId = edit.byId;
         this.bySequence = edit.bySequence;
         this.identities = edit.identities;
+        this.sourceGuids = edit.sourceGuids;
         this.edges = edit.edges;
         this.tombstones = edit.tombstones;
         this.forgottenBelow = edit.forgottenBelow;
@@ -117,7 +119,16 @@ public final class SchemaImage {
 
     /** The ids of a schema, lowest first. Only an import can give it more than one. */
     public Stream<Integer> ids(UUID hash) {
-        return after(identities, new SchemaEdit.Identity(hash, -1))
+        return idsIn(identities, hash);
+    }
+
+    /** The ids of the schemas with this {@link StoredSchema#sourceGuid}, lowest first. */
+    public Stream<Integer> idsOfSourceGuid(UUID guid) {
+        return idsIn(sourceGuids, guid);
+    }
+
+    private static Stream<Integer> idsIn(TreePSet<SchemaEdit.Identity> index, UUID hash) {
+        return after(index, new SchemaEdit.Identity(hash, -1))
                 .takeWhile(each -> each.hash().equals(hash))
                 .map(SchemaEdit.Identity::id);
     }
@@ -145,6 +156,15 @@ public final class SchemaImage {
     /** The mode that applies to the subject. */
     public SchemaConfig.Mode mode(String subject) {
         return Objects.requireNonNullElse(inherited(subject).mode(), SchemaConfig.Mode.READWRITE);
+    }
+
+    /** The setting {@code normalize} that applies to the subject; null if neither it nor the registry has one. */
+    public @Nullable Boolean normalize(String subject) {
+        return inherited(subject).normalize();
+    }
+
+    public boolean normalizes(String subject) {
+        return Objects.requireNonNullElse(normalize(subject), false);
     }
 
     private SchemaConfig inherited(String subject) {

@@ -13,6 +13,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.image.SchemaImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.schema.SchemaConfig;
 import io.thalweg.metadata.model.schema.SchemaLimits;
 import io.thalweg.metadata.model.schema.StoredSchema;
@@ -24,6 +25,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class ChangeSchemasTest {
@@ -188,6 +190,41 @@ final class ChangeSchemasTest {
         erase("a");
 
         assertThat(image().mode("a")).isEqualTo(SchemaConfig.Mode.IMPORT);
+    }
+
+    @Test
+    void shouldUndeleteAndStoreGuidsAndNormalizeOnlyAtTheirLevel() throws Exception {
+        var guid = new UUID(7, 7);
+        SchemaConfig normalizing = SchemaConfig.UNSET.withNormalize(true);
+        for (int level : List.of(FeatureLevel.SCHEMAS, FeatureLevel.EXTENDED_SCHEMAS)) {
+            cluster = AccessFixture.withBrokers(1, level);
+            SubjectVersion version = register("a", schema(1));
+            cluster.accept(deletion("a", false));
+            cluster.accept(importing("a", 1, schema(1)));
+            assertThat(image().versions("a")).containsExactly(version.asDeleted());
+            for (Command command : List.of(
+                    importing("a", 1, schema(1).withSourceGuid(guid)),
+                    new SchemaChange.Import(Map.of(1, schema(1)), List.of(version), List.of(), 0, true).command(),
+                    new SchemaChange.Configure("b", 0, normalizing).command(),
+                    new SchemaChange.Import(Map.of(), List.of(), List.of(new Subject("c", normalizing, 0, 0)), 0)
+                            .command())) {
+                if (level == FeatureLevel.SCHEMAS) {
+                    assertThat(cluster.reject(command)).isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
+                } else {
+                    cluster.accept(command);
+                }
+            }
+        }
+
+        SchemaImage restored =
+                ImageCodec.decode(ImageCodec.encode(cluster.image())).schemas();
+        assertThat(restored.find("a", schema(1).hash())).isPresent();
+        assertThat(restored.idsOfSourceGuid(guid)).containsExactly(1);
+        assertThat(List.of("a", "b", "c")).filteredOn(restored::normalizes).containsExactly("b", "c");
+        assertThat(cluster.reject(importing("a", 1, schema(1).withSourceGuid(new UUID(8, 8)))))
+                .isEqualTo(RejectionReason.SCHEMA_CONFLICT);
+        erase("a");
+        assertThat(image().idsOfSourceGuid(guid)).isEmpty();
     }
 
     @Test

@@ -77,9 +77,15 @@ final class ImageInvariants {
         assertThat(now.highestId()).isGreaterThanOrEqualTo(old.highestId());
         now.schemas().forEach((id, schema) -> {
             if (old.schema(id) != null) {
-                assertThat(schema).isEqualTo(old.schema(id));
+                assertThat(old.schema(id)).isIn(schema, schema.withSourceGuid(null));
             } else if (!(change.change() instanceof SchemaChange.Import)) {
                 assertThat(id).isEqualTo(old.highestId() + 1);
+            }
+            if (schema.sourceGuid() != null) {
+                assertThat(after.counters().featureLevel()).isGreaterThanOrEqualTo(FeatureLevel.EXTENDED_SCHEMAS);
+                assertThat(now.idsOfSourceGuid(schema.sourceGuid()))
+                        .contains(id)
+                        .isSubsetOf(now.schemas().keySet());
             }
             assertThat(now.versionsWithId(id)).isNotEmpty();
             assertThat(now.ids(schema.hash())).contains(id);

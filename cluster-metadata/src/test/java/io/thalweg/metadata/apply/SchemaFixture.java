@@ -76,8 +76,10 @@ public final class SchemaFixture {
         var version = new SubjectVersion(subject, random.nextInt(6), random.nextInt(12), random.nextBoolean(), 0);
         var config = new SchemaConfig(
                 List.of(SchemaConfig.Compatibility.values()).get(random.nextInt(3)),
-                random.nextInt(5) == 0 ? SchemaConfig.Mode.READONLY : null);
-        return switch (random.nextInt(9)) {
+                random.nextInt(5) == 0 ? SchemaConfig.Mode.READONLY : null,
+                random.nextInt(3) == 0 ? random.nextBoolean() : null);
+        return switch (random.nextInt(10)) {
+            case 9 -> reimport(image, version, schema, random);
             case 0 -> new SchemaChange.Configure(subject, revision, config);
             case 1 ->
                 new SchemaChange.Import(
@@ -90,5 +92,18 @@ public final class SchemaFixture {
                         subject, revision, random.nextBoolean() ? 0 : version.number(), random.nextBoolean());
             default -> new SchemaChange.Register(subject, revision, image.compatibility(subject), schema);
         };
+    }
+
+    /** Imports an existing version, if there is one, with a GUID or as an undeletion. */
+    private static SchemaChange reimport(
+            SchemaImage image, SubjectVersion fallback, StoredSchema schema, Random random) {
+        SubjectVersion old = image.versions(fallback.subject()).findFirst().orElse(fallback);
+        UUID guid = random.nextBoolean() ? new UUID(0, random.nextInt(3)) : null;
+        return new SchemaChange.Import(
+                Map.of(old.id(), image.schemas().getOrDefault(old.id(), schema).withSourceGuid(guid)),
+                List.of(new SubjectVersion(old.subject(), old.number(), old.id(), false, 0)),
+                List.of(),
+                0,
+                random.nextBoolean());
     }
 }

@@ -167,7 +167,8 @@ final class MethodTable {
                                 ? CLUSTER
                                 : AdminChange.of("subject:" + request.getSubject()))
                         .withIf(request.hasCompatibility(), "compatibility", request.getCompatibility())
-                        .withIf(request.hasMode(), "mode", request.getMode()));
+                        .withIf(request.hasMode(), "mode", request.getMode())
+                        .withIf(request.hasNormalize(), "normalize", request.getNormalize()));
         change(
                 SchemaServiceGrpc.getImportSchemasMethod(),
                 AdminRights::alterCluster,

@@ -116,7 +116,13 @@ public final class SchemaIdCheck {
                                             != schemas.subject(subject).revision())) {
                         known = hash(schemas, subject);
                     }
-                    return known == null ? SchemaIds.NONE : known.ids().getOrDefault(guid, SchemaIds.NONE);
+                    Integer computed = known == null ? null : known.ids().get(guid);
+                    return computed != null
+                            ? computed
+                            : schemas.idsOfSourceGuid(guid)
+                                    .filter(id -> schemas.hasId(subject, id))
+                                    .findFirst()
+                                    .orElse(SchemaIds.NONE);
                 },
                 id -> Objects.requireNonNull(schemas.schema(id)).type() == SchemaType.AVRO);
     }

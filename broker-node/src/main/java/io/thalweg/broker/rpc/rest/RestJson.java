@@ -62,6 +62,11 @@ final class RestJson {
         return Objects.requireNonNull(number);
     }
 
+    /** Returns a boolean as text, or an empty string for an absent member. Scripts often quote booleans. */
+    String flag(String name) {
+        return object.path(name).isBoolean() ? object.get(name).asString() : text(name);
+    }
+
     List<RestJson> objects(String name) {
         require(!object.hasNonNull(name) || object.get(name).isArray(), "'" + name + "'", "an array");
         return object.path(name).values().stream()

@@ -73,7 +73,7 @@ final class SchemaRoutes {
                 .setNormalize(call.flag("normalize"))
                 .setVersion(Math.max(0, body.number("version")));
         if (body.number("id") >= 0) {
-            request.setId(body.number("id"));
+            request.setId(body.number("id")).setGuid(body.text("guid"));
         }
         return call.send(SchemaServiceGrpc.getRegisterSchemaMethod(), request.build())
                 .thenApply(version -> withGuid(call, version, Map.of("id", version.getId())));
@@ -138,11 +138,7 @@ final class SchemaRoutes {
     private static Map<String, Object> withGuid(RestCall call, SchemaVersion version, Map<String, Object> members) {
         Map<String, Object> json = new LinkedHashMap<>(members);
         if (call.acceptsNewMembers()) {
-            json.put(
-                    "guid",
-                    version.getGuid().isEmpty()
-                            ? SchemaGuids.of(version.getSchema()).toString()
-                            : version.getGuid());
+            json.put("guid", SchemaGuids.served(version));
         }
         return json;
     }

@@ -6,6 +6,7 @@ import io.thalweg.proto.v1.SchemaConfigResponse;
 import io.thalweg.proto.v1.SchemaServiceGrpc;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 
 /** The routes {@code /config} and {@code /mode}, for a subject or the whole registry. */
@@ -35,40 +36,57 @@ enum SettingRoutes {
         return call.send(SchemaServiceGrpc.getGetSchemaConfigMethod(), request.build())
                 .thenApply(config -> {
                     String own = this == MODE ? config.getMode() : config.getCompatibility();
-                    if (own.isEmpty() && !inherits) {
+                    boolean normalize = this == COMPATIBILITY
+                            && (inherits ? config.hasEffectiveNormalize() : config.hasNormalize());
+                    if (own.isEmpty() && !inherits && !normalize) {
                         throw new RestException(
                                 unsetCode,
                                 "Subject '" + call.subject() + "' has no " + putMember + " setting of its own.");
                     }
-                    return Map.of(getMember, effective(config));
+                    Map<String, Object> json = new TreeMap<>(Map.of(getMember, effective(config)));
+                    if (normalize) {
+                        json.put("normalize", config.getEffectiveNormalize());
+                    }
+                    return json;
                 });
     }
 
     CompletableFuture<?> put(RestCall call) {
         RestJson body = call.body();
-        body.requireEmpty(invalidCode, "alias", "normalize", "validateFields", "compatibilityGroup");
+        body.requireEmpty(invalidCode, "alias", "validateFields", "compatibilityGroup");
         body.requireEmpty(invalidCode, "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
         if (!body.text("compatibilityPolicy").equalsIgnoreCase("STRICT")) {
             body.requireEmpty(invalidCode, "compatibilityPolicy");
         }
         String value = body.text(putMember).toUpperCase(Locale.ROOT);
-        if (value.isBlank()) {
+        String normalize = this == COMPATIBILITY ? body.flag("normalize") : "";
+        if (value.isBlank() && normalize.isEmpty()) {
             throw new RestException(invalidCode, "The request needs the member '" + putMember + "'.");
         }
-        return alter(call, value).thenApply(config -> Map.of(putMember, value));
+        var request = value.isBlank() ? AlterSchemaConfigRequest.newBuilder() : setting(value);
+        Map<String, Object> json = new TreeMap<>(value.isBlank() ? Map.of() : Map.of(putMember, value));
+        if (!normalize.isEmpty()) {
+            request.setNormalize(normalize);
+            json.put("normalize", Boolean.valueOf(normalize));
+        }
+        return alter(call, request).thenApply(config -> json);
     }
 
     /** Responds with the previous value. */
     CompletableFuture<?> delete(RestCall call) {
-        return get(call).thenCompose(previous -> alter(call, "").thenApply(config -> previous));
+        var request = this == MODE ? setting("") : setting("").setNormalize("");
+        return get(call).thenCompose(previous -> alter(call, request).thenApply(config -> previous));
     }
 
-    private CompletableFuture<SchemaConfigResponse> alter(RestCall call, String value) {
-        var request =
-                AlterSchemaConfigRequest.newBuilder().setSubject(call.subject()).setForce(call.flag("force"));
-        return call.send(
-                SchemaServiceGrpc.getAlterSchemaConfigMethod(),
-                (this == MODE ? request.setMode(value) : request.setCompatibility(value)).build());
+    private AlterSchemaConfigRequest.Builder setting(String value) {
+        var request = AlterSchemaConfigRequest.newBuilder();
+        return this == MODE ? request.setMode(value) : request.setCompatibility(value);
+    }
+
+    private static CompletableFuture<SchemaConfigResponse> alter(
+            RestCall call, AlterSchemaConfigRequest.Builder request) {
+        request.setSubject(call.subject()).setForce(call.flag("force"));
+        return call.send(SchemaServiceGrpc.getAlterSchemaConfigMethod(), request.build());
     }
 
     private String effective(SchemaConfigResponse config) {

@@ -34,11 +34,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The schema of a request, with its references resolved in an image. Used within one task of the pool. */
 final class Candidate {
-    /**
-     * Marks the normalized hash of a version whose writers count map entries. A version from 0.4.0 or from an import
-     * may also have normalizing writers.
-     */
-    static final String COUNTING_WRITERS = "// counts map entries";
 
     private static final int MAX_REFERENCES = 1_000;
     private static final int MAX_REFERENCE_BYTES = 64 << 10;
@@ -109,9 +104,28 @@ final class Candidate {
 
     /** The form in which the schema is registered. */
     StoredSchema stored(boolean normalize) {
+        return stored(normalize, false);
+    }
+
+    /** @param bySetting normalizes the text, but keeps the message indexes, because the writer does not know of it */
+    StoredSchema stored(boolean normalize, boolean bySetting) {
         String normalized = (normalize ? parsed().forNormalizingWriter() : parsed()).normalized();
-        String printed = normalize ? normalized : parsed().text();
-        return stored(printed, printed, !normalize && countsMapEntries() ? normalized + COUNTING_WRITERS : normalized);
+        String printed = normalize || bySetting ? normalized : parsed().text();
+        StoredSchema schema = stored(printed, printed, normalized);
+        return !normalize && countsMapEntries() ? schema.withCountingWriters() : schema;
+    }
+
+    /** Whether the text was imported in another layout than that in which this registry prints it. */
+    static boolean isForeign(StoredSchema schema) {
+        return !hash(schema.type(), schema.text(), schema.references()).equals(schema.hash());
+    }
+
+    /** Release 0.4.0 stored explicit map entries also for writers whose message indexes skip them. */
+    static boolean hasMixedWriters(StoredSchema schema) {
+        return schema.type() == SchemaType.PROTOBUF
+                && !schema.hasCountingWriters()
+                && schema.text().contains("option map_entry = true;")
+                && !isForeign(schema);
     }
 
     boolean countsMapEntries() {
@@ -229,8 +243,12 @@ final class Candidate {
         return parsed;
     }
 
-    /** The hash is stored, so its input must never change. The order of the references does not count. */
     UUID hash(String printed) {
+        return hash(type, printed, links);
+    }
+
+    /** The hash is stored, so its input must never change. The order of the references does not count. */
+    private static UUID hash(SchemaType type, String printed, List<SchemaLink> links) {
         StringBuilder input = new StringBuilder(type.name());
         Consumer<String> field =
                 value -> input.append(':').append(value.length()).append(':').append(value);

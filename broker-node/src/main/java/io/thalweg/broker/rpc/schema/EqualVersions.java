@@ -36,7 +36,8 @@ record EqualVersions(
         }
         ParsedSchema form = normalize ? candidate.parsed().forNormalizingWriter() : candidate.parsed();
         // The order of a JSON Schema's properties is that of the columns that connectors derive from it.
-        boolean ordered = !normalize && (!matchEqual || candidate.type() == SchemaType.JSON);
+        boolean ordered =
+                !normalize && !image.normalizes(subject) && (!matchEqual || candidate.type() == SchemaType.JSON);
         return exact(form.text())
                 .or(() -> form.text().equals(candidate.parsed().text()) ? exact(candidate.text()) : Optional.empty())
                 .or(() -> ordered ? Optional.empty() : reordered(form).or(() -> reparsed(form)));
@@ -52,13 +53,19 @@ record EqualVersions(
             return found.or(this::reorderedJson);
         } else if (!normalize) {
             // A descriptor finds the file that it was compiled from.
-            return found.or(() -> candidate.isDescriptor() ? find(true) : Optional.empty());
+            return found.or(() -> candidate.isDescriptor() ? find(true) : normalizedElsewhere());
         } else if (includeDeleted) {
             return find(false).or(() -> found);
         }
-        UUID marked = candidate.hash(candidate.parsed().normalized() + Candidate.COUNTING_WRITERS);
-        return found.or(() -> find(false)
-                .filter(version -> !image.schema(version).normalizedHash().equals(marked)));
+        return found.or(
+                () -> find(false).filter(version -> !image.schema(version).hasCountingWriters()));
+    }
+
+    /** The version that the sender found before a move, in a registry whose setting removed the explicit entries. */
+    private Optional<SubjectVersion> normalizedElsewhere() {
+        return image.normalizes(subject)
+                ? find(true).filter(version -> Candidate.isForeign(image.schema(version)))
+                : Optional.empty();
     }
 
     /** For a request that would otherwise fail. Its sender may come from a registry with the setting "normalize". */
@@ -86,9 +93,8 @@ record EqualVersions(
     }
 
     private Optional<SubjectVersion> reordered(ParsedSchema form) {
-        String normalized = form.normalized();
-        List<UUID> hashes =
-                List.of(candidate.hash(normalized), candidate.hash(normalized + Candidate.COUNTING_WRITERS));
+        UUID hash = candidate.hash(form.normalized());
+        List<UUID> hashes = List.of(hash, StoredSchema.markCountingWriters(hash));
         return versions(each -> hashes.contains(each.normalizedHash())).findFirst();
     }
 

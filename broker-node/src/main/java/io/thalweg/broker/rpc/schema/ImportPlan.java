@@ -11,6 +11,7 @@ import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.command.SchemaError;
 import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.image.SchemaImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.schema.SchemaLimits;
 import io.thalweg.metadata.model.schema.StoredSchema;
 import io.thalweg.metadata.model.schema.Subject;
@@ -30,25 +31,32 @@ final class ImportPlan {
     private static final int MAX_REQUEST_BYTES = 768 << 10;
 
     private final ImportSchemasRequest request;
+
+    /** Whether the cluster has the feature level for GUIDs, undeletions and the setting {@code normalize}. */
+    private final boolean extended;
+
     /** The registry with the versions so far, which later ones may reference. */
     private final SchemaEdit preview;
 
     private final Map<Integer, StoredSchema> schemas = new HashMap<>();
     private final List<SubjectVersion> versions = new ArrayList<>();
-    private final ImportSchemasResponse.Builder response = ImportSchemasResponse.newBuilder();
+    private final ImportSchemasResponse.Builder response =
+            ImportSchemasResponse.newBuilder().setKnowsExtras(true);
 
-    private ImportPlan(ImportSchemasRequest request, SchemaImage image) {
+    private ImportPlan(ImportSchemasRequest request, SchemaImage image, boolean extended) {
         this.request = request;
+        this.extended = extended;
         this.preview = new SchemaEdit(image);
     }
 
-    static CompletableFuture<ImportPlan> of(ImportSchemasRequest request, SchemaImage image, SchemaPool pool) {
+    static CompletableFuture<ImportPlan> of(
+            ImportSchemasRequest request, SchemaImage image, boolean extended, SchemaPool pool) {
         if (Math.max(request.getVersionsCount(), request.getSubjectsCount()) > SchemaLimits.MAX_IMPORT_ENTRIES
                 || request.getSerializedSize() > MAX_REQUEST_BYTES) {
             throw rejected(Failure.invalid("An import may have %d versions, as many subjects, and %d bytes. Split it."
                     .formatted(SchemaLimits.MAX_IMPORT_ENTRIES, MAX_REQUEST_BYTES)));
         }
-        CompletableFuture<ImportPlan> result = completedFuture(new ImportPlan(request, image));
+        CompletableFuture<ImportPlan> result = completedFuture(new ImportPlan(request, image, extended));
         for (SchemaVersion version : request.getVersionsList()) {
             result = result.thenCompose(plan -> pool.submit(checker -> plan.add(version, checker)));
         }
@@ -67,17 +75,38 @@ final class ImportPlan {
         Candidate candidate = new Candidate(image, checker, message.getSchema());
         StoredSchema known = image.schema(version.id());
         StoredSchema schema = known != null && candidate.isVerbatim(known) ? known : parse(candidate, version);
+        schema = withExtras(schema, message);
+        SubjectVersion present = image.version(version.subject(), version.number());
+        if (!extended && request.getUndelete() && present != null && present.deleted() && !version.deleted()) {
+            warnOfLevel("The target keeps " + version.describe() + " soft-deleted");
+        }
         StoredSchema earlier = schemas.putIfAbsent(version.id(), schema);
         if (earlier != null && !earlier.hash().equals(schema.hash())) {
             throw rejected(SchemaError.NOT_PERMITTED, "The import gives the id " + version.id() + " to two schemas.");
         }
         versions.add(version);
-        if (image.version(version.subject(), version.number()) == null) {
+        if (present == null) {
             preview.add(version.id(), schema);
             preview.add(version);
             response.setAdded(response.getAdded() + 1);
         }
         return this;
+    }
+
+    private StoredSchema withExtras(StoredSchema schema, SchemaVersion message) {
+        StoredSchema result = SchemaGuids.attach(
+                message.getGuid(), message.getCountingWriters() ? schema.withCountingWriters() : schema);
+        if (extended || result.sourceGuid() == null) {
+            return result;
+        }
+        warnOfLevel("Schema " + message.getId()
+                + " is imported without its GUID, so records with that GUID in a header cannot be decoded");
+        return result.withSourceGuid(null);
+    }
+
+    private void warnOfLevel(String omission) {
+        response.addWarnings(omission + ". Run `thalweg cluster features --finalise " + FeatureLevel.EXTENDED_SCHEMAS
+                + "` in the target, and copy again.");
     }
 
     /** Other registries accept some schemas that our libraries reject. Their records must remain readable. */
@@ -100,13 +129,20 @@ final class ImportPlan {
             if (!each.getSubject().equals(Subject.GLOBAL)) {
                 SchemaRequests.checkSubject(each.getSubject());
             }
+            if (each.getNormalize() && !extended) {
+                warnOfLevel("The setting 'normalize' of "
+                        + (each.getSubject().isEmpty() ? "the registry" : "subject '" + each.getSubject() + "'")
+                        + " is not imported");
+            }
             subjects.add(new Subject(
                     each.getSubject(),
-                    SchemaRequests.config(each.getCompatibility(), each.getMode()),
+                    SchemaRequests.config(each.getCompatibility(), each.getMode())
+                            .withNormalize(extended && each.hasNormalize() ? each.getNormalize() : null),
                     each.getHighestVersion(),
                     0));
         }
-        return new SchemaChange.Import(schemas, versions, subjects, request.getHighestId());
+        return new SchemaChange.Import(
+                schemas, versions, subjects, request.getHighestId(), extended && request.getUndelete());
     }
 
     ImportSchemasResponse response() {

@@ -20,6 +20,7 @@ import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.command.SchemaError;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.SchemaImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -82,6 +83,10 @@ final class SchemaCalls {
     /** This broker's image, which may be behind. */
     SchemaImage local() {
         return changes.view().image().schemas();
+    }
+
+    boolean isExtended() {
+        return changes.view().image().counters().featureLevel() >= FeatureLevel.EXTENDED_SCHEMAS;
     }
 
     <T> CompletableFuture<T> on(SchemaImage image, Step<T> step) {

@@ -184,15 +184,17 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
             } else {
                 SubjectAccess.require(caller, Operation.ALTER_CONFIGS, request.getSubject());
             }
-            return change(image -> completedFuture(new SchemaPlans(caller, image).configure(request)));
+            return change(
+                    image -> completedFuture(new SchemaPlans(caller, image).configure(request, calls.isExtended())));
         });
     }
 
     /** The method table checks the permission. */
     @Override
     public void importSchemas(ImportSchemasRequest request, StreamObserver<ImportSchemasResponse> client) {
-        SchemaCalls.Step<SchemaPlans.Plan<ImportSchemasResponse>> planner = image -> ImportPlan.of(request, image, pool)
-                .thenApply(plan -> new SchemaPlans.Plan<>(plan.change(), after -> plan.response()));
+        SchemaCalls.Step<SchemaPlans.Plan<ImportSchemasResponse>> planner =
+                image -> ImportPlan.of(request, image, calls.isExtended(), pool)
+                        .thenApply(plan -> new SchemaPlans.Plan<>(plan.change(), after -> plan.response()));
         calls.serve(
                 request,
                 client,

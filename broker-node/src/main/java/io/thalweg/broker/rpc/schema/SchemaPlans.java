@@ -60,7 +60,7 @@ final class SchemaPlans {
                 .filter(each -> !request.hasId() || each.id() == request.getId())
                 .filter(each -> request.getVersion() <= 0 || each.number() == request.getVersion());
         access.requireUnlessReferenced(Operation.WRITE, name, existing.stream());
-        if (existing.isPresent()) {
+        if (existing.isPresent() && !addsGuid(request, existing.get())) {
             return new Plan<>(null, after -> SchemaExport.version(image, existing.get(), true));
         }
         if (request.hasId()) {
@@ -74,7 +74,7 @@ final class SchemaPlans {
                             .formatted(name, subject.highestVersion() + 1, request.getVersion()));
         }
         SchemaConfig.Compatibility level = image.compatibility(name);
-        StoredSchema schema = candidate.stored(request.getNormalize());
+        StoredSchema schema = candidate.stored(request.getNormalize(), image.normalizes(name));
         if (image.mode(name) != SchemaConfig.Mode.READWRITE) {
             throw rejected(Replies.failure(SchemaRejections.wrongMode(image, name)));
         }
@@ -88,6 +88,11 @@ final class SchemaPlans {
         return new Plan<>(
                 new SchemaChange.Register(name, subject.revision(), level, schema),
                 after -> added(after, after.find(name, schema.hash()).orElse(null)));
+    }
+
+    private boolean addsGuid(RegisterSchemaRequest request, SubjectVersion version) {
+        StoredSchema schema = image.schema(version);
+        return request.hasId() && !SchemaGuids.attach(request.getGuid(), schema).equals(schema);
     }
 
     private Optional<SubjectVersion> existing(RegisterSchemaRequest request, Candidate candidate) {
@@ -121,16 +126,15 @@ final class SchemaPlans {
                         .findFirst()
                         .orElse(image.subject(name).highestVersion() + 1);
         SubjectVersion present = image.version(name, number);
-        if (present != null && present.deleted()) {
-            throw rejected(
-                    SchemaError.NOT_PERMITTED,
-                    "Cannot import " + present.describe()
-                            + ", which is soft-deleted. Import it as a new version, or delete it permanently first.");
-        }
-        StoredSchema schema = imported(request, candidate);
+        boolean undeletes = present != null && present.deleted();
+        StoredSchema schema = SchemaGuids.attach(request.getGuid(), imported(request, candidate));
         return new Plan<>(
                 new SchemaChange.Import(
-                        Map.of(id, schema), List.of(new SubjectVersion(name, number, id, false, 0)), List.of(), 0),
+                        Map.of(id, schema),
+                        List.of(new SubjectVersion(name, number, id, false, 0)),
+                        List.of(),
+                        0,
+                        undeletes),
                 after -> added(after, after.version(name, number)));
     }
 
@@ -200,7 +204,18 @@ final class SchemaPlans {
                 after -> response.build());
     }
 
-    Plan<SchemaConfigResponse> configure(AlterSchemaConfigRequest request) {
+    /** Below the feature level, nothing is normalized, so "false" is accepted but not stored. */
+    private static @Nullable Boolean normalize(String value, boolean extended) {
+        return switch (value) {
+            case "" -> null;
+            case "true" -> true;
+            case "false" -> extended ? false : null;
+            default ->
+                throw rejected(SchemaError.INVALID_COMPATIBILITY, "The setting 'normalize' must be true or false.");
+        };
+    }
+
+    Plan<SchemaConfigResponse> configure(AlterSchemaConfigRequest request, boolean extended) {
         String name = request.getSubject();
         boolean global = name.equals(Subject.GLOBAL);
         if (!global) {
@@ -208,10 +223,14 @@ final class SchemaPlans {
         }
         Subject subject = image.subject(name);
         SchemaConfig config = SchemaRequests.config(
-                request.hasCompatibility()
-                        ? request.getCompatibility()
-                        : subject.config().compatibilityName(),
-                request.hasMode() ? request.getMode() : subject.config().modeName());
+                        request.hasCompatibility()
+                                ? request.getCompatibility()
+                                : subject.config().compatibilityName(),
+                        request.hasMode() ? request.getMode() : subject.config().modeName())
+                .withNormalize(
+                        request.hasNormalize()
+                                ? normalize(request.getNormalize(), extended)
+                                : subject.config().normalize());
         boolean importing = image.mode(name) == SchemaConfig.Mode.IMPORT;
         boolean starts = !importing && config.mode() == SchemaConfig.Mode.IMPORT;
         // A subject that leaves an import would take ids that the import still needs.

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNull;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.schema.SchemaChecker;
+import io.thalweg.broker.schema.protobuf.SerializedForm;
 import io.thalweg.metadata.codec.SchemaExport;
 import io.thalweg.metadata.command.SchemaError;
 import io.thalweg.metadata.image.SchemaEdit;
@@ -61,9 +62,8 @@ final class SchemaReads {
         SubjectVersion version;
         if (request.hasId()) {
             version = access.requireId(request.getId());
-            response.getVersionBuilder()
-                    .setId(version.id())
-                    .setSchema(message(version).getSchema());
+            response.setVersion(
+                    message(version).toBuilder().clearSubject().clearVersion().clearDeleted());
         } else {
             access.requireVersion(request.getSubject(), request.getVersion());
             version = SchemaRequests.version(
@@ -73,7 +73,8 @@ final class SchemaReads {
         if (request.getIncludeDependencies()) {
             addDependencies(version, new HashSet<>(), response);
         }
-        return response.build();
+        return response.setMixedWriters(Candidate.hasMixedWriters(image.schema(version)))
+                .build();
     }
 
     int idOf(String guid, SchemaGuids guids) {
@@ -111,7 +112,11 @@ final class SchemaReads {
     }
 
     GetSchemaResponse serialized(GetSchemaResponse texts, SchemaChecker checker) {
-        var response = GetSchemaResponse.newBuilder().setVersion(serialized(texts.getVersion(), checker));
+        var response = texts.toBuilder().clearDependencies().setVersion(serialized(texts.getVersion(), checker));
+        if (texts.getMixedWriters()) {
+            var schema = response.getVersionBuilder().getSchemaBuilder();
+            schema.setText(SerializedForm.withMixedWriters(schema.getText()));
+        }
         texts.getDependenciesList().forEach(each -> response.addDependencies(serialized(each, checker)));
         return response.build();
     }
@@ -119,7 +124,7 @@ final class SchemaReads {
     private SchemaVersion serialized(SchemaVersion version, SchemaChecker checker) {
         SchemaVersion.Builder result = version.toBuilder();
         if (isProtobuf(version)) {
-            result.setGuid(SchemaGuids.of(version.getSchema()).toString())
+            result.setGuid(SchemaGuids.served(version))
                     .getSchemaBuilder()
                     .setText(Candidate.parse(image, checker, version.getId()).serialized());
         }
@@ -162,8 +167,10 @@ final class SchemaReads {
 
     SchemaConfigResponse config(String subject) {
         SchemaConfig own = image.subject(subject).config();
-        return SchemaConfigResponse.newBuilder()
-                .setCompatibility(own.compatibilityName())
+        var response = SchemaConfigResponse.newBuilder();
+        Optional.ofNullable(own.normalize()).ifPresent(response::setNormalize);
+        Optional.ofNullable(image.normalize(subject)).ifPresent(response::setEffectiveNormalize);
+        return response.setCompatibility(own.compatibilityName())
                 .setMode(own.modeName())
                 .setEffectiveCompatibility(image.compatibility(subject).name())
                 .setEffectiveMode(image.mode(subject).name())

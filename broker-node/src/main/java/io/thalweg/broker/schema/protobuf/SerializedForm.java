@@ -26,6 +26,10 @@ public final class SerializedForm {
             .setLeadingComments("Message indexes count map entries.")
             .build();
 
+    private static final SourceCodeInfo.Location MIXED_WRITERS = COUNTS_ENTRIES.toBuilder()
+            .setLeadingComments("Some writers skip map entries.")
+            .build();
+
     private SerializedForm() {}
 
     public static boolean matches(String source) {
@@ -44,6 +48,18 @@ public final class SerializedForm {
         } catch (IllegalArgumentException malformed) {
             return source;
         }
+    }
+
+    /** States in a descriptor that the index of a message after a map entry has two meanings. */
+    public static String withMixedWriters(String base64) {
+        FileDescriptorProto.Builder file = read(base64).toBuilder();
+        file.getSourceCodeInfoBuilder().addLocation(MIXED_WRITERS);
+        return encode(file.build().toByteString());
+    }
+
+    public static boolean hasMixedWriters(String source) {
+        return matches(source)
+                && read(source).getSourceCodeInfo().getLocationList().contains(MIXED_WRITERS);
     }
 
     static boolean countsEntries(FileDescriptorProto file) {

@@ -173,7 +173,7 @@ final class RegistryPortIT {
             POST /subjects/none/versions    | {'ruleSet':{'a':[{'b':'c'}]}}  | 42201 | ruleSet
             PUT /config/none                | {}                             | 42203 | compatibility
             PUT /config/none                | {'compatibility':'SIDEWAYS'}   | 42203 | BACKWARD
-            PUT /config/none                | {'normalize':true}             | 42203 | normalize
+            PUT /config/none                | {'normalize':'on'}             | 42203 | normalize
             PUT /config/none                | {'compatibilityPolicy':'LENIENT'} | 42203 | compatibilityPolicy
             GET /schemas/guids/x            | ""                             | 40403 | GUID
             PUT /mode/none                  | {'mode':'OFF'}                 | 42204 | READONLY
@@ -305,7 +305,7 @@ final class RegistryPortIT {
     }
 
     @Test
-    void shouldFindAnImportedSchemaThatItCannotParseAndNotImportADeletedVersion() {
+    void shouldFindAnImportedSchemaThatItCannotParseAndRestoreADeletedVersion() {
         String imported = schema("{'minLength':-1}", JSON, "'id':8000", "'version':1");
         http.send("PUT /mode/flawed", "{'mode':'IMPORT'}").ok();
         register("flawed", imported);
@@ -313,7 +313,8 @@ final class RegistryPortIT {
         assertThat(register("flawed", schema("{'minLength':-1}", JSON))).isEqualTo(8000);
         other.send("POST /subjects/flawed", schema("{'minLength':-2}", JSON)).fails(42201, "minLength");
         http.send("DELETE /subjects/flawed").ok();
-        http.send("POST /subjects/flawed/versions", imported).fails(42205, "soft-deleted");
+        http.send("POST /subjects/flawed/versions", imported).ok();
+        other.send("GET /subjects/flawed/versions").is("[1]");
     }
 
     @Test
@@ -409,6 +410,37 @@ final class RegistryPortIT {
         assertThat(register("sorted", reordered)).isEqualTo(id);
         assertThat(register("sorted", schema("{'type':'integer','minimum':4}", JSON)))
                 .isNotEqualTo(wider);
+    }
+
+    @Test
+    void shouldStoreAndApplyTheSettingNormalize() {
+        String unsorted = schema("{'type':'integer','maximum':5}", JSON);
+        int before = register("normal", unsorted);
+        http.send("PUT /config/normal", "{'normalize':true}").is("{'normalize':true}");
+        http.send("PUT /config/normal", "{'compatibility':'NONE'}").ok();
+
+        other.send("GET /config/normal").is("{'compatibilityLevel':'NONE','normalize':true}");
+        assertThat(register("normal", schema("{'maximum':5,'type':'integer'}", JSON)))
+                .isEqualTo(before);
+        assertThat(text("/schemas/ids/" + register("normal", unsorted.replace('5', '6'))))
+                .containsSubsequence("maximum", "type");
+        http.send("DELETE /config/normal").ok();
+        other.send("GET /config/normal").fails(40408, "normal");
+    }
+
+    @Test
+    void shouldServeAnImportedGuid() {
+        String guid = "00000000-0000-0007-0000-000000000007";
+        http.send("PUT /mode/tagged", "{'mode':'IMPORT'}").ok();
+        register("tagged", avro("Tagged", "", "'id':9000"));
+        other.send("GET /schemas/guids/" + guid).fails(40403, "GUID");
+
+        register("tagged", avro("Tagged", "", "'id':9000", "'guid':'" + guid + "'"));
+
+        assertThat(other.with("Confluent-Accept-Unknown-Properties", "true")
+                        .send("GET /schemas/guids/" + guid)
+                        .body())
+                .contains("Tagged", guid);
     }
 
     @Test

@@ -265,11 +265,12 @@ final class AppenderTest {
         assertThat(stored).isEqualTo(delayed);
     }
 
-    /** The GUID is that of the empty text. */
+    /** The GUIDs are that of the empty text, and an imported one. */
     @ParameterizedTest
     @CsvSource({
         "value, 01d41d8cd98f00b204e9800998ecf8427e00, 2, 1",
         "value, 01d41d8cd98f00b204e9800998ecf84200, 0, 2",
+        "value, 0100000000000000070000000000000001, 2, 0",
         "value, 0000000001, 2, 0",
         "value, 0000000002, 0, 2",
         "value, 01d41d, 0, 0",
@@ -347,7 +348,7 @@ final class AppenderTest {
 
     private void register(String subject, int id, SchemaType type) {
         UUID hash = new UUID(0, id);
-        var schema = new StoredSchema(type, CompressedText.of(""), List.of(), hash, hash, 0);
+        var schema = new StoredSchema(type, CompressedText.of(""), List.of(), hash, hash, 0, new UUID(7, id));
         var schemas = view.image().schemas();
         long revision = schemas.subject(subject).revision();
         publish(

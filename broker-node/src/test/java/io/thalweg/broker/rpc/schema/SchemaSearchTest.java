@@ -3,10 +3,15 @@ package io.thalweg.broker.rpc.schema;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.schema.SchemaChecker;
+import io.thalweg.broker.schema.SchemaPool;
+import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.image.SchemaImage;
+import io.thalweg.metadata.model.schema.SchemaConfig;
 import io.thalweg.metadata.model.schema.StoredSchema;
+import io.thalweg.metadata.model.schema.Subject;
 import io.thalweg.metadata.model.schema.SubjectVersion;
+import io.thalweg.proto.v1.ImportSchemasRequest;
 import io.thalweg.proto.v1.SchemaDefinition;
 import io.thalweg.proto.v1.SchemaReference;
 import java.util.List;
@@ -139,6 +144,53 @@ final class SchemaSearchTest {
         assertThat(find("AVRO", text.formatted("'default':10"))).contains(ten);
         assertThat(find("AVRO", text.formatted("'aliases':['z']"))).isEmpty();
         assertThat(find("AVRO", text.formatted("'default':1"))).isEmpty();
+    }
+
+    @Test
+    void shouldKnowTheWritersOfExplicitEntriesUnlessAnEarlierReleaseStoredThem() {
+        String text = "syntax = 'proto3'; message A { repeated MEntry m = 1;"
+                + " message MEntry { option map_entry = true; string key = 1; int32 value = 2; } message B {} }";
+        Candidate sent = candidate("PROTOBUF", text);
+        StoredSchema released = candidate("PROTOBUF", sent.stored(false).text()).imported();
+
+        assertThat(List.of(released, sent.stored(false), sent.stored(true), sent.stored(false, true), sent.imported()))
+                .filteredOn(Candidate::hasMixedWriters)
+                .containsExactly(released);
+        assertThat(sent.stored(false, true).text()).contains("message MEntry");
+
+        registry.put(new Subject(Subject.GLOBAL, SchemaConfig.UNSET.withNormalize(true), 0, 1));
+        add("own", sent.stored(true));
+        SubjectVersion moved = add(
+                "moved", candidate("PROTOBUF", sent.stored(true).text() + " ").imported());
+        assertThat(candidate("PROTOBUF", text).in("own", true, false).lookUp(false))
+                .isEmpty();
+        assertThat(candidate("PROTOBUF", text).in("moved", true, false).lookUp(false))
+                .contains(moved);
+    }
+
+    @Test
+    void shouldOmitAndReportTheExtrasOfAnImportBelowTheirLevel() {
+        StoredSchema stored = candidate("AVRO", "'int'").stored(false);
+        registry.softDelete(add("s", stored));
+        var request = ImportSchemasRequest.newBuilder().setUndelete(true);
+        request.addVersionsBuilder()
+                .setSubject("s")
+                .setVersion(1)
+                .setId(1)
+                .setSchema(schema("AVRO", "'int'"))
+                .setGuid(new UUID(7, 7).toString());
+        request.addSubjectsBuilder().setNormalize(true);
+
+        try (var pool = new SchemaPool(() -> 0)) {
+            ImportPlan plan = ImportPlan.of(request.build(), registry.image(0), false, pool)
+                    .join();
+            var change = (SchemaChange.Import) plan.change();
+
+            assertThat(change.undeletes()).isFalse();
+            assertThat(change.schemas()).containsEntry(1, stored);
+            assertThat(change.subjects()).map(Subject::config).containsExactly(SchemaConfig.UNSET);
+            assertThat(plan.response().getWarningsList()).hasSize(3).allMatch(each -> each.contains("--finalise 5"));
+        }
     }
 
     @Test

@@ -14,7 +14,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 
-/** Exports the compatibility levels, the latest version of each subject, and the versions that these reference. */
+/** Exports the settings, the latest version of each subject, and the versions that these reference. */
 final class ExistingSchemas {
 
     private ExistingSchemas() {}
@@ -27,9 +27,11 @@ final class ExistingSchemas {
         Set<VersionKey> latest = new HashSet<>();
         index.subjects().forEach((name, subject) -> {
             latest.add(new VersionKey(name, subject.latestVersion()));
-            if (subject.compatibility() != null) {
+            Boolean normalize = index.extras().normalize().get(name);
+            if (subject.compatibility() != null || normalize != null) {
                 String declared = name.equals(SchemaAdmin.GLOBAL) ? Declaration.Schema.ALL_SUBJECTS : name;
-                entries.add(new Declaration.Schema(0, declared, subject.compatibility(), null, List.of(), null));
+                entries.add(
+                        new Declaration.Schema(0, declared, subject.compatibility(), normalize, null, List.of(), null));
             }
         });
         if (latest.isEmpty()) {
@@ -63,6 +65,7 @@ final class ExistingSchemas {
         return new Declaration.Schema(
                 0,
                 version.subject(),
+                null,
                 null,
                 new SchemaDefinition(schema.type(), schema.text()),
                 references,

@@ -26,7 +26,7 @@ import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Plans the registration of a file's schemas, and the changes to compatibility levels. The version of an entry is a
+ * Plans the registration of a file's schemas, and the changes to their settings. The version of an entry is a
  * future, which completes during planning if the schema is registered, and otherwise when its change is applied.
  */
 final class SchemaChanges {
@@ -52,6 +52,7 @@ final class SchemaChanges {
             SchemaDefinition definition = entry.definition();
             try {
                 planLevel(entry);
+                planNormalize(entry);
                 if (definition != null) {
                     planVersion(entry, definition, version);
                 }
@@ -79,7 +80,7 @@ final class SchemaChanges {
         if (level == null) {
             return;
         }
-        String subject = entry.subject().equals(Declaration.Schema.ALL_SUBJECTS) ? SchemaAdmin.GLOBAL : entry.subject();
+        String subject = subjectOf(entry);
         Compatibility before = Workers.await(registry.config(subject)).compatibility();
         if (before != level) {
             plan.add(new Change.Request(
@@ -88,6 +89,25 @@ final class SchemaChanges {
                     "compatibility " + Objects.toString(before, "default") + " -> " + level,
                     client -> registry.setCompatibility(subject, level)));
         }
+    }
+
+    private void planNormalize(Declaration.Schema entry) {
+        Boolean wanted = entry.normalize();
+        if (wanted == null) {
+            return;
+        }
+        Boolean before = Workers.await(registry.normalize(subjectOf(entry))).orElse(null);
+        if (!wanted.equals(before)) {
+            plan.add(new Change.Request(
+                    Step.ALTER_SUBJECT,
+                    entry.subject(),
+                    "normalize " + Objects.toString(before, "default") + " -> " + wanted,
+                    client -> registry.setNormalize(subjectOf(entry), wanted)));
+        }
+    }
+
+    private static String subjectOf(Declaration.Schema entry) {
+        return entry.subject().equals(Declaration.Schema.ALL_SUBJECTS) ? SchemaAdmin.GLOBAL : entry.subject();
     }
 
     private void planVersion(

@@ -4,13 +4,20 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.client.api.schema.Compatibility;
 import io.thalweg.client.api.schema.SchemaDefinition;
+import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaMode;
 import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.schema.SubjectSummary;
 import io.thalweg.proto.v1.ImportSchemasRequest;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.Map;
 import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 
 /** The stored form of a part of the schema registry, which is an {@code ImportSchemasRequest}. Pure. */
 final class SchemaParts {
@@ -25,6 +32,8 @@ final class SchemaParts {
                     .setVersion(version.version())
                     .setId(version.id())
                     .setDeleted(version.deleted())
+                    .setGuid(Objects.toString(part.extras().guids().get(version.id()), ""))
+                    .setCountingWriters(part.extras().countingWriters().contains(version.id()))
                     .getSchemaBuilder()
                     .setType(version.schema().type().name())
                     .setText(version.schema().text());
@@ -36,11 +45,13 @@ final class SchemaParts {
             }
         }
         for (SubjectSummary subject : part.subjects()) {
-            message.addSubjectsBuilder()
+            var settings = message.addSubjectsBuilder()
                     .setSubject(subject.subject())
                     .setCompatibility(Objects.toString(subject.compatibility(), ""))
                     .setMode(Objects.toString(subject.mode(), ""))
                     .setHighestVersion(subject.highestVersion());
+            Optional.ofNullable(part.extras().normalize().get(subject.subject()))
+                    .ifPresent(settings::setNormalize);
         }
         return message.build().toByteArray();
     }
@@ -66,7 +77,28 @@ final class SchemaParts {
                                 subject.getMode().isEmpty() ? null : SchemaMode.valueOf(subject.getMode()),
                                 subject.getHighestVersion()))
                         .toList(),
-                message.getHighestId());
+                message.getHighestId(),
+                extras(message));
+    }
+
+    private static SchemaExtras extras(ImportSchemasRequest message) {
+        Map<Integer, UUID> guids = new HashMap<>();
+        Set<Integer> counting = new HashSet<>();
+        for (var version : message.getVersionsList()) {
+            if (!version.getGuid().isEmpty()) {
+                guids.put(version.getId(), UUID.fromString(version.getGuid()));
+            }
+            if (version.getCountingWriters()) {
+                counting.add(version.getId());
+            }
+        }
+        Map<String, Boolean> normalize = new HashMap<>();
+        for (var subject : message.getSubjectsList()) {
+            if (subject.hasNormalize()) {
+                normalize.put(subject.getSubject(), subject.getNormalize());
+            }
+        }
+        return new SchemaExtras(normalize, guids, counting);
     }
 
     private static SchemaVersion version(io.thalweg.proto.v1.SchemaVersion version) {

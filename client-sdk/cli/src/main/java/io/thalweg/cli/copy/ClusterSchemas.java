@@ -3,10 +3,8 @@ package io.thalweg.cli.copy;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.SchemaAdmin;
-import io.thalweg.client.api.schema.SchemaConfig;
+import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaPage;
-import io.thalweg.client.api.schema.SubjectSummary;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
 
@@ -15,30 +13,23 @@ public record ClusterSchemas(SchemaAdmin registry) implements SchemaSource {
 
     @Override
     public void read(Consumer<Part> parts) {
-        SchemaPage page;
+        SchemaExtras.Exported<SchemaPage> page;
         try {
-            page = Workers.await(registry.exportSchemas(""));
+            page = Workers.await(registry.exportWithExtras(""));
         } catch (ThalwegException e) {
             rethrowUnlessUnsupported(e);
             return;
         }
-        if (page.revision() == 0) {
+        if (page.content().revision() == 0) {
             return;
         }
-        parts.accept(new Part(page.versions(), List.of(), 0));
-        while (!page.nextPageToken().isEmpty()) {
-            page = Workers.await(registry.exportSchemas(page.nextPageToken()));
-            parts.accept(new Part(page.versions(), List.of(), 0));
+        parts.accept(new Part(page.content().versions(), List.of(), 0, page.extras()));
+        while (!page.content().nextPageToken().isEmpty()) {
+            page = Workers.await(registry.exportWithExtras(page.content().nextPageToken()));
+            parts.accept(new Part(page.content().versions(), List.of(), 0, page.extras()));
         }
-        parts.accept(new Part(List.of(), subjects(), page.highestId()));
-    }
-
-    /** Returns all subjects, and the global settings. */
-    List<SubjectSummary> subjects() {
-        List<SubjectSummary> subjects = new ArrayList<>(Workers.await(registry.subjects("", true)));
-        SchemaConfig global = Workers.await(registry.config(SchemaAdmin.GLOBAL));
-        subjects.add(SubjectSummary.forImport(SchemaAdmin.GLOBAL, global.compatibility(), global.mode(), 0));
-        return subjects;
+        var subjects = Workers.await(registry.exportSubjects());
+        parts.accept(new Part(List.of(), subjects.content(), page.content().highestId(), subjects.extras()));
     }
 
     /** Records may use a subject that is not named after their topic, so an omission can make them unreadable. */

@@ -4,6 +4,7 @@ import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.schema.SchemaAdmin;
+import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.schema.SubjectSummary;
 import java.util.ArrayList;
@@ -26,12 +27,22 @@ final class SchemaImport {
     private final SchemaAdmin target;
     private final Map<String, SubjectSummary> unsentSettings;
     private final int highestId;
+    private final SchemaExtras extras;
+    private final boolean undelete;
     private final CopyReport report;
     private final List<SchemaVersion> versions = new ArrayList<>();
     private final List<SubjectSummary> subjects = new ArrayList<>();
     private int bytes;
 
-    SchemaImport(SchemaAdmin target, Map<String, SubjectSummary> settings, int highestId, CopyReport report) {
+    SchemaImport(
+            SchemaAdmin target,
+            Map<String, SubjectSummary> settings,
+            int highestId,
+            SchemaExtras extras,
+            boolean undelete,
+            CopyReport report) {
+        this.extras = extras;
+        this.undelete = undelete;
         this.report = report;
         this.target = target;
         this.unsentSettings = new HashMap<>(settings);
@@ -72,7 +83,7 @@ final class SchemaImport {
     }
 
     private void send() {
-        Workers.await(target.importSchemas(List.copyOf(versions), List.copyOf(subjects), highestId))
+        Workers.await(target.importSchemas(List.copyOf(versions), List.copyOf(subjects), highestId, extras, undelete))
                 .warnings()
                 .forEach(warning -> report.note(Words.printable(warning)));
         versions.clear();

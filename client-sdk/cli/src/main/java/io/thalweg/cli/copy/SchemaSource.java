@@ -1,5 +1,6 @@
 package io.thalweg.cli.copy;
 
+import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.schema.SubjectSummary;
 import java.util.List;
@@ -13,8 +14,9 @@ public interface SchemaSource {
      *
      * @param subjects their settings and highest versions; the empty subject has the global settings
      * @param highestId a lower bound of the highest id that the registry ever had
+     * @param extras those of this part's versions and subjects
      */
-    record Part(List<SchemaVersion> versions, List<SubjectSummary> subjects, int highestId) {}
+    record Part(List<SchemaVersion> versions, List<SubjectSummary> subjects, int highestId, SchemaExtras extras) {}
 
     /** Identifies a version. */
     record VersionKey(String subject, int version) {

@@ -12,6 +12,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.Compatibility;
 import io.thalweg.client.api.schema.SchemaAdmin;
+import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaMode;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.schema.SubjectSummary;
@@ -21,6 +22,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
 
@@ -44,6 +46,7 @@ public final class TargetSchemas {
     private Set<SchemaVersion> copied = Set.of();
 
     private Map<String, SubjectSummary> copiedSubjects = Map.of();
+    private SchemaExtras copiedExtras = SchemaExtras.NONE;
     private volatile Set<Integer> copiedIds = Set.of();
     private volatile int highestId;
     private int reservedId;
@@ -74,17 +77,24 @@ public final class TargetSchemas {
         index.versions().values().forEach(version -> wanted.addAll(copiesOf(version, referenced)));
         Map<String, SubjectSummary> subjects = select(index, referenced);
         highestId = index.highestId();
-        if (wanted.equals(copied) && subjects.equals(copiedSubjects)) {
+        SchemaExtras extras = extrasOf(wanted, subjects, index.extras());
+        if (wanted.equals(copied) && subjects.equals(copiedSubjects) && extras.equals(copiedExtras)) {
             reserve(index.highestId());
             return;
         }
         Set<SchemaVersion> missing = new HashSet<>(wanted);
-        missing.removeAll(copied);
+        missing.removeIf(version -> copied.contains(version)
+                && Objects.equals(
+                        extras.guids().get(version.id()), copiedExtras.guids().get(version.id())));
         try {
             Map<String, SubjectSummary> present = new HashMap<>();
-            new ClusterSchemas(target).subjects().forEach(subject -> present.put(subject.subject(), subject));
-            Map<String, SubjectSummary> settings = settings(index, subjects, present);
-            var run = new SchemaImport(target, settings, index.highestId(), report);
+            var own = Workers.await(target.exportSubjects());
+            own.content().forEach(subject -> present.put(subject.subject(), subject));
+            var normalize =
+                    new NormalizeCopy(index.extras().normalize(), own.extras().normalize(), mirrors, report);
+            Map<String, SubjectSummary> settings = settings(index, subjects, present, normalize);
+            var run = new SchemaImport(
+                    target, settings, index.highestId(), extras.withNormalize(normalize.imported()), mirrors, report);
             if (!missing.isEmpty()) {
                 source.read(part -> part.versions().forEach(version -> {
                     SchemaVersion indexed = index.versions().get(VersionKey.of(version));
@@ -98,6 +108,7 @@ public final class TargetSchemas {
             run.finish();
             if (mirrors) {
                 unsetLevels(settings, present);
+                normalize.unsetRemoved(target);
                 reportExtraVersions(index, subjects.keySet(), present.values());
             }
         } catch (ThalwegException e) {
@@ -112,8 +123,20 @@ public final class TargetSchemas {
         wanted.removeAll(missing);
         copied = wanted;
         copiedSubjects = subjects;
+        copiedExtras = extras;
         copiedIds = wanted.stream().map(SchemaVersion::id).collect(Collectors.toSet());
         reservedId = Math.max(reservedId, index.highestId());
+    }
+
+    private static SchemaExtras extrasOf(
+            Set<SchemaVersion> versions, Map<String, SubjectSummary> subjects, SchemaExtras all) {
+        Set<Integer> ids = versions.stream().map(SchemaVersion::id).collect(Collectors.toCollection(HashSet::new));
+        var guids = new HashMap<>(all.guids());
+        guids.keySet().retainAll(ids);
+        ids.retainAll(all.countingWriters());
+        Map<String, Boolean> normalize = new HashMap<>();
+        subjects.values().forEach(subject -> normalize.computeIfAbsent(subject.subject(), all.normalize()::get));
+        return new SchemaExtras(normalize, guids, ids);
     }
 
     /** Returns whether the source could have assigned this id, and this run has not copied it. For any thread. */
@@ -168,14 +191,20 @@ public final class TargetSchemas {
     }
 
     private Map<String, SubjectSummary> settings(
-            SchemaIndex index, Map<String, SubjectSummary> subjects, Map<String, SubjectSummary> present) {
+            SchemaIndex index,
+            Map<String, SubjectSummary> subjects,
+            Map<String, SubjectSummary> present,
+            NormalizeCopy normalize) {
         Map<String, SubjectSummary> settings = new HashMap<>();
         boolean partial = new ClusterSchemas(target).hasHiddenSubjects();
         subjects.forEach((name, source) -> {
             SubjectSummary own = present.get(name);
             boolean unused = own == null
-                    ? mirrors || !partial || maySetUp(name, source)
+                    ? mirrors || !partial || maySetUp(name, source, index)
                     : own.versions() == 0 && own.compatibility() == null && own.mode() == null;
+            if (!name.equals(GLOBAL)) {
+                normalize.add(source.subject(), name, unused || mirrors);
+            }
             // A subject's own READWRITE would override the global IMPORT.
             boolean withMode = mirrors ? source.mode() == SchemaMode.READONLY : source.mode() != SchemaMode.IMPORT;
             settings.put(
@@ -186,14 +215,16 @@ public final class TargetSchemas {
                             unused && withMode ? source.mode() : null,
                             source.highestVersion()));
         });
-        settings.put(GLOBAL, globalSettings(index, present, partial));
+        settings.put(GLOBAL, globalSettings(index, present, partial, normalize));
         return settings;
     }
 
     /** A subject that the target does not list may still exist there, if the user may not describe it. */
-    private boolean maySetUp(String name, SubjectSummary source) {
+    private boolean maySetUp(String name, SubjectSummary source, SchemaIndex index) {
         try {
-            if (source.compatibility() != null || source.mode() != null) {
+            if (source.compatibility() != null
+                    || source.mode() != null
+                    || index.extras().normalize().containsKey(source.subject())) {
                 Workers.await(target.config(name));
             }
             return true;
@@ -208,7 +239,8 @@ public final class TargetSchemas {
     }
 
     /** The global level is not copied if that would change the rules for the target's own subjects. */
-    private SubjectSummary globalSettings(SchemaIndex index, Map<String, SubjectSummary> present, boolean partial) {
+    private SubjectSummary globalSettings(
+            SchemaIndex index, Map<String, SubjectSummary> present, boolean partial, NormalizeCopy normalize) {
         SubjectSummary own = requireNonNull(present.get(GLOBAL));
         SubjectSummary source = index.subjects().getOrDefault(GLOBAL, SubjectSummary.forImport(GLOBAL, null, null, 0));
         boolean adopts = !partial
@@ -219,6 +251,7 @@ public final class TargetSchemas {
             report.note("the global compatibility level " + level(source) + " is not copied, because the target's"
                     + " registry is already in use with " + level(own));
         }
+        normalize.add(GLOBAL, GLOBAL, adopts);
         SchemaMode mode = null;
         if (mirrors && own.mode() != SchemaMode.READONLY) {
             mode = SchemaMode.IMPORT;

@@ -125,7 +125,12 @@ public final class MirrorCommand implements Callable<Integer> {
 
     private void mirrorKafka(CopyReport report) throws InterruptedException {
         var rules = new KafkaMirror.Rules(
-                topics, options, losses(report), kafka.compression(), kafka.registry(options, timeout));
+                topics,
+                options,
+                losses(report),
+                kafka.compression(),
+                kafka.registry(options, timeout),
+                kafka.withoutRules());
         try (KafkaCluster source = kafka.connect(timeout);
                 ThalwegClient writer = connect(to);
                 var mirror = new KafkaMirror(source, writer, rules, report, terminal)) {

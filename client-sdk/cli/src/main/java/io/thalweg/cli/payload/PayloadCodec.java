@@ -84,11 +84,10 @@ public final class PayloadCodec {
 
     /** @param message the Protobuf message to write; null for the first one */
     public PayloadCodec(ResolvedSchema resolved, @Nullable String message) {
-        this(resolved, message, null);
+        this(resolved, message, MessageChoice.NONE);
     }
 
-    /** @param preferred the full name of the Protobuf message as which ambiguous data is read */
-    PayloadCodec(ResolvedSchema resolved, @Nullable String message, @Nullable String preferred) {
+    PayloadCodec(ResolvedSchema resolved, @Nullable String message, MessageChoice choice) {
         SchemaType type = resolved.schema().type();
         if (message != null && type != SchemaType.PROTOBUF) {
             throw new IllegalArgumentException("only Protobuf has messages, but the schema's type is " + type);
@@ -96,7 +95,7 @@ public final class PayloadCodec {
         id = resolved.id();
         body = switch (type) {
             case AVRO -> new AvroBody(((AvroSchema) parse(resolved)).schema());
-            case PROTOBUF -> new ProtobufBody((ProtobufSchema) parse(resolved), message, preferred);
+            case PROTOBUF -> new ProtobufBody((ProtobufSchema) parse(resolved), resolved, message, choice);
             case JSON -> new JsonBody(resolved);
         };
     }

@@ -12,6 +12,8 @@ import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.UninitializedMessageException;
 import com.google.protobuf.util.JsonFormat;
 import io.thalweg.broker.schema.protobuf.ProtobufSchema;
+import io.thalweg.broker.schema.protobuf.SerializedForm;
+import io.thalweg.client.api.schema.ResolvedSchema;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.StringJoiner;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.regex.Pattern;
@@ -35,6 +38,9 @@ final class ProtobufBody implements PayloadCodec.Body {
     private final JsonFormat.TypeRegistry types;
     private final @Nullable Descriptor written;
     private final @Nullable String preferred;
+    private final @Nullable Boolean entriesCounted;
+    private final boolean mixedWriters;
+    private final int id;
     private final JsonFormat.Printer printer;
     private final JsonFormat.Parser parser;
 
@@ -53,8 +59,11 @@ final class ProtobufBody implements PayloadCodec.Body {
         }
     }
 
-    ProtobufBody(ProtobufSchema schema, @Nullable String message, @Nullable String preferred) {
-        this.preferred = preferred;
+    ProtobufBody(ProtobufSchema schema, ResolvedSchema resolved, @Nullable String message, MessageChoice choice) {
+        id = resolved.id();
+        preferred = choice.preferred();
+        entriesCounted = choice.entriesCounted().get(id);
+        mixedWriters = SerializedForm.hasMixedWriters(resolved.schema().text());
         this.schema = schema;
         file = schema.descriptor();
         written = withNested(file.getMessageTypes())
@@ -89,6 +98,14 @@ final class ProtobufBody implements PayloadCodec.Body {
         return type.getNestedTypes().stream().filter(schema::declares).toList();
     }
 
+    /** The nested types that indexes count, according to the user or else the schema. */
+    private List<Descriptor> counted(Descriptor type) {
+        if (entriesCounted == null) {
+            return declared(type);
+        }
+        return entriesCounted ? type.getNestedTypes() : withoutEntries(type);
+    }
+
     private static List<Descriptor> withoutEntries(Descriptor type) {
         return type.getNestedTypes().stream()
                 .filter(each -> !each.getOptions().getMapEntry())
@@ -102,7 +119,19 @@ final class ProtobufBody implements PayloadCodec.Body {
 
     @Override
     public String read(byte[] data, Consumer<String> ambiguities) throws IOException {
-        DynamicMessage message = parse(data, ambiguities);
+        List<DynamicMessage> readings = parse(data, ambiguities);
+        if (readings.size() == 1) {
+            return print(readings.get(0));
+        }
+        // No field has such a name, so this is neither mistaken for a message nor accepted as input.
+        var all = new StringJoiner(",", "{\"@ambiguous\":{", "}}");
+        for (DynamicMessage reading : readings) {
+            all.add("\"" + reading.getDescriptorForType().getFullName() + "\":" + print(reading));
+        }
+        return all.toString();
+    }
+
+    private String print(DynamicMessage message) throws IOException {
         String json;
         try {
             json = printer.print(message);
@@ -113,7 +142,7 @@ final class ProtobufBody implements PayloadCodec.Body {
         return ExactJson.parse(json.getBytes(UTF_8)).toString();
     }
 
-    private DynamicMessage parse(byte[] data, Consumer<String> ambiguities) throws IOException {
+    private List<DynamicMessage> parse(byte[] data, Consumer<String> ambiguities) throws IOException {
         List<IOException> failures = new ArrayList<>();
         for (IndexEncoding encoding : IndexEncoding.values()) {
             try {
@@ -126,11 +155,12 @@ final class ProtobufBody implements PayloadCodec.Body {
     }
 
     /** A writer may have skipped declared map entries, or counted undeclared ones. The data may tell which. */
-    private DynamicMessage parse(byte[] data, IndexEncoding encoding, Consumer<String> ambiguities) throws IOException {
+    private List<DynamicMessage> parse(byte[] data, IndexEncoding encoding, Consumer<String> ambiguities)
+            throws IOException {
         Map<Descriptor, DynamicMessage> readings = new LinkedHashMap<>();
         IOException failure = null;
         for (var nested : List.<Function<Descriptor, List<Descriptor>>>of(
-                this::declared, ProtobufBody::withoutEntries, Descriptor::getNestedTypes)) {
+                this::counted, ProtobufBody::withoutEntries, Descriptor::getNestedTypes)) {
             try {
                 CodedInputStream in = CodedInputStream.newInstance(data);
                 Descriptor type = typeAt(in, encoding, nested);
@@ -148,9 +178,13 @@ final class ProtobufBody implements PayloadCodec.Body {
     }
 
     /** The first reading remains possible even with unknown fields, which a writer may pass on. */
-    private DynamicMessage choose(List<DynamicMessage> readings, Consumer<String> ambiguities) {
+    private List<DynamicMessage> choose(List<DynamicMessage> readings, Consumer<String> ambiguities) {
+        if (entriesCounted != null) {
+            return readings.subList(0, 1);
+        }
         List<DynamicMessage> possible = new ArrayList<>(readings);
         possible.removeIf(message -> message.getUnknownFields().getSerializedSize() > 0);
+        boolean dataDecides = possible.size() == 1;
         if (possible.isEmpty()) {
             possible.addAll(readings);
         } else if (!possible.contains(readings.get(0))) {
@@ -160,10 +194,16 @@ final class ProtobufBody implements PayloadCodec.Body {
                 .map(message -> message.getDescriptorForType().getFullName())
                 .toList();
         if (names.size() > 1 && !names.contains(preferred)) {
+            String remedy = "; choose with --map-entries-counted " + id + "=true|false or --prefer-message";
+            if (mixedWriters && !dataDecides) {
+                ambiguities.accept("data is ambiguous, and is printed in both ways: it is " + names.get(0)
+                        + " if its writer counted map entries, and otherwise " + names.get(1) + remedy);
+                return possible;
+            }
             ambiguities.accept("data that is printed as " + names.get(0) + " is ambiguous: it is " + names.get(1)
-                    + " if its writer counted map entries differently; choose with --prefer-message");
+                    + " if its writer counted map entries differently" + remedy);
         }
-        return possible.get(Math.max(0, names.indexOf(preferred)));
+        return List.of(possible.get(Math.max(0, names.indexOf(preferred))));
     }
 
     private Descriptor typeAt(

@@ -52,7 +52,7 @@ public final class SchemaLookup {
     private final Map<Object, PayloadCodec> headerCodecs = new HashMap<>();
 
     private final Set<String> notedCauses = new HashSet<>();
-    private @Nullable String preferredMessage;
+    private MessageChoice choice = MessageChoice.NONE;
 
     // These results last until the revision changes, so that they outlast an outage.
     private final Set<Object> misses = new HashSet<>();
@@ -84,9 +84,9 @@ public final class SchemaLookup {
         return part;
     }
 
-    /** Names the Protobuf message as which ambiguous data is read. Call it before decoding. */
-    public void prefer(@Nullable String message) {
-        preferredMessage = message;
+    /** Sets how ambiguous Protobuf data is read. Call it before decoding. */
+    public void prefer(MessageChoice chosen) {
+        choice = chosen;
     }
 
     /**
@@ -153,7 +153,7 @@ public final class SchemaLookup {
         if (schema == null) {
             throw new IllegalArgumentException("the registry does not return that schema");
         }
-        var codec = new PayloadCodec(schema, null, preferredMessage);
+        var codec = new PayloadCodec(schema, null, choice);
         if (headerCodecs.size() >= MAX_CACHED) {
             headerCodecs.clear();
         }
@@ -175,7 +175,7 @@ public final class SchemaLookup {
         if (schema == null) {
             return null;
         }
-        var codec = new PayloadCodec(schema, null, preferredMessage);
+        var codec = new PayloadCodec(schema, null, choice);
         if (!required && !doubtful && !isRelated(use, codec)) {
             note(
                     "unrelated",

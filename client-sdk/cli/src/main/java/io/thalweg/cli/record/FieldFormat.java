@@ -3,6 +3,7 @@ package io.thalweg.cli.record;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.thalweg.cli.payload.ExactJson;
+import io.thalweg.cli.payload.MessageChoice;
 import io.thalweg.cli.payload.PayloadCodec;
 import io.thalweg.cli.payload.SchemaLookup;
 import io.thalweg.cli.terminal.CommandFailure;
@@ -108,9 +109,9 @@ public final class FieldFormat {
         return "__" + part + "_schema_id";
     }
 
-    FieldFormat prefer(@Nullable String message) {
+    FieldFormat prefer(MessageChoice choice) {
         if (lookup != null) {
-            lookup.prefer(message);
+            lookup.prefer(choice);
         }
         return this;
     }

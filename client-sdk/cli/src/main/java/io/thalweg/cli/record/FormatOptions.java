@@ -1,7 +1,10 @@
 package io.thalweg.cli.record;
 
+import io.thalweg.cli.payload.MessageChoice;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.schema.SchemaAdmin;
+import java.util.HashMap;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
@@ -23,8 +26,14 @@ public final class FormatOptions {
             description = "when printing Protobuf, the full name of the message to choose if a record is ambiguous")
     private @Nullable String preferredMessage;
 
+    @Option(
+            names = "--map-entries-counted",
+            paramLabel = "ID=BOOLEAN",
+            description = "when printing Protobuf, whether the message indexes of this schema id count map entries")
+    private Map<Integer, Boolean> entriesCounted = new HashMap<>();
+
     boolean prefersMessage() {
-        return preferredMessage != null;
+        return preferredMessage != null || !entriesCounted.isEmpty();
     }
 
     DataFormat key() {
@@ -54,9 +63,10 @@ public final class FormatOptions {
      * @param scripted whether the output is JSON or follows a template
      */
     public RecordFormats decoding(SchemaAdmin registry, boolean scripted, Terminal terminal) {
+        var choice = new MessageChoice(preferredMessage, entriesCounted);
         return new RecordFormats(
-                FieldFormat.decoding(key, scripted, registry, "key", terminal).prefer(preferredMessage),
+                FieldFormat.decoding(key, scripted, registry, "key", terminal).prefer(choice),
                 FieldFormat.decoding(value, scripted, registry, "value", terminal)
-                        .prefer(preferredMessage));
+                        .prefer(choice));
     }
 }

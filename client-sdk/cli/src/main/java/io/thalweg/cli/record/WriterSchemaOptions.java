@@ -34,7 +34,8 @@ final class WriterSchemaOptions {
 
     void check(FormatOptions data) {
         if (data.prefersMessage()) {
-            throw new IllegalArgumentException("--prefer-message applies only to printing; use --value-message");
+            throw new IllegalArgumentException(
+                    "--prefer-message and --map-entries-counted apply only to printing; use --value-message");
         }
         if (data.key() != DataFormat.SCHEMA && (keySchema != null || keyMessage != null)) {
             throw new IllegalArgumentException("--key-schema and --key-message require --key-format schema");

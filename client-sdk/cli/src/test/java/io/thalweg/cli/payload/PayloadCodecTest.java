@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.util.ArrayList;
 import java.util.HexFormat;
 import java.util.List;
+import java.util.Map;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericDatumReader;
@@ -187,7 +188,7 @@ final class PayloadCodecTest {
                 .contains("debit");
         assertThat(notes).singleElement().asString().contains("E.Debit is ambiguous: it is E.Credit");
         assertThat(decode(codec, "0400040805")).contains("debit");
-        assertThat(decode(new PayloadCodec(schema, null, "E.Credit"), "0400020805"))
+        assertThat(decode(new PayloadCodec(schema, null, new MessageChoice("E.Credit", Map.of())), "0400020805"))
                 .contains("credit");
     }
 

@@ -30,6 +30,8 @@ final class MessageCheck {
     /** The registry's comment on a descriptor; see {@code schema.proto}. */
     private static final String COUNTS_ENTRIES = "Message indexes count map entries.";
 
+    private static final String MIXED_WRITERS = "Some writers skip map entries.";
+
     /** @param name without the package */
     private record Written(String name, DescriptorProto proto) {}
 
@@ -44,12 +46,14 @@ final class MessageCheck {
     private final Map<List<Integer>, Written> alternatives;
 
     private final boolean countsEntries;
+    private final boolean mixedWriters;
+    private final boolean decided;
     private final boolean acceptsAmbiguous;
     private final Consumer<String> warnings;
     private final AtomicBoolean warned = new AtomicBoolean();
 
-    MessageCheck(ResolvedSchema writer, Descriptor message, boolean acceptsAmbiguous, Consumer<String> warnings) {
-        this.acceptsAmbiguous = acceptsAmbiguous;
+    MessageCheck(ResolvedSchema writer, Descriptor message, IndexChoice choice, Consumer<String> warnings) {
+        this.acceptsAmbiguous = choice.acceptsAmbiguous();
         this.warnings = warnings;
         FileDescriptorProto file;
         try {
@@ -63,8 +67,9 @@ final class MessageCheck {
         ownName = path.stream().map(Descriptor::getName).collect(Collectors.joining("."));
         ownDepth = path.size();
         topLevelCount = file.getMessageTypeCount();
-        countsEntries = file.getSourceCodeInfo().getLocationList().stream()
-                .anyMatch(location -> location.getLeadingComments().equals(COUNTS_ENTRIES));
+        decided = choice.entriesCounted().containsKey(schemaId);
+        countsEntries = choice.entriesCounted().getOrDefault(schemaId, hasComment(file, COUNTS_ENTRIES));
+        mixedWriters = hasComment(file, MIXED_WRITERS);
         byIndexes = index(file, countsEntries);
         alternatives = index(file, !countsEntries);
         byIndexes.values().forEach(each -> readable.add(each.name()));
@@ -73,6 +78,11 @@ final class MessageCheck {
         } else {
             index(message.getFile().toProto(), false).values().forEach(each -> readable.remove(each.name()));
         }
+    }
+
+    private static boolean hasComment(FileDescriptorProto file, String comment) {
+        return file.getSourceCodeInfo().getLocationList().stream()
+                .anyMatch(location -> location.getLeadingComments().equals(comment));
     }
 
     private static Map<List<Integer>, Written> index(FileDescriptorProto file, boolean countEntries) {
@@ -111,13 +121,33 @@ final class MessageCheck {
         if (written == null) {
             throw new IllegalArgumentException("schema " + schemaId + " has no message with the indexes " + indexes);
         }
-        if (other != null && !other.name().equals(written.name()) && fits(other, data)) {
+        if (decided || other == null || other.name().equals(written.name())) {
+            requireReadable(written);
+        } else if (mixedWriters && fits(written, data) == fits(other, data)) {
+            requireChoice(written, other);
+        } else if (fits(other, data)) {
             // A tag that does not fit may also be an unknown field.
             boolean asIndexed = !countsEntries || fits(written, data);
             checkAmbiguous(asIndexed ? written : other, asIndexed ? other : written);
-        } else if (!readable.contains(written.name())) {
+        } else {
+            requireReadable(written);
+        }
+    }
+
+    private void requireReadable(Written written) {
+        if (!readable.contains(written.name())) {
             throw new IllegalArgumentException(mismatch(written));
         }
+    }
+
+    /** Neither the schema nor the data favors one of the two messages. */
+    private void requireChoice(Written counted, Written skipped) {
+        if (!acceptsAmbiguous) {
+            throw new IllegalArgumentException(
+                    "the value of schema " + schemaId + " is ambiguous: it is " + counted.name()
+                            + " if its writer counted map entries, and otherwise " + skipped.name() + remedy());
+        }
+        requireReadable(readable.contains(skipped.name()) ? skipped : counted);
     }
 
     private void checkAmbiguous(Written likely, Written possible) {
@@ -138,9 +168,13 @@ final class MessageCheck {
     }
 
     private String ambiguity(Written possible) {
-        return "; the value is ambiguous, and is " + possible.name()
-                + " if its writer counted map entries differently. If the topic has only " + ownName
-                + ", call ProtobufSerde.acceptAmbiguous()";
+        return "; the value is ambiguous, and is " + possible.name() + " if its writer counted map entries differently"
+                + remedy();
+    }
+
+    private String remedy() {
+        return ". Call ProtobufSerde.mapEntriesCounted(" + schemaId
+                + ", true or false), or acceptAmbiguous() if the topic has only " + ownName;
     }
 
     /** Whether the message has a field for each tag of the data. */

@@ -36,10 +36,10 @@ final class ProtobufFormat<T extends MessageLite> implements SchemaFormat<T> {
 
     private final Serde<T> plain;
     private final Descriptor message;
-    private final boolean acceptsAmbiguous;
+    private final IndexChoice choice;
 
-    ProtobufFormat(Serde<T> plain, Parser<T> parser, boolean acceptsAmbiguous) {
-        this.acceptsAmbiguous = acceptsAmbiguous;
+    ProtobufFormat(Serde<T> plain, Parser<T> parser, IndexChoice choice) {
+        this.choice = choice;
         this.plain = plain;
         try {
             if (!(parser.parsePartialFrom(new byte[0]) instanceof Message empty)) {
@@ -115,7 +115,7 @@ final class ProtobufFormat<T extends MessageLite> implements SchemaFormat<T> {
 
     @Override
     public Deserializer<T> reader(ResolvedSchema writer) {
-        var check = new MessageCheck(writer, message, acceptsAmbiguous, LOG::warn);
+        var check = new MessageCheck(writer, message, choice, LOG::warn);
         return (topic, data) -> {
             check.skipIndexes(data);
             return plain.deserialize(topic, data);

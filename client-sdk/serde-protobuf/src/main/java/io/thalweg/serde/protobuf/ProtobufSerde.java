@@ -8,6 +8,8 @@ import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.serde.Serde;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.util.HashMap;
+import java.util.Map;
 import java.util.Objects;
 
 /**
@@ -18,16 +20,16 @@ import java.util.Objects;
  */
 public final class ProtobufSerde<T extends MessageLite> implements Serde<T> {
     private final Parser<T> parser;
-    private final boolean acceptsAmbiguous;
+    private final IndexChoice choice;
 
-    private ProtobufSerde(Parser<T> parser, boolean acceptsAmbiguous) {
-        this.acceptsAmbiguous = acceptsAmbiguous;
+    private ProtobufSerde(Parser<T> parser, IndexChoice choice) {
+        this.choice = choice;
         this.parser = Objects.requireNonNull(parser, "parser");
     }
 
     /** Returns a serde for a generated class: {@code ProtobufSerde.of(Order.parser())}. */
     public static <T extends MessageLite> ProtobufSerde<T> of(Parser<T> parser) {
-        return new ProtobufSerde<>(parser, false);
+        return new ProtobufSerde<>(parser, IndexChoice.NONE);
     }
 
     /**
@@ -35,7 +37,17 @@ public final class ProtobufSerde<T extends MessageLite> implements Serde<T> {
      * Clients disagree about the index of a nested message that follows a map. Use it if a topic has one type.
      */
     public ProtobufSerde<T> acceptAmbiguous() {
-        return new ProtobufSerde<>(parser, true);
+        return new ProtobufSerde<>(parser, new IndexChoice(true, choice.entriesCounted()));
+    }
+
+    /**
+     * Returns a serde that knows whether the writers of a schema counted map entries in their message indexes, so that
+     * none of its values is ambiguous. Confluent's Java serializer counts them, unless it normalizes schemas.
+     */
+    public ProtobufSerde<T> mapEntriesCounted(int schemaId, boolean counted) {
+        Map<Integer, Boolean> known = new HashMap<>(choice.entriesCounted());
+        known.put(schemaId, counted);
+        return new ProtobufSerde<>(parser, new IndexChoice(choice.acceptsAmbiguous(), Map.copyOf(known)));
     }
 
     /**
@@ -43,7 +55,7 @@ public final class ProtobufSerde<T extends MessageLite> implements Serde<T> {
      * path as its subject. This requires the full Protobuf runtime, because lite messages have no descriptors.
      */
     public RegistrySerde<T> registry(SchemaRegistry registry) {
-        return RegistrySerde.of(registry, new ProtobufFormat<>(this, parser, acceptsAmbiguous));
+        return RegistrySerde.of(registry, new ProtobufFormat<>(this, parser, choice));
     }
 
     @Override

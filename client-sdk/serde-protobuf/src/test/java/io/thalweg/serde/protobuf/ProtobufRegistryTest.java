@@ -79,15 +79,20 @@ final class ProtobufRegistryTest {
     }
 
     @Test
-    void shouldIgnoreAHeaderBecauseItMayBeCopied() {
+    void shouldCheckTheMessageThatAHeaderNamesUnlessTheDataHasAnId() {
         byte[] own = HexFormat.of().parseHex("0000000001020e");
         byte[] other = HexFormat.of().parseHex("00000000010210");
 
         assertThat(strings.deserializeWithSchemaHeader("t", hex("0a0161"), own)).isEqualTo(StringValue.of("a"));
         assertThat(strings.deserializeWithSchemaHeader("t", hex("0000000001 020e 0a0161"), other))
                 .isEqualTo(StringValue.of("a"));
-        assertThat(strings.deserializeWithSchemaHeader("t", hex("0a0161"), other))
+        assertThatThrownBy(() -> strings.deserializeWithSchemaHeader("t", hex("0a0161"), other))
+                .hasMessageContaining("BytesValue");
+        assertThat(strings.deserializeWithSchemaHeader("t", hex("0a0161"), new byte[] {0, 0, 0, 0, 9}))
                 .isEqualTo(StringValue.of("a"));
+        registry.available(false);
+        assertThatThrownBy(() -> strings.deserializeWithSchemaHeader("t", hex("0a0161"), new byte[] {0, 0, 0, 0, 8}))
+                .hasMessageContaining("outage");
     }
 
     @Test
@@ -102,7 +107,8 @@ final class ProtobufRegistryTest {
         var accepting =
                 ProtobufSerde.of(credit.getParserForType()).acceptAmbiguous().registry(registry);
         List<String> warnings = new ArrayList<>();
-        var check = new MessageCheck(registry.resolve(2).join(), debit.getDescriptorForType(), false, warnings::add);
+        var check = new MessageCheck(
+                registry.resolve(2).join(), debit.getDescriptorForType(), IndexChoice.NONE, warnings::add);
 
         check.skipIndexes(hex("040002"));
         check.skipIndexes(hex("040002"));
@@ -127,6 +133,46 @@ final class ProtobufRegistryTest {
         assertThat(debit.getUnknownFields().hasField(1)).isTrue();
         assertThatThrownBy(() -> nested(text, "Credit").deserialize("e", hex("0000000002 040002 0805")))
                 .hasMessageContaining("belongs to message E.Debit");
+    }
+
+    @Test
+    void shouldNotGuessIfTheSchemaHadBothKindsOfWriters() throws Exception {
+        String text = """
+                name: 'e.proto' message_type { name: 'E' nested_type { name: 'MEntry' options { map_entry: true } }
+                  nested_type { name: 'Credit' field { name: 'a' number: 1 type: TYPE_INT32 } }
+                  nested_type { name: 'Debit' field { name: 'b' number: 1 type: TYPE_INT32 }
+                    field { name: 'c' number: 2 type: TYPE_INT32 } } }
+                source_code_info { location { leading_comments: 'Message indexes count map entries.' }
+                  location { leading_comments: 'Some writers skip map entries.' } }
+                """;
+        String descriptor =
+                Base64.getEncoder().encodeToString(file(text).toProto().toByteArray());
+        registry.register("mixed", new SchemaDefinition(SchemaType.PROTOBUF, descriptor))
+                .join();
+        String either = "0000000002 040002 0805";
+
+        for (String name : List.of("Credit", "Debit")) {
+            var serde = (ProtobufSerde<DynamicMessage>) nested(text, name).plain();
+            boolean counted = name.equals("Credit");
+            assertThatThrownBy(() -> serde.registry(registry).deserialize("t", hex(either)))
+                    .hasMessageContainingAll("ambiguous", "E.Credit", "E.Debit", "mapEntriesCounted(2");
+            for (var choosing : List.of(serde.acceptAmbiguous(), serde.mapEntriesCounted(2, counted))) {
+                assertThat(choosing.registry(registry)
+                                .deserialize("t", hex(either))
+                                .getAllFields())
+                        .containsValue(5);
+            }
+            assertThatThrownBy(() -> serde.mapEntriesCounted(2, !counted)
+                            .registry(registry)
+                            .deserialize("t", hex(either)))
+                    .hasMessageContaining("belongs to message");
+        }
+        for (String debit : List.of("040004 0805", "040002 1005")) {
+            assertThat(nested(text, "Debit")
+                            .deserialize("t", hex("0000000002" + debit))
+                            .getAllFields())
+                    .containsValue(5);
+        }
     }
 
     @Test

@@ -5,8 +5,14 @@ import org.jspecify.annotations.Nullable;
 
 /** The settings of a subject or of the registry. Null means unset. */
 public record SchemaConfig(
-        @Nullable Compatibility compatibility, @Nullable Mode mode) {
+        @Nullable Compatibility compatibility,
+        @Nullable Mode mode,
+        @Nullable Boolean normalize) {
     public static final SchemaConfig UNSET = new SchemaConfig(null, null);
+
+    public SchemaConfig(@Nullable Compatibility compatibility, @Nullable Mode mode) {
+        this(compatibility, mode, null);
+    }
 
     /** Which versions must be able to read each other's data. */
     public enum Compatibility {
@@ -42,7 +48,13 @@ public record SchemaConfig(
     /** Takes the unset settings from {@code fallback}. */
     public SchemaConfig or(SchemaConfig fallback) {
         return new SchemaConfig(
-                compatibility == null ? fallback.compatibility : compatibility, mode == null ? fallback.mode : mode);
+                compatibility == null ? fallback.compatibility : compatibility,
+                mode == null ? fallback.mode : mode,
+                normalize == null ? fallback.normalize : normalize);
+    }
+
+    public SchemaConfig withNormalize(@Nullable Boolean value) {
+        return new SchemaConfig(compatibility, mode, value);
     }
 
     /** Empty if unset. */

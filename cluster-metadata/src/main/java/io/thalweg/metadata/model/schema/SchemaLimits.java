@@ -17,11 +17,12 @@ public final class SchemaLimits {
     public static final int MAX_TOMBSTONES = MAX_VERSIONS;
 
     private static final int ENTRY_BYTES = 200;
+    private static final int GUID_BYTES = 100;
 
     private SchemaLimits() {}
 
     public static int bytes(StoredSchema schema) {
-        int bytes = ENTRY_BYTES + schema.compressed().size();
+        int bytes = ENTRY_BYTES + schema.compressed().size() + (schema.sourceGuid() == null ? 0 : GUID_BYTES);
         for (SchemaLink link : schema.references()) {
             bytes += bytes(link.subject()) + link.name().getBytes(UTF_8).length;
         }

@@ -86,7 +86,7 @@ public record Declaration(
     public record Group(int line, String name, Map<String, String> config) {}
 
     /**
-     * A schema that a subject must contain, the subject's compatibility level, or both.
+     * A schema that a subject must contain, the subject's settings, or both.
      *
      * @param definition has no references, because their versions depend on the cluster
      * @param label the name by which later entries reference this one
@@ -95,6 +95,7 @@ public record Declaration(
             int line,
             String subject,
             @Nullable Compatibility compatibility,
+            @Nullable Boolean normalize,
             @Nullable SchemaDefinition definition,
             List<Reference> references,
             @Nullable String label) {

@@ -109,6 +109,9 @@ public final class DeclarationWriter {
         if (schema.compatibility() != null) {
             entry.put("compatibility", schema.compatibility().name());
         }
+        if (schema.normalize() != null) {
+            entry.put("normalize", schema.normalize());
+        }
         if (schema.label() != null) {
             entry.put("label", schema.label());
         }

@@ -21,7 +21,7 @@ import org.snakeyaml.engine.v2.nodes.SequenceNode;
 final class SchemaReader {
 
     static final List<String> KEYS =
-            List.of("subject", "compatibility", "type", "file", "schema", "references", "label");
+            List.of("subject", "compatibility", "normalize", "type", "file", "schema", "references", "label");
     private static final List<String> REFERENCE_KEYS = List.of("name", "subject", "version", "label");
     private static final int MAX_VERSION = 999_999_999;
 
@@ -30,6 +30,7 @@ final class SchemaReader {
     private final List<Declaration.Schema> entries = new ArrayList<>();
     private final Set<String> labels = new HashSet<>();
     private final Set<String> withLevel = new HashSet<>();
+    private final Set<String> withNormalize = new HashSet<>();
     private final Set<String> referencedAsLatest = new HashSet<>();
 
     SchemaReader(Path directory, Problems problems) {
@@ -44,6 +45,7 @@ final class SchemaReader {
     void read(Fields entry) {
         String subject = entry.required("subject");
         Compatibility level = entry.parsed("compatibility", text -> constant(Compatibility.values(), text));
+        Boolean normalize = entry.bool("normalize");
         SchemaDefinition definition = definition(entry);
         List<Declaration.Reference> references = references(entry);
         String label = entry.text("label");
@@ -54,16 +56,18 @@ final class SchemaReader {
             return;
         }
         if (subject.isEmpty() || (subject.equals(Declaration.Schema.ALL_SUBJECTS) && definition != null)) {
-            entry.invalid(
-                    "subject", "the subject must be a name, or '*' in an entry with only the global compatibility");
+            entry.invalid("subject", "the subject must be a name, or '*' in an entry with only the global settings");
         }
         if (level != null && !withLevel.add(subject)) {
             entry.invalid("compatibility", "an earlier entry already sets the compatibility of '" + subject + "'");
         }
+        if (normalize != null && !withNormalize.add(subject)) {
+            entry.invalid("normalize", "an earlier entry already sets normalize for '" + subject + "'");
+        }
         if (definition != null && referencedAsLatest.contains(subject)) {
             entry.invalid("subject", "put this entry before the entries that reference '" + subject + "'");
         }
-        entries.add(new Declaration.Schema(entry.line(), subject, level, definition, references, label));
+        entries.add(new Declaration.Schema(entry.line(), subject, level, normalize, definition, references, label));
     }
 
     private @Nullable SchemaDefinition definition(Fields entry) {
@@ -74,7 +78,9 @@ final class SchemaReader {
             }
             return entry.parsed("file", name -> fromFile(name, type));
         }
-        if (!entry.keys().contains("schema") && !entry.keys().equals(Set.of("subject", "compatibility"))) {
+        boolean onlySettings = entry.keys().size() > 1
+                && Set.of("subject", "compatibility", "normalize").containsAll(entry.keys());
+        if (!entry.keys().contains("schema") && !onlySettings) {
             entry.missing("one of file, schema");
         }
         return entry.parsed(

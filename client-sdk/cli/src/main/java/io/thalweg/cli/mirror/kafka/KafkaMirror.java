@@ -59,7 +59,8 @@ public final class KafkaMirror implements AutoCloseable {
             TargetOptions target,
             Losses losses,
             Compression compression,
-            @Nullable RegistryConnection registry) {}
+            @Nullable RegistryConnection registry,
+            boolean withoutSchemaRules) {}
 
     /** What a run has done. */
     public record Outcome(int topics, long records, int groups) {}
@@ -102,7 +103,8 @@ public final class KafkaMirror implements AutoCloseable {
         schemas = registry == null
                 ? null
                 : new RegistryMirror(
-                        new RegistryReader(registry::get, rules.topics()::hasSubject, report::note),
+                        new RegistryReader(
+                                registry::get, rules.topics()::hasSubject, rules.withoutSchemaRules(), report::note),
                         TargetSchemas.forMirror(writer.schemas(), rules.topics(), report));
         if (registry == null
                 && rules.target().withSchemas()

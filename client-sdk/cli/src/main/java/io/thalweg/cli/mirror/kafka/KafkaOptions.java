@@ -44,6 +44,11 @@ public final class KafkaOptions {
             description = "a properties file with the registry's login and TLS settings")
     private @Nullable Path registryFile;
 
+    @Option(
+            names = "--without-rules",
+            description = "copy schemas that have rules, such as field encryption, without those rules")
+    private boolean withoutRules;
+
     public boolean isSource() {
         return bootstrap != null;
     }
@@ -53,14 +58,26 @@ public final class KafkaOptions {
         if (propertiesFile != null || compression != null) {
             throw new IllegalArgumentException("--kafka-config and --compression require --from-kafka");
         }
+        checkWithoutRules();
         if (registryUrl != null || registryFile != null) {
             throw new IllegalArgumentException(
                     "--from-registry and --registry-config require --from-kafka; --from copies the cluster's own registry");
         }
     }
 
+    private void checkWithoutRules() {
+        if (withoutRules && registryUrl == null) {
+            throw new IllegalArgumentException("--without-rules requires --from-registry");
+        }
+    }
+
+    public boolean withoutRules() {
+        return withoutRules;
+    }
+
     /** Returns null if no registry is to be copied. */
     public @Nullable RegistryConnection registry(TargetOptions target, @Nullable Duration timeout) {
+        checkWithoutRules();
         if (registryUrl == null) {
             if (registryFile != null) {
                 throw new IllegalArgumentException("--registry-config requires --from-registry");

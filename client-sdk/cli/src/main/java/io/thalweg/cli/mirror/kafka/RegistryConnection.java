@@ -173,6 +173,8 @@ public final class RegistryConnection {
             request.setReadTimeout(millis);
             request.setInstanceFollowRedirects(false);
             request.setRequestProperty("Accept", "application/vnd.schemaregistry.v1+json, application/json");
+            // Without this header, a registry omits GUIDs.
+            request.setRequestProperty("Confluent-Accept-Unknown-Properties", "true");
             if (authorization != null) {
                 request.setRequestProperty("Authorization", authorization);
             }

@@ -12,6 +12,7 @@ import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.schema.Compatibility;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.schema.SchemaDefinition;
+import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.schema.SchemaVersion;
@@ -26,10 +27,12 @@ import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -49,11 +52,19 @@ final class RegistryReader {
 
     private final Function<String, @Nullable Object> get;
     private final Predicate<String> selected;
+    private final boolean withoutRules;
     private final Consumer<String> notes;
     private final Map<VersionKey, SchemaVersion> downloaded = new ConcurrentHashMap<>();
+    private final Map<Integer, UUID> guids = new ConcurrentHashMap<>();
+    private final Map<String, Boolean> normalize = new ConcurrentHashMap<>();
 
     /** @param get returns the JSON at a path, or null if there is none; it is called from several threads */
-    RegistryReader(Function<String, @Nullable Object> get, Predicate<String> selected, Consumer<String> notes) {
+    RegistryReader(
+            Function<String, @Nullable Object> get,
+            Predicate<String> selected,
+            boolean withoutRules,
+            Consumer<String> notes) {
+        this.withoutRules = withoutRules;
         this.get = get;
         this.selected = selected;
         this.notes = notes;
@@ -61,6 +72,7 @@ final class RegistryReader {
 
     /** Returns the selected subjects, and the versions that they reference. */
     SchemaSource.Part read() {
+        normalize.clear();
         Set<String> names = list("/subjects?deleted=true", String.class);
         if (names.isEmpty() && get.apply("/subjects") == null) {
             throw RegistryConnection.unexpected("the registry has no path /subjects");
@@ -75,13 +87,16 @@ final class RegistryReader {
                 .sorted(Comparator.comparingInt(SchemaVersion::id))
                 .forEach(version -> addAfterReferences(version, subjects, ordered, 0));
         downloaded.keySet().retainAll(ordered.keySet());
+        guids.keySet()
+                .retainAll(ordered.values().stream().map(SchemaVersion::id).collect(Collectors.toSet()));
         List<SubjectSummary> settings = new ArrayList<>();
-        settings.add(
-                SubjectSummary.forImport(SchemaAdmin.GLOBAL, level("/config", "the global configuration"), null, 0));
+        settings.add(SubjectSummary.forImport(
+                SchemaAdmin.GLOBAL, readConfig(SchemaAdmin.GLOBAL, "the global configuration"), null, 0));
         subjects.values().forEach(subject -> settings.add(subject.settings()));
         int highestId =
                 ordered.values().stream().mapToInt(SchemaVersion::id).max().orElse(0);
-        return new SchemaSource.Part(List.copyOf(ordered.values()), settings, highestId);
+        return new SchemaSource.Part(
+                List.copyOf(ordered.values()), settings, highestId, new SchemaExtras(normalize, guids, Set.of()));
     }
 
     boolean hasId(int id) {
@@ -144,7 +159,7 @@ final class RegistryReader {
                 versions.add(new SchemaVersion(name, highest, version.id(), version.schema(), !live.contains(number)));
             }
         }
-        Compatibility level = level("/config/" + encode(name), "the configuration of subject " + Words.printable(name));
+        Compatibility level = readConfig(name, "the configuration of subject " + Words.printable(name));
         return new Subject(SubjectSummary.forImport(name, level, null, highest), versions);
     }
 
@@ -166,6 +181,9 @@ final class RegistryReader {
                         number(reference.get("version"))));
             }
         }
+        if (json.get("guid") instanceof String text) {
+            guids.put(number(json.get("id")), guid(text));
+        }
         Object type = json.get("schemaType");
         var schema = new SchemaDefinition(
                 type == null ? SchemaType.AVRO : constant(SchemaType.values(), type, describe(key)),
@@ -174,20 +192,38 @@ final class RegistryReader {
         return new SchemaVersion(key.subject(), key.version(), number(json.get("id")), schema, false);
     }
 
-    private @Nullable Compatibility level(String path, String owner) {
-        Object response = get.apply(path);
+    private static UUID guid(String text) {
+        try {
+            return UUID.fromString(text);
+        } catch (IllegalArgumentException e) {
+            throw RegistryConnection.unexpected("the registry returned a GUID that is not a UUID");
+        }
+    }
+
+    /** Records the setting {@code normalize}, and returns the level. */
+    private @Nullable Compatibility readConfig(String subject, String owner) {
+        Object response = get.apply(subject.equals(SchemaAdmin.GLOBAL) ? "/config" : "/config/" + encode(subject));
         Map<?, ?> json = response == null ? Map.of() : as(Map.class, response);
         checkFeatures(json, owner);
+        if (json.get("normalize") instanceof Boolean value) {
+            normalize.put(subject, value);
+        }
         Object level = json.get("compatibilityLevel");
         return level == null ? null : constant(Compatibility.values(), level, owner);
     }
 
-    /** Without its rules, a serializer would write fields unencrypted, so rules stop the mirror. */
+    /** Without its rules, a serializer would write fields unencrypted, so rules stop the mirror by default. */
     private void checkFeatures(Map<?, ?> json, String owner) {
         if (Stream.of("ruleSet", "defaultRuleSet", "overrideRuleSet").anyMatch(name -> hasContent(json.get(name)))) {
-            throw unsupported(owner + " has a ruleSet, which Thalweg does not support");
+            if (!withoutRules) {
+                throw unsupported(owner
+                        + " has a ruleSet, which Thalweg does not support"
+                        + " (if no client needs the rules, add --without-rules)");
+            }
+            notes.accept(owner
+                    + " is copied without its rules, so clients no longer encrypt, decrypt, check or migrate its data");
         }
-        Stream.of("metadata", "defaultMetadata", "overrideMetadata", "alias", "normalize", "compatibilityGroup")
+        Stream.of("metadata", "defaultMetadata", "overrideMetadata", "alias", "compatibilityGroup")
                 .filter(name -> hasContent(json.get(name)))
                 .forEach(name ->
                         notes.accept(owner + " is copied without '" + name + "', which Thalweg does not store"));

@@ -17,6 +17,7 @@ import io.thalweg.fuzzing.FuzzRules;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -36,10 +37,11 @@ final class RegistryReaderFuzzTest implements FuzzRules {
              "/subjects/b%2Fc/versions?deleted=true": [1],
              "/subjects/b%2Fc/versions?deleted=false": [1],
              "/subjects/b%2Fc/versions/1?deleted=true": {"id": 9, "schema": "B", "schemaType": "JSON",
-               "metadata": {"properties": {"owner": "ann"}}}}
+               "guid": "00000000-0000-0007-0000-000000000009", "metadata": {"properties": {"owner": "ann"}}}}
             """;
 
     private final Set<String> notes = ConcurrentHashMap.newKeySet();
+    private boolean withoutRules;
 
     @Override
     public List<byte[]> seeds() {
@@ -92,6 +94,17 @@ final class RegistryReaderFuzzTest implements FuzzRules {
     }
 
     @Test
+    void shouldKeepGuidsAndNormalizeAndOmitRulesOnRequest() {
+        withoutRules = true;
+
+        SchemaSource.Part part = read(Json.parse(REGISTRY.replace("[]", "[{}]").getBytes(UTF_8)));
+
+        assertThat(part.extras().guids()).isEqualTo(Map.of(9, new UUID(7, 9)));
+        assertThat(part.extras().normalize()).isEqualTo(Map.of("", false));
+        assertThat(notes).anyMatch(note -> note.contains("subject a is copied without its rules"));
+    }
+
+    @Test
     void shouldListAllSubjectsWhetherOrNotTheServerPaginates() {
         List<String> all = IntStream.range(0, 150).mapToObj(n -> "s" + n).toList();
         String path = "/subjects?deleted=true";
@@ -105,6 +118,6 @@ final class RegistryReaderFuzzTest implements FuzzRules {
 
     private SchemaSource.Part read(@Nullable Object json) {
         Map<?, ?> responses = json instanceof Map<?, ?> map ? map : Map.of();
-        return new RegistryReader(responses::get, subject -> !subject.equals("b/c"), notes::add).read();
+        return new RegistryReader(responses::get, subject -> !subject.equals("b/c"), withoutRules, notes::add).read();
     }
 }

@@ -154,11 +154,15 @@ public final class RegistrySerde<T> implements Serde<T> {
     @Override
     public T deserializeWithSchemaHeader(String topic, ByteBuffer data, byte[] header) {
         boolean hasGuid = header.length >= GUID_BYTES && header[0] == GUID_MAGIC;
-        // An application may have copied the header from another record, so only Avro, which needs it, uses it.
-        if (format.type() != SchemaType.AVRO || !(hasGuid || startsWithId(ByteBuffer.wrap(header)))) {
+        // JSON describes itself, so its reader needs no schema.
+        if (format.type() == SchemaType.JSON || !(hasGuid || startsWithId(ByteBuffer.wrap(header)))) {
             return deserialize(topic, data);
         }
         ByteBuffer name = ByteBuffer.wrap(Arrays.copyOf(header, hasGuid ? GUID_BYTES : HEADER_BYTES));
+        if (format.type() == SchemaType.PROTOBUF) {
+            // No message starts with a zero, so the header of such data was copied from another record.
+            return startsWithId(data) ? deserialize(topic, data) : readMessage(topic, data, header, name);
+        }
         if (startsWithId(data)) {
             try {
                 return either(
@@ -174,6 +178,24 @@ public final class RegistrySerde<T> implements Serde<T> {
         return startsWithFingerprint(data)
                 ? either(() -> deserialize(topic, data.duplicate()), byHeader)
                 : byHeader.get();
+    }
+
+    /** The header ends with the message indexes. Without access to its schema, the data counts as a bare message. */
+    private T readMessage(String topic, ByteBuffer data, byte[] header, ByteBuffer name) {
+        Deserializer<T> reader;
+        try {
+            reader = headerReaderUnlessMissed(name);
+        } catch (ThalwegException e) {
+            if (isOutage(e)) {
+                throw e;
+            }
+            return deserialize(topic, data);
+        }
+        int indexBytes = header.length - name.remaining();
+        ByteBuffer indexed = ByteBuffer.allocate(indexBytes + data.remaining());
+        return reader.deserialize(
+                topic,
+                indexed.put(header, name.remaining(), indexBytes).put(data).flip());
     }
 
     /** Avro's single-object encoding, which the serde writes without a registry. */

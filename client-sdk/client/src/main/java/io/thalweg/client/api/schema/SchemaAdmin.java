@@ -1,6 +1,7 @@
 package io.thalweg.client.api.schema;
 
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
@@ -34,8 +35,7 @@ public interface SchemaAdmin extends SchemaRegistry {
 
     /** Lists the subjects that have a version with this id, even a soft-deleted one, and that the user may read. */
     default CompletableFuture<List<String>> subjectsOf(int id) {
-        return CompletableFuture.failedFuture(
-                new UnsupportedOperationException("this SchemaAdmin cannot list the subjects of an id"));
+        return unsupported("list the subjects of an id");
     }
 
     /**
@@ -61,12 +61,35 @@ public interface SchemaAdmin extends SchemaRegistry {
      */
     CompletableFuture<SchemaConfig> setMode(String subject, @Nullable SchemaMode mode, boolean force);
 
+    /** Returns a subject's own setting {@code normalize}, or the {@link #GLOBAL} one; empty if it is unset. */
+    default CompletableFuture<Optional<Boolean>> normalize(String subject) {
+        return CompletableFuture.completedFuture(Optional.empty());
+    }
+
+    /**
+     * Sets whether the schemas of a subject, or with {@link #GLOBAL} of all subjects, are normalized before they are
+     * compared and stored. Null unsets it. True requires feature level 5.
+     */
+    default CompletableFuture<SchemaConfig> setNormalize(String subject, @Nullable Boolean normalize) {
+        return unsupported("normalize schemas");
+    }
+
     /**
      * Returns a page of all versions, including soft-deleted ones, each after those that it references.
      *
      * @param pageToken empty for the first page
      */
     CompletableFuture<SchemaPage> exportSchemas(String pageToken);
+
+    /** Like {@link #exportSchemas}, with the extras of the page's versions. */
+    default CompletableFuture<SchemaExtras.Exported<SchemaPage>> exportWithExtras(String pageToken) {
+        return unsupported("export extras");
+    }
+
+    /** Returns all subjects that the user may read, and {@link #GLOBAL}, with their extras. */
+    default CompletableFuture<SchemaExtras.Exported<List<SubjectSummary>>> exportSubjects() {
+        return unsupported("export extras");
+    }
 
     /**
      * Adds versions with their ids and numbers, without compatibility checks. The call is atomic and idempotent,
@@ -80,9 +103,27 @@ public interface SchemaAdmin extends SchemaRegistry {
             List<SchemaVersion> versions, List<SubjectSummary> subjects, int highestId);
 
     /**
+     * Also imports the extras of these versions and subjects. Below feature level 5, warnings name what is omitted.
+     *
+     * @param undelete whether a version that is not deleted ends the soft deletion of an existing one
+     */
+    default CompletableFuture<ImportedSchemas> importSchemas(
+            List<SchemaVersion> versions,
+            List<SubjectSummary> subjects,
+            int highestId,
+            SchemaExtras extras,
+            boolean undelete) {
+        return unsupported("import extras");
+    }
+
+    /**
      * Returns a number that increases with every change of the registry, and is 0 before the first.
      *
      * @param fresh true costs an entry in the metadata log; false returns what one broker knows, which may be behind
      */
     CompletableFuture<Long> revision(boolean fresh);
+
+    private static <T> CompletableFuture<T> unsupported(String action) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("this SchemaAdmin cannot " + action));
+    }
 }

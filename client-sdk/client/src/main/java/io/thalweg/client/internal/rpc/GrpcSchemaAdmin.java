@@ -4,12 +4,15 @@ import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.Compatibility;
 import io.thalweg.client.api.schema.ImportedSchemas;
 import io.thalweg.client.api.schema.ResolvedSchema;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.schema.SchemaConfig;
 import io.thalweg.client.api.schema.SchemaDefinition;
+import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaMode;
 import io.thalweg.client.api.schema.SchemaPage;
 import io.thalweg.client.api.schema.SchemaVersion;
@@ -30,7 +33,11 @@ import io.thalweg.proto.v1.ListSubjectsRequest;
 import io.thalweg.proto.v1.RegisterSchemaRequest;
 import io.thalweg.proto.v1.SchemaServiceGrpc;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -40,6 +47,7 @@ import org.jspecify.annotations.Nullable;
 /** The schema registry, on gRPC. Any broker accepts every call. */
 record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) implements SchemaAdmin {
     private static final int FEATURE_LEVEL = 4;
+    private static final String UPGRADE = "upgrade all brokers, then run `thalweg cluster features --finalise 5`";
 
     @Override
     public SchemaAdmin matchingEqual() {
@@ -141,6 +149,12 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
 
     @Override
     public CompletableFuture<List<SubjectSummary>> subjects(String prefix, boolean includeEmpty) {
+        return subjects(prefix, includeEmpty, new HashMap<>());
+    }
+
+    /** @param normalize receives the settings of that name */
+    private CompletableFuture<List<SubjectSummary>> subjects(
+            String prefix, boolean includeEmpty, Map<String, Boolean> normalize) {
         var request = ListSubjectsRequest.newBuilder()
                 .setPrefix(prefix)
                 .setIncludeDeleted(includeEmpty)
@@ -153,7 +167,12 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
                         SchemaServiceGrpc.getListSubjectsMethod(),
                         request.setPageToken(token).build(),
                         page -> {
-                            page.getSubjectsList().forEach(each -> all.add(SchemaMapping.toSummary(each)));
+                            for (var each : page.getSubjectsList()) {
+                                all.add(SchemaMapping.toSummary(each));
+                                if (each.hasNormalize()) {
+                                    normalize.put(each.getSubject(), each.getNormalize());
+                                }
+                            }
                             return page.getNextPageToken();
                         }));
     }
@@ -229,7 +248,52 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
     }
 
     @Override
+    public CompletableFuture<Optional<Boolean>> normalize(String subject) {
+        var request = GetSchemaConfigRequest.newBuilder().setSubject(subject).build();
+        return read(
+                SchemaServiceGrpc.getGetSchemaConfigMethod(),
+                request,
+                config -> config.hasNormalize() ? Optional.of(config.getNormalize()) : Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<SchemaConfig> setNormalize(String subject, @Nullable Boolean normalize) {
+        var request =
+                AlterSchemaConfigRequest.newBuilder().setSubject(subject).setNormalize(Objects.toString(normalize, ""));
+        return change(SchemaServiceGrpc.getAlterSchemaConfigMethod(), request.build(), config -> {
+            // A broker of 0.4.0 ignores the field.
+            if (normalize != null && normalize && !config.hasNormalize()) {
+                throw ThalwegException.of(
+                        ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
+                        "the setting 'normalize' needs feature level 5: " + UPGRADE);
+            }
+            return SchemaMapping.toConfig(config);
+        });
+    }
+
+    @Override
+    public CompletableFuture<SchemaExtras.Exported<List<SubjectSummary>>> exportSubjects() {
+        Map<String, Boolean> normalize = new HashMap<>();
+        var request = GetSchemaConfigRequest.getDefaultInstance();
+        return subjects("", true, normalize)
+                .thenCompose(named -> read(SchemaServiceGrpc.getGetSchemaConfigMethod(), request, wire -> {
+                    SchemaConfig global = SchemaMapping.toConfig(wire);
+                    List<SubjectSummary> all = new ArrayList<>(named);
+                    all.add(SubjectSummary.forImport(GLOBAL, global.compatibility(), global.mode(), 0));
+                    if (wire.hasNormalize()) {
+                        normalize.put(GLOBAL, wire.getNormalize());
+                    }
+                    return new SchemaExtras.Exported<>(List.copyOf(all), SchemaExtras.NONE.withNormalize(normalize));
+                }));
+    }
+
+    @Override
     public CompletableFuture<SchemaPage> exportSchemas(String pageToken) {
+        return exportWithExtras(pageToken).thenApply(SchemaExtras.Exported::content);
+    }
+
+    @Override
+    public CompletableFuture<SchemaExtras.Exported<SchemaPage>> exportWithExtras(String pageToken) {
         var request = ListSchemasRequest.newBuilder()
                 .setCreationOrder(true)
                 .setIncludeDeleted(true)
@@ -238,33 +302,55 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
         return read(
                 SchemaServiceGrpc.getListSchemasMethod(),
                 request.build(),
-                page -> new SchemaPage(
-                        SchemaMapping.toVersions(page.getVersionsList()),
-                        page.getNextPageToken(),
-                        page.getHighestId(),
-                        page.getRevision(),
-                        page.getHasHiddenSubjects()));
+                page -> new SchemaExtras.Exported<>(
+                        new SchemaPage(
+                                SchemaMapping.toVersions(page.getVersionsList()),
+                                page.getNextPageToken(),
+                                page.getHighestId(),
+                                page.getRevision(),
+                                page.getHasHiddenSubjects()),
+                        SchemaMapping.toExtras(page.getVersionsList())));
     }
 
     @Override
     public CompletableFuture<ImportedSchemas> importSchemas(
             List<SchemaVersion> versions, List<SubjectSummary> subjects, int highestId) {
-        var request = ImportSchemasRequest.newBuilder().setHighestId(highestId);
+        return importSchemas(versions, subjects, highestId, SchemaExtras.NONE, false);
+    }
+
+    @Override
+    public CompletableFuture<ImportedSchemas> importSchemas(
+            List<SchemaVersion> versions,
+            List<SubjectSummary> subjects,
+            int highestId,
+            SchemaExtras extras,
+            boolean undelete) {
+        var request = ImportSchemasRequest.newBuilder().setHighestId(highestId).setUndelete(undelete);
         versions.forEach(each -> request.addVersionsBuilder()
                 .setSubject(each.subject())
                 .setVersion(each.version())
                 .setId(each.id())
                 .setSchema(SchemaMapping.toWire(each.schema()))
+                .setGuid(Objects.toString(extras.guids().get(each.id()), ""))
+                .setCountingWriters(extras.countingWriters().contains(each.id()))
                 .setDeleted(each.deleted()));
         subjects.forEach(each -> request.addSubjectsBuilder()
                 .setSubject(each.subject())
                 .setCompatibility(SchemaMapping.name(each.compatibility()))
                 .setMode(SchemaMapping.name(each.mode()))
                 .setHighestVersion(each.highestVersion()));
-        return change(
-                SchemaServiceGrpc.getImportSchemasMethod(),
-                request.build(),
-                done -> new ImportedSchemas(done.getAdded(), done.getWarningsList()));
+        for (var subject : request.getSubjectsBuilderList()) {
+            Optional.ofNullable(extras.normalize().get(subject.getSubject())).ifPresent(subject::setNormalize);
+        }
+        return change(SchemaServiceGrpc.getImportSchemasMethod(), request.build(), done -> {
+            List<String> warnings = new ArrayList<>(done.getWarningsList());
+            if (!done.getKnowsExtras()
+                    && (!extras.guids().isEmpty() || extras.normalize().containsValue(true))) {
+                warnings.add("The target stores neither GUIDs nor the setting 'normalize': " + UPGRADE
+                        + ", and copy again.");
+            }
+            return new ImportedSchemas(done.getAdded(), warnings);
+        });
     }
 
     @Override

@@ -3,13 +3,19 @@ package io.thalweg.client.internal.rpc;
 import io.thalweg.client.api.schema.Compatibility;
 import io.thalweg.client.api.schema.SchemaConfig;
 import io.thalweg.client.api.schema.SchemaDefinition;
+import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaMode;
 import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.schema.SubjectSummary;
 import io.thalweg.proto.v1.SchemaConfigResponse;
+import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Converts between the registry's messages and the public types. On the wire, an unset name is empty. */
@@ -40,6 +46,20 @@ final class SchemaMapping {
 
     static List<SchemaVersion> toVersions(List<io.thalweg.proto.v1.SchemaVersion> wire) {
         return wire.stream().map(SchemaMapping::toVersion).toList();
+    }
+
+    static SchemaExtras toExtras(List<io.thalweg.proto.v1.SchemaVersion> wire) {
+        Map<Integer, UUID> guids = new HashMap<>();
+        Set<Integer> counting = new HashSet<>();
+        for (var version : wire) {
+            if (!version.getGuid().isEmpty()) {
+                guids.put(version.getId(), UUID.fromString(version.getGuid()));
+            }
+            if (version.getCountingWriters()) {
+                counting.add(version.getId());
+            }
+        }
+        return new SchemaExtras(Map.of(), guids, counting);
     }
 
     static SubjectSummary toSummary(io.thalweg.proto.v1.SubjectSummary wire) {
