@@ -422,7 +422,7 @@ final class NodeBuilder {
                 settings.node().dataDirectory(),
                 onFatal);
         queues.start(timer, metrics);
-        runtime.retainJobsOf(() -> queues.scheduled().join()::firstUnfinishedOffset);
+        runtime.retainJobsOf(queues.jobs()::of);
         NodeQueueAdmin.addMeters(sources, queues, statistics.seriesLimit(), metrics);
         NodeQueueAdmin.startUpkeep(sources, queues, timer);
         return assembly.add("queues", queues, queues::close);

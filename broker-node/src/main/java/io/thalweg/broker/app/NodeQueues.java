@@ -14,6 +14,7 @@ import io.thalweg.broker.rpc.produce.Forwarder;
 import io.thalweg.broker.rpc.queue.AckRouter;
 import io.thalweg.broker.rpc.queue.QueueEndpoint;
 import io.thalweg.broker.rpc.queue.QueueRouter;
+import io.thalweg.broker.rpc.queue.admin.JobCensus;
 import io.thalweg.broker.rpc.queue.admin.QueueCensus;
 import io.thalweg.broker.rpc.queue.admin.ScheduledQueues;
 import io.thalweg.broker.rpc.queue.coordinator.PeerShareEndpoint;
@@ -29,6 +30,8 @@ import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.runtime.share.ShareLeaderPorts;
 import io.thalweg.broker.runtime.share.ShareLeaders;
+import io.thalweg.broker.share.SavedState;
+import io.thalweg.broker.share.ShareKey;
 import io.thalweg.metadata.model.BrokerId;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -36,6 +39,7 @@ import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 
 /**
@@ -59,6 +63,7 @@ final class NodeQueues implements AutoCloseable {
     private final QueueRouter router;
     private final AckRouter acks;
     private final DueTimeCheck dueTimes;
+    private final JobCensus jobs;
     private final long receiveBytes = Runtime.getRuntime().maxMemory() / RECEIVE_PART_OF_HEAP;
 
     /**
@@ -94,6 +99,7 @@ final class NodeQueues implements AutoCloseable {
                         clock,
                         new IndexFile(dataDirectory)),
                 onFatal);
+        this.jobs = new JobCensus(this::scheduled, this::storedState, clock.nanos());
         this.dueTimes = new DueTimeCheck(() -> scheduled().thenApply(queues -> queues::read), clock.wallMillis());
         Appender appender = Appender.of(
                 sources.produceParts(PeerSettings.LISTENER, listener, dueTimes), clock.wallMillis(), clock.nanos());
@@ -116,8 +122,16 @@ final class NodeQueues implements AutoCloseable {
         return shares;
     }
 
+    JobCensus jobs() {
+        return jobs;
+    }
+
+    private CompletableFuture<SavedState> storedState(ShareKey key) {
+        return coordinators.exportState(key).orTimeout(SCHEDULED_TIMEOUT.toMillis(), TimeUnit.MILLISECONDS);
+    }
+
     /** Asks all coordinators. */
-    CompletableFuture<ScheduledQueues> scheduled() {
+    private CompletableFuture<ScheduledQueues> scheduled() {
         return ScheduledQueues.of(
                 new QueueCensus(sources.view()::image, coordinators::list, leaders::figures, SCHEDULED_TIMEOUT));
     }

@@ -138,7 +138,7 @@ public final class Backlog {
     }
 
     /** A restore or a mirror may be writing. The offsets that a cleaning takes would shift its records off theirs. */
-    private static boolean endsWithCopy(LogicalLog log) {
+    static boolean endsWithCopy(LogicalLog log) {
         long last = log.layout().recordsEnd() - 1;
         LogSlice slice = last < log.layout().logStart() ? LogSlice.empty(0) : log.read(last, 1, ByteBuffer::allocate);
         return !slice.isEmpty() && RecordBatch.wrap(slice.batches()).isCopy();

@@ -78,7 +78,7 @@ final class BatchFilter {
         } else {
             removedRecords += batch.recordCount() - survivors.cardinality();
             if (!survivors.isEmpty()) {
-                rebuild(batch, kept);
+                rebuild(batch, seed, survivors, batch.nextOffset() == keptEnd, kept);
             }
         }
     }
@@ -122,7 +122,9 @@ final class BatchFilter {
         return true;
     }
 
-    private void rebuild(RecordBatch batch, Consumer<RecordBatch> kept) {
+    /** @param survivors by index in the batch */
+    static void rebuild(
+            RecordBatch batch, BatchSeed seed, BitSet survivors, boolean keepsEnd, Consumer<RecordBatch> kept) {
         KafkaBatchBuilder piece = null;
         try (RecordWalk walk = RecordWalk.of(batch)) {
             for (int index = 0; index < survivors.length() && walk.next(); index++) {
@@ -137,7 +139,7 @@ final class BatchFilter {
             }
         }
         if (piece != null) {
-            kept.accept(batch.nextOffset() == keptEnd ? piece.build(batch.lastOffset()) : piece.build());
+            kept.accept(keepsEnd ? piece.build(batch.lastOffset()) : piece.build());
         }
     }
 

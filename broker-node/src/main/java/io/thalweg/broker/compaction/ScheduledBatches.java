@@ -2,102 +2,121 @@ package io.thalweg.broker.compaction;
 
 import io.thalweg.broker.log.BatchOutline;
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
-import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
- * The batches that retention would delete although their timestamps are later than their appends, and have not expired.
- * They may hold scheduled jobs. A log has no holes, so keeping one keeps all later batches.
- * Reads the index, and the expired parts of a clean section.
+ * Finds the jobs among the batches that retention would delete. Reads the index, and the expired parts of a clean
+ * section. A batch is needed in two cases:
+ *
+ * <ul>
+ *   <li>It {@linkplain RetentionLimits#isScheduled is scheduled}, and has an unfinished record.
+ *   <li>It follows a scheduled batch, and has a record that may wait for its key. The scheduled batch then stays even
+ *       if it is finished, so that the next pass comes to the same result.
+ * </ul>
  */
-public final class ScheduledBatches {
-    /** A smaller difference between a timestamp and its append time is taken for one between two clocks. */
-    private static final long MIN_DELAY_MILLIS = 1_000;
+public record ScheduledBatches(LogicalLog log, RetentionLimits limits, RetentionWish expired) {
 
-    private final LogicalLog log;
-    private final RetentionLimits limits;
-    private final RetentionWish wish;
-    private long expiredBytes;
-    private long scheduledEnd;
+    /** Erasing alone copies no more than about a megabyte a second. */
+    private static final long ERASURE_BYTES_PER_MILLI = 1_000;
 
-    /** @param losesJobs whether the wish still deletes a scheduled batch that a queue has not passed */
-    public record Kept(RetentionWish wish, boolean losesJobs) {}
-
-    public ScheduledBatches(LogicalLog log, RetentionLimits limits, RetentionWish wish) {
-        this.log = log;
-        this.limits = limits;
-        this.wish = wish;
-        visit(batch -> {
-            expiredBytes += batch.length();
-            scheduledEnd = isScheduled(batch) ? batch.nextOffset() : scheduledEnd;
-        });
+    /** Whether a scheduled batch is due after this time. */
+    public boolean hasDueAfter(long millis) {
+        return find(batch -> isScheduled(batch) && batch.maxCreateTimeMillis() > millis);
     }
 
-    public boolean isEmpty() {
-        return scheduledEnd == 0;
+    /** Limits the deletion to the batches below the first needed one. */
+    public RetentionWish keep(UnfinishedJobs jobs) {
+        long[] scheduled = {-1};
+        boolean needed = find(batch -> {
+            if (isScheduled(batch)) {
+                scheduled[0] = batch.baseOffset();
+                return jobs.overlaps(firstOf(batch), batch.nextOffset());
+            }
+            return scheduled[0] >= 0 && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset());
+        });
+        return needed ? RetentionWish.at(log, scheduled[0]) : expired;
+    }
+
+    /** Whether the batches with unfinished records are larger than this. */
+    public boolean exceeds(UnfinishedJobs jobs, long maxBytes) {
+        long[] bytes = {0};
+        return find(batch -> {
+            boolean needed = isScheduled(batch)
+                    ? jobs.overlaps(firstOf(batch), batch.nextOffset())
+                    : jobs.mayWaitForKey(firstOf(batch), batch.nextOffset());
+            bytes[0] += needed ? batch.length() : 0;
+            return bytes[0] > maxBytes;
+        });
     }
 
     /**
-     * Limits the wish to the batches below the first unfinished job. That job need not be scheduled itself, because it
-     * may have waited for a scheduled job of its key. The last scheduled batch stays with such jobs, so that the next
-     * pass keeps them too.
+     * Whether a {@link JobCleaning} is possible and useful. A cut must pass the previous clean section, so a cleaning
+     * waits until the records before that have expired.
      *
-     * @param maxBytes the most that may stay beyond the retention; nothing stays unless this reaches a scheduled batch
+     * @param minBytes fewer expired bytes stay, as do fewer than the previous cleaning has copied
      */
-    public Kept keepFrom(long unfinishedOffset, long maxBytes) {
-        var search = new Consumer<BatchOutline>() {
-            long bytesLeft = expiredBytes;
-            long deletedEnd;
-            long start = wish.logStart();
-            boolean losesJobs;
+    public boolean isCleaningDue(long minBytes, long nowMillis) {
+        CleanSection last = log.layout().cleanSection();
+        long cut = cut();
+        if (log.layout().hasTier() || (last != null && cut <= last.offset())) {
+            return false;
+        }
+        Directory directory = log.directory();
+        long copiedBytes = directory.bytesFrom(0);
+        boolean erases = copiedBytes > 0
+                && directory.parts().get(0).firstOffset() < log.layout().logStart()
+                && nowMillis - directory.cleanedMillis() >= copiedBytes / ERASURE_BYTES_PER_MILLI;
+        long[] missingBytes = {Math.max(minBytes, copiedBytes)};
+        log.outline(log.layout().logStart(), batch -> {
+            missingBytes[0] -= batch.baseOffset() < cut && !batch.withheld() ? batch.length() : 0;
+            return batch.baseOffset() < cut && missingBytes[0] >= 0;
+        });
+        return (erases || missingBytes[0] < 0) && !Backlog.endsWithCopy(log);
+    }
 
-            @Override
-            public void accept(BatchOutline batch) {
-                boolean needed = batch.nextOffset() > unfinishedOffset;
-                boolean precedesJobs = batch.nextOffset() == scheduledEnd && unfinishedOffset < wish.logStart();
-                if (bytesLeft > maxBytes) {
-                    deletedEnd = batch.nextOffset();
-                    losesJobs |= needed && isScheduled(batch);
-                } else if ((needed || precedesJobs) && deletedEnd < scheduledEnd) {
-                    start = Math.min(start, batch.baseOffset());
-                }
-                bytesLeft -= batch.length();
-            }
-        };
-        visit(search);
-        return new Kept(search.start < wish.logStart() ? RetentionWish.at(log, search.start) : wish, search.losesJobs);
+    /** All records below this batch boundary have expired. */
+    long cut() {
+        long end = log.cleanableEnd();
+        return expired.logStart() >= log.layout().recordsEnd() ? end : Math.min(end, expired.logStart());
+    }
+
+    private long firstOf(BatchOutline batch) {
+        return Math.max(batch.baseOffset(), log.layout().logStart());
     }
 
     private boolean isScheduled(BatchOutline batch) {
-        return batch.maxCreateTimeMillis() > batch.appendTimeMillis() + MIN_DELAY_MILLIS
-                && batch.maxCreateTimeMillis() >= limits.appendedBeforeMillis();
+        return limits.isScheduled(batch.appendTimeMillis(), batch.maxCreateTimeMillis());
     }
 
-    private void visit(Consumer<BatchOutline> visitor) {
+    /** Tests the expired batches in offset order, until one matches. */
+    private boolean find(Predicate<BatchOutline> matches) {
         long from = log.layout().logStart();
         for (Part part : log.directory().partsFrom(from)) {
-            if (part.firstOffset() >= wish.logStart()) {
-                return;
-            }
             for (RecordBatch batch : RecordBatches.of(log.batchesOf(part))) {
-                if (batch.nextOffset() > from && batch.baseOffset() < wish.logStart()) {
-                    visitor.accept(new BatchOutline(
-                            batch.baseOffset(),
-                            batch.nextOffset(),
-                            batch.length(),
-                            batch.appendTimeMillis(),
-                            batch.maxCreateTimeMillis(),
-                            false));
+                if (batch.baseOffset() >= expired.logStart()) {
+                    return false;
+                }
+                var outline = new BatchOutline(
+                        batch.baseOffset(),
+                        batch.nextOffset(),
+                        batch.length(),
+                        batch.appendTimeMillis(),
+                        batch.maxCreateTimeMillis(),
+                        false);
+                if (batch.nextOffset() > from && matches.test(outline)) {
+                    return true;
                 }
             }
         }
+        boolean[] found = {false};
         log.outline(from, batch -> {
-            boolean expired = batch.baseOffset() < wish.logStart();
-            if (expired && !batch.withheld()) {
-                visitor.accept(batch);
-            }
-            return expired;
+            boolean inRange = batch.baseOffset() < expired.logStart();
+            found[0] = inRange && !batch.withheld() && matches.test(batch);
+            return inRange && !found[0];
         });
+        return found[0];
     }
 }

@@ -9,6 +9,9 @@ package io.thalweg.broker.log;
  * @param keepBytes what lies in front of the newest so many bytes may go; {@link Long#MAX_VALUE} for no limit by size
  */
 public record RetentionLimits(long appendedBeforeMillis, long latestMillis, long keepBytes) {
+    /** A smaller difference between a timestamp and its append time is taken for one between two clocks. */
+    private static final long MIN_DELAY_MILLIS = 1_000;
+
     /** Limits by size alone. */
     public static RetentionLimits bySize(long keepBytes) {
         return new RetentionLimits(Long.MIN_VALUE, Long.MAX_VALUE, keepBytes);
@@ -22,5 +25,10 @@ public record RetentionLimits(long appendedBeforeMillis, long latestMillis, long
     /** Whether it is not known when a batch was appended. */
     public boolean isFromTheFuture(long appendTimeMillis) {
         return appendTimeMillis > latestMillis;
+    }
+
+    /** Whether a timestamp may be the due time of a job, whose age counts from then and is within the limit. */
+    public boolean isScheduled(long appendTimeMillis, long timestampMillis) {
+        return timestampMillis > appendTimeMillis + MIN_DELAY_MILLIS && timestampMillis >= appendedBeforeMillis;
     }
 }

@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime;
 
 import io.thalweg.broker.log.StoredLog;
+import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.producer.ProducerCache;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.runtime.access.PartitionAccess;
@@ -20,6 +21,7 @@ import io.thalweg.broker.runtime.remote.RemotePorts;
 import io.thalweg.broker.runtime.remote.RemoteReads;
 import io.thalweg.broker.runtime.remote.RemoteThreads;
 import io.thalweg.broker.runtime.retention.CollectionPass;
+import io.thalweg.broker.runtime.retention.JobRetention;
 import io.thalweg.broker.runtime.retention.PassSchedule;
 import io.thalweg.broker.runtime.retention.RetentionPass;
 import io.thalweg.broker.runtime.retention.TimeBounds;
@@ -58,8 +60,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
+import java.util.function.Function;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -111,7 +112,7 @@ public final class BrokerRuntime implements AutoCloseable {
     private final Consumer<Throwable> fatalErrors;
     private volatile @Nullable TierStore tierStore;
     private volatile RetentionPass.ExpiryGate expiryGate = (positions, logStart) -> true;
-    private volatile Supplier<ToLongFunction<PartitionId>> scheduledQueues = () -> partition -> Long.MAX_VALUE;
+    private final JobRetention jobs = new JobRetention();
 
     private BrokerRuntime(
             RuntimeSettings settings, RuntimePorts ports, RuntimeCallbacks callbacks, List<StoredLog> recovered) {
@@ -159,7 +160,8 @@ public final class BrokerRuntime implements AutoCloseable {
                 time,
                 ports.clock().nanos(),
                 ports.listener(),
-                cleanings);
+                cleanings,
+                jobs);
         collection = new CollectionPass(
                 hosting.partitions(), ports.store(), ports.listener(), ports.clock(), settings.reclaimInterval());
         schedulePasses(settings, callbacks);
@@ -198,6 +200,7 @@ public final class BrokerRuntime implements AutoCloseable {
     public void startUploads(TierPass pass, long intervalMillis) {
         HostedTier tier = new HostedTier(hosting.partitions(), ports.disk(), peerDisks, this::passTime, pass);
         expiryGate = tier::mayExpire;
+        pass.retainJobsOf(jobs::find);
         housekeeping.scheduleWithFixedDelay(
                 () -> guarded(tier::run, fatalErrors), intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
@@ -241,9 +244,9 @@ public final class BrokerRuntime implements AutoCloseable {
         }
     }
 
-    /** Tells retention the lowest offset of each partition that a scheduled queue may need. The supplier may block. */
-    public void retainJobsOf(Supplier<ToLongFunction<PartitionId>> queues) {
-        scheduledQueues = queues;
+    /** Tells retention how to find the unfinished jobs of a partition. Call it before the first image. */
+    public void retainJobsOf(Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues) {
+        jobs.findWith(queues);
     }
 
     private void scheduleHeldBackSends(BulkThrottle throttle, Consumer<Throwable> onFatal) {
@@ -270,7 +273,7 @@ public final class BrokerRuntime implements AutoCloseable {
         PassSchedule schedule = new PassSchedule(ports.disk());
         Runnable ifDue = () -> {
             if (schedule.isDue()) {
-                retention.run(scheduledQueues);
+                retention.run(jobs);
                 collectSoon(check / 2, onFatal);
             }
         };

@@ -11,6 +11,7 @@ import java.util.BitSet;
  *
  * <pre>
  * page = version (1 byte), flags (1), earliest due time, latest due time, both longest delays (varints),
+ *        if FOLLOWERS: length (varint), and one bit per offset that may follow a deferred record of its key,
  *        if BITMAP: one bit per offset; otherwise pairs of gap and length (varints)
  * </pre>
  */
@@ -40,9 +41,13 @@ final class DeferredBlock {
     private static final int VERSION = 1;
     private static final int KEYED = 1;
     private static final int BITMAP = 2;
+    private static final int FOLLOWERS = 4;
 
     final long base;
     final BitSet bits = new BitSet();
+
+    /** The records that may follow a deferred record of their key. The others are <i>heads</i>. */
+    final BitSet followers = new BitSet();
 
     /** No record that is the first deferred one of its key is due earlier. */
     long earliestMillis = Long.MAX_VALUE;
@@ -63,6 +68,7 @@ final class DeferredBlock {
     private final boolean ordered;
     private final int width;
     private int indexedBelow;
+    private int linkedBelow;
 
     DeferredBlock(long base, IndexSpace space, boolean ordered) {
         this.base = base;
@@ -97,6 +103,33 @@ final class DeferredBlock {
         return next(base + indexedBelow);
     }
 
+    /** Returns the first record that is not in the list of its key. */
+    long nextUnlinked() {
+        return next(base + linkedBelow);
+    }
+
+    boolean isLinked(long offset) {
+        return offset - base < linkedBelow;
+    }
+
+    void setLinked(long offset) {
+        linkedBelow = (int) (offset - base) + 1;
+    }
+
+    void setHead(long offset, boolean head) {
+        followers.set((int) (offset - base), !head);
+    }
+
+    void forgetHeads() {
+        if (keyed) {
+            followers.or(bits);
+        }
+    }
+
+    boolean isHead(long offset) {
+        return !keyed || !followers.get((int) (offset - base));
+    }
+
     boolean isIndexed() {
         return bits.length() <= indexedBelow;
     }
@@ -110,16 +143,17 @@ final class DeferredBlock {
         return index.size() / width;
     }
 
-    void addEntry(DueRecord record, long keyHash, long previous) {
+    void addEntry(DueRecord record, long keyHash) {
         int position = (int) (record.offset() - base);
         index.add(Math.min(record.dueMillis(), MAX_DUE_MILLIS) * OFFSETS + position);
         index.add(record.delayMillis());
         if (ordered) {
             index.add(keyHash);
-            index.add(previous);
+            index.add(KeyTails.ABSENT);
             index.add(KeyTails.ABSENT);
         }
         indexedBelow = position + 1;
+        linkedBelow = keyed ? linkedBelow : indexedBelow;
     }
 
     long get(int entry, Field field) {
@@ -136,7 +170,7 @@ final class DeferredBlock {
 
     /** Whether the record is still deferred, and no earlier record of its key is. */
     boolean isFirstOfKey(int entry) {
-        return bits.get((int) (offsetAt(entry) - base)) && (!keyed || get(entry, Field.PREVIOUS) == KeyTails.ABSENT);
+        return bits.get((int) (offsetAt(entry) - base)) && isHead(offsetAt(entry));
     }
 
     DueRecord recordAt(int entry) {
@@ -183,9 +217,10 @@ final class DeferredBlock {
     void dropIndex() {
         index.clear();
         indexedBelow = 0;
+        linkedBelow = 0;
     }
 
-    byte[] encode() {
+    byte[] encode(boolean withHeads) {
         ByteArrayOutputStream runs = new ByteArrayOutputStream();
         byte[] bitmap = bits.toByteArray();
         int end = 0;
@@ -198,11 +233,17 @@ final class DeferredBlock {
         boolean asBitmap = runs.size() >= bitmap.length;
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(VERSION);
-        out.write((keyed ? KEYED : 0) | (asBitmap ? BITMAP : 0));
+        out.write((keyed ? KEYED : 0) | (asBitmap ? BITMAP : 0) | (withHeads ? FOLLOWERS : 0));
         SharePages.writeVarint(out, earliestMillis);
         SharePages.writeVarint(out, latestMillis);
         SharePages.writeVarint(out, longestDelayMillis);
         SharePages.writeVarint(out, longestOfAllMillis);
+        if (withHeads) {
+            followers.and(bits);
+            byte[] bytes = followers.toByteArray();
+            SharePages.writeVarint(out, bytes.length);
+            out.writeBytes(bytes);
+        }
         out.writeBytes(asBitmap ? bitmap : runs.toByteArray());
         return out.toByteArray();
     }
@@ -212,7 +253,7 @@ final class DeferredBlock {
         try {
             SharePages.require(in.get() == VERSION, "its format is unknown");
             int flags = in.get();
-            SharePages.require((flags & ~(KEYED | BITMAP)) == 0, "a flag is unknown");
+            SharePages.require((flags & ~(KEYED | BITMAP | FOLLOWERS)) == 0, "a flag is unknown");
             keyed = ordered && (flags & KEYED) != 0;
             earliestMillis = SharePages.readVarint(in);
             latestMillis = SharePages.readVarint(in);
@@ -223,10 +264,20 @@ final class DeferredBlock {
                 earliestMillis = 0;
                 longestDelayMillis = longestOfAllMillis;
             }
+            if ((flags & FOLLOWERS) != 0) {
+                int length = SharePages.readInt(in);
+                SharePages.require(length <= OFFSETS / Byte.SIZE, "a range is out of place");
+                byte[] bytes = new byte[length];
+                in.get(bytes);
+                followers.or(BitSet.valueOf(bytes));
+            }
             if ((flags & BITMAP) != 0) {
                 bits.or(BitSet.valueOf(in));
             } else {
                 decodeRuns(in);
+            }
+            if ((flags & FOLLOWERS) == 0) {
+                forgetHeads();
             }
         } catch (BufferUnderflowException e) {
             throw SharePages.unreadable("it is truncated");

@@ -7,7 +7,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.NavigableSet;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
@@ -19,8 +18,8 @@ import org.jspecify.annotations.Nullable;
  * The unfinished records that were never delivered, and wait for their time or for an earlier record of their key.
  * Their keys and times are in the log, so the state has only one bit for each.
  *
- * <p>The index links the deferred records of each key in offset order. Blocks with keys are therefore indexed in offset
- * order, and all of them before a record is added. Any other block is indexed only when one of its records is due.
+ * <p>A block is indexed when one of its records is due. The index also links the deferred records of each key, so all
+ * blocks with keys are indexed and linked in offset order. Without a {@link KeyFilter}, no record is added until then.
  */
 final class DeferredRecords {
     private static final int BYTES_PER_BLOCK = 1_200;
@@ -33,11 +32,12 @@ final class DeferredRecords {
     private final boolean ordered;
     private final KeyTails tails;
     private final NavigableMap<Long, DeferredBlock> blocks = new TreeMap<>();
-    private final NavigableMap<Long, DeferredBlock> unindexedKeyed = new TreeMap<>();
+    private final NavigableMap<Long, DeferredBlock> unlinked = new TreeMap<>();
     private final NavigableSet<DeferredBlock> byDue =
             new TreeSet<>(Comparator.<DeferredBlock>comparingLong(block -> block.earliestMillis)
                     .thenComparingLong(block -> block.base));
-    private final Set<Long> changedBases = new TreeSet<>();
+    private final KeyFilter filter;
+    private final DeferredPages pages;
 
     /**
      * By key, the offset of its first deferred record, if that is due and waits for the key's ranges. The due time of a
@@ -52,7 +52,9 @@ final class DeferredRecords {
     /** An upper bound for all blocks. */
     private long longestDelayMillis;
 
-    DeferredRecords(ShareState state, IndexSpace space) {
+    DeferredRecords(ShareState state, IndexSpace space, KeyFilter filter) {
+        this.filter = filter;
+        pages = new DeferredPages(blocks, filter);
         this.space = space;
         ordered = state.settings().orderedByKey();
         tails = new KeyTails(space);
@@ -60,6 +62,9 @@ final class DeferredRecords {
             if (DeferredBlock.isPage(page.getKey())) {
                 DeferredBlock block = new DeferredBlock(DeferredBlock.baseOfPage(page.getKey()), space, ordered);
                 block.decode(page.getValue(), state.readPosition().orElse(0));
+                if (!filter.isLoaded()) {
+                    block.forgetHeads();
+                }
                 blocks.put(block.base, block);
                 byDue.add(block);
                 track(block);
@@ -78,7 +83,9 @@ final class DeferredRecords {
     }
 
     long estimatedBytes() {
-        return (long) blocks.size() * BYTES_PER_BLOCK + (long) tails.buckets() * BYTES_PER_BUCKET;
+        return (long) blocks.size() * BYTES_PER_BLOCK
+                + (long) tails.buckets() * BYTES_PER_BUCKET
+                + filter.loadedBytes();
     }
 
     /** Returns the first deferred offset at or after this one; {@code Long.MAX_VALUE} if there is none. */
@@ -138,9 +145,19 @@ final class DeferredRecords {
         return null;
     }
 
-    @Nullable
-    DeferredBlock firstWithUnknownKeys() {
-        return unindexedKeyed.isEmpty() ? null : unindexedKeyed.firstEntry().getValue();
+    KeyFilter filter() {
+        return filter;
+    }
+
+    /** Returns the first record that is not in the list of its key; {@code Long.MAX_VALUE} if there is none. */
+    long nextUnlinked() {
+        var first = unlinked.firstEntry();
+        return first == null ? Long.MAX_VALUE : first.getValue().nextUnlinked();
+    }
+
+    /** Returns the first record whose key {@link #hasKey} would miss; {@code Long.MAX_VALUE} if there is none. */
+    long nextUnknownKey() {
+        return filter.isLoaded() && !unlinked.isEmpty() ? next(filter.coveredEnd()) : nextUnlinked();
     }
 
     boolean hasSpace() {
@@ -170,9 +187,9 @@ final class DeferredRecords {
         }
     }
 
-    /** Only valid if all keys are known. */
+    /** Only valid if all keys are known. Until they are all linked, it can be true for an absent key. */
     boolean hasKey(long keyHash) {
-        return keyHash != KeyHash.NONE && tails.contains(keyHash);
+        return keyHash != KeyHash.NONE && (unlinked.isEmpty() ? tails.contains(keyHash) : filter.mayContain(keyHash));
     }
 
     /**
@@ -183,18 +200,28 @@ final class DeferredRecords {
     void add(DueRecord record, boolean soon) {
         DeferredBlock block = blockAt(record.offset());
         boolean indexed = block.isIndexed();
+        boolean linked = unlinked.isEmpty();
+        if (linked) {
+            filter.unload();
+        }
+        block.setHead(record.offset(), !hasKey(record.keyHash()));
         mark(block, record);
+        filter.added(record, records);
         if (indexed && (soon || block.keyed || block.entries() > 0) && space.reserve()) {
             addEntry(block, record);
+            if (linked && block.keyed) {
+                linkToKey(block, record.offset());
+            }
         } else {
             include(block, record);
-            track(block);
         }
+        track(block);
     }
 
-    /** Adds a record at any offset, after {@link #dropIndex}. */
+    /** Adds a record at any offset, after {@link #forgetKeys}. */
     void addUnindexed(DueRecord record) {
         DeferredBlock block = blockAt(record.offset());
+        block.setHead(record.offset(), record.keyHash() == KeyHash.NONE);
         mark(block, record);
         include(block, record);
         track(block);
@@ -217,18 +244,35 @@ final class DeferredRecords {
         block.keyed |= record.keyHash() != KeyHash.NONE;
         block.widen(record);
         records++;
-        changed(block);
+        pages.changed(block);
     }
 
     private void addEntry(DeferredBlock block, DueRecord record) {
-        long keyHash = block.keyed ? record.keyHash() : KeyHash.NONE;
-        long previous = keyHash == KeyHash.NONE ? KeyTails.ABSENT : tails.put(keyHash, record.offset());
-        block.addEntry(record, keyHash, previous);
-        if (previous == KeyTails.ABSENT) {
-            include(block, record);
-        } else {
-            link(previous, Field.NEXT, record.offset());
+        block.addEntry(record, block.keyed ? record.keyHash() : KeyHash.NONE);
+        if (block.isHead(record.offset())) {
+            markHead(block, record);
         }
+    }
+
+    /** Appends an indexed record to the list of its key, after all earlier records. */
+    private void linkToKey(DeferredBlock block, long offset) {
+        long keyHash = block.get(block.entryOf(offset), Field.KEY);
+        long previous = keyHash == KeyHash.NONE ? KeyTails.ABSENT : tails.put(keyHash, offset);
+        block.setLinked(offset);
+        if (previous != KeyTails.ABSENT) {
+            link(previous, Field.NEXT, offset);
+        }
+        if (previous != KeyTails.ABSENT || !block.isHead(offset)) {
+            link(offset, Field.PREVIOUS, previous);
+        }
+    }
+
+    private void markHead(DeferredBlock block, DueRecord record) {
+        if (filter.isStored() && !block.isHead(record.offset())) {
+            pages.changed(block);
+        }
+        block.setHead(record.offset(), true);
+        include(block, record);
     }
 
     private void link(long offset, Field field, long neighbor) {
@@ -236,7 +280,7 @@ final class DeferredRecords {
         int entry = block.entryOf(offset);
         block.set(entry, field, neighbor);
         if (field == Field.PREVIOUS && neighbor == KeyTails.ABSENT) {
-            include(block, block.recordAt(entry));
+            markHead(block, block.recordAt(entry));
         }
     }
 
@@ -254,20 +298,20 @@ final class DeferredRecords {
             byDue.remove(block);
             block.earliestMillis = earliestMillis;
             byDue.add(block);
-            changed(block);
+            pages.changed(block);
         }
         if (delayMillis != block.longestDelayMillis) {
             block.longestDelayMillis = delayMillis;
             longestDelayMillis = Math.max(longestDelayMillis, delayMillis);
-            changed(block);
+            pages.changed(block);
         }
     }
 
     private void track(DeferredBlock block) {
-        if (block.keyed && !block.isIndexed()) {
-            unindexedKeyed.put(block.base, block);
+        if (block.keyed && block.nextUnlinked() != Long.MAX_VALUE) {
+            unlinked.put(block.base, block);
         } else {
-            unindexedKeyed.remove(block.base);
+            unlinked.remove(block.base);
         }
     }
 
@@ -275,7 +319,7 @@ final class DeferredRecords {
     boolean index(long first, long end, List<DueRecord> found) {
         int position = 0;
         for (DeferredBlock block : blocksOf(first, end - 1)) {
-            if (block.nextUnindexed() < first || (block.keyed && unindexedKeyed.lowerKey(block.base) != null)) {
+            if (block.nextUnindexed() < first) {
                 continue;
             }
             for (long offset = block.nextUnindexed(); offset < end; offset = block.nextUnindexed()) {
@@ -287,12 +331,35 @@ final class DeferredRecords {
                 } else if (space.reserve()) {
                     addEntry(block, found.get(position));
                 } else {
+                    track(block);
                     return false;
                 }
             }
             track(block);
         }
+        for (long offset = nextUnlinked(); offset < end && offset >= first; offset = nextUnlinked()) {
+            DeferredBlock block = blockAt(offset);
+            for (; offset < end && space.reserve(); offset = block.nextUnlinked()) {
+                linkToKey(block, offset);
+            }
+            track(block);
+            if (offset < end) {
+                return false;
+            }
+        }
+        if (unlinked.isEmpty()) {
+            filter.unload();
+        } else if (filter.isLoaded()) {
+            for (long at = nextUnknownKey(); at < end && blockAt(at).hasEntry(at); at = nextUnknownKey()) {
+                filter.cover(blockAt(at).recordAt(blockAt(at).entryOf(at)));
+            }
+        }
         return true;
+    }
+
+    /** Returns where a read must begin for {@link #index} to process a deferred record. */
+    long readStart(long offset) {
+        return Math.min(offset, blockAt(offset).nextUnindexed());
     }
 
     private List<DeferredBlock> blocksOf(long first, long last) {
@@ -321,6 +388,7 @@ final class DeferredRecords {
                 }
             }
         }
+        track(block);
         if (!block.bits.isEmpty()) {
             setBounds(block, earliestMillis, delayMillis);
             block.narrowLatest();
@@ -367,10 +435,14 @@ final class DeferredRecords {
 
     private void remove(DeferredBlock block, long offset) {
         if (block.keyed && block.hasEntry(offset)) {
-            unlink(block, block.entryOf(offset));
+            int entry = block.entryOf(offset);
+            parked.remove(block.get(entry, Field.KEY), offset);
+            if (block.isLinked(offset)) {
+                unlink(block, entry);
+            }
         }
         block.bits.clear((int) (offset - block.base));
-        changed(block);
+        pages.changed(block);
         if (block.bits.isEmpty()) {
             block.dropIndex();
             blocks.remove(block.base);
@@ -388,8 +460,6 @@ final class DeferredRecords {
         long next = block.get(entry, Field.NEXT);
         if (previous != KeyTails.ABSENT) {
             link(previous, Field.NEXT, next);
-        } else if (hasParked()) {
-            parked.remove(keyHash);
         }
         if (next != KeyTails.ABSENT) {
             link(next, Field.PREVIOUS, previous);
@@ -398,6 +468,13 @@ final class DeferredRecords {
         } else if (keyHash != KeyHash.NONE) {
             tails.remove(keyHash);
         }
+    }
+
+    /** For a change after which an offset may have another key, or a record may have a new predecessor. */
+    void forgetKeys() {
+        filter.delete();
+        blocks.values().forEach(DeferredBlock::forgetHeads);
+        dropIndex();
     }
 
     void dropIndex() {
@@ -409,26 +486,15 @@ final class DeferredRecords {
         }
     }
 
-    private void changed(DeferredBlock block) {
-        if (!block.changed) {
-            block.changed = true;
-            changedBases.add(block.base);
-        }
+    private @Nullable KeyTails allKeys() {
+        return unlinked.isEmpty() && tails.buckets() > 0 ? tails : null;
     }
 
     boolean hasChangedPages() {
-        return !changedBases.isEmpty();
+        return pages.hasChanges(allKeys(), records);
     }
 
-    /** Passes on the pages that have changed since the last call. An empty array deletes a page. */
-    void takeChangedPages(BiConsumer<Long, byte[]> pages) {
-        for (long base : changedBases) {
-            DeferredBlock block = blocks.get(base);
-            if (block != null) {
-                block.changed = false;
-            }
-            pages.accept(DeferredBlock.pageOf(base), block == null ? new byte[0] : block.encode());
-        }
-        changedBases.clear();
+    void takeChangedPages(long readPosition, BiConsumer<Long, byte[]> changes) {
+        pages.take(allKeys(), records, readPosition, changes);
     }
 }

@@ -29,6 +29,9 @@ final class Failures {
     /** The only unfinished records below it are locked, or their dead letters are being written. */
     private long logStartOffset;
 
+    /** Below this offset, it is retention that has left holes in the log. */
+    private long expiredEnd;
+
     Failures(UnfinishedRanges ranges, PageWrites writes, ShareTotals totals, ShareSettings settings) {
         this.ranges = ranges;
         this.writes = writes;
@@ -56,6 +59,18 @@ final class Failures {
 
     void setRetentionMillis(long millis) {
         retentionMillis = millis;
+    }
+
+    void setExpiredEnd(long offset) {
+        expiredEnd = offset;
+    }
+
+    /** Counts records from this offset on that the log lacks, if retention has removed them. */
+    void missing(long offset, long records) {
+        if (records > 0 && offset >= logStartOffset && offset < expiredEnd) {
+            totals.expired += Math.min(records, expiredEnd - offset);
+            writes.request();
+        }
     }
 
     String lastError() {

@@ -4,6 +4,7 @@ import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 
 /**
  * The offset of the last deferred record of each key, in an {@link IndexSpace}. Each bucket is a table with linear
@@ -30,7 +31,28 @@ final class KeyTails {
         return buckets.size();
     }
 
-    boolean contains(long hash) {
+    /** Spreads the hashes of similar keys. It is one-to-one, and maps 0 to 0. Stored filters depend on it. */
+    static long mix(long keyHash) {
+        long product = (keyHash ^ (keyHash >>> 32)) * 0x9e3779b97f4a7c15L;
+        return product ^ (product >>> 32);
+    }
+
+    /** Returns the results of {@link #mix} from {@code first} to {@code last}, for all keys. */
+    long[] mixedHashes(long first, long last) {
+        LongStream.Builder found = LongStream.builder();
+        for (Bucket bucket : buckets.isEmpty() ? buckets : buckets.subList(bucketOf(first), bucketOf(last) + 1)) {
+            for (int slot = 0; slot < bucket.slots; slot++) {
+                long hash = bucket.hashAt(slot);
+                if (hash != KeyHash.NONE && hash >= first && hash <= last) {
+                    found.add(hash);
+                }
+            }
+        }
+        return found.build().toArray();
+    }
+
+    boolean contains(long keyHash) {
+        long hash = mix(keyHash);
         if (buckets.isEmpty()) {
             return false;
         }
@@ -39,7 +61,8 @@ final class KeyTails {
     }
 
     /** Returns the previous offset, or {@link #ABSENT}. Only a new key needs space. */
-    long put(long hash, long offset) {
+    long put(long keyHash, long offset) {
+        long hash = mix(keyHash);
         if (buckets.isEmpty()) {
             bounds = new long[] {Long.MIN_VALUE};
             buckets.add(new Bucket(space, MIN_SLOTS));
@@ -54,7 +77,8 @@ final class KeyTails {
     }
 
     /** Removes a key that is present. */
-    void remove(long hash) {
+    void remove(long keyHash) {
+        long hash = mix(keyHash);
         buckets.get(bucketOf(hash)).remove(hash);
     }
 

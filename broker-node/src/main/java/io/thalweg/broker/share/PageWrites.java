@@ -17,6 +17,7 @@ import org.jspecify.annotations.Nullable;
  * writes, in page order. If only some of them are stored, the state is still consistent: the read position passes only
  * stored pages, and a record's lock is never stored before the end of the earlier record of its key. A record can
  * move between a range and a {@link DeferredBlock}, so a block is written together with the pages of its offsets.
+ * The pages of a {@link KeyFilter} are written after the records that they describe, and deleted before them.
  */
 final class PageWrites {
     /** The key and framing of a page's row, with the longest group name. */
@@ -24,6 +25,9 @@ final class PageWrites {
 
     private static final Comparator<Long> PAGE_ORDER =
             Comparator.comparingLong(PageWrites::firstOffsetOf).thenComparing(Comparator.reverseOrder());
+
+    private static final Comparator<Long> FILTER_FIRST =
+            Comparator.comparing((Long page) -> !KeyFilter.isPage(page)).thenComparing(PAGE_ORDER);
 
     private record Position(long read, long startOffset, long unfinished) {}
 
@@ -77,7 +81,7 @@ final class PageWrites {
     }
 
     private static long firstOffsetOf(long page) {
-        if (page == SharePages.TOTALS_PAGE) {
+        if (page == SharePages.TOTALS_PAGE || KeyFilter.isPage(page)) {
             return Long.MAX_VALUE;
         }
         return DeferredBlock.isPage(page) ? DeferredBlock.baseOfPage(page) : SharePages.firstOffsetOf(page);
@@ -130,7 +134,8 @@ final class PageWrites {
             if (bytes > limits.maxWriteBytes()
                     && !pages.isEmpty()
                     && !pages.containsKey(DeferredBlock.pageOf(firstOffsetOf(page.getKey())))) {
-                position = positionBefore(page.getKey(), position);
+                boolean leads = KeyFilter.isPage(page.getKey()) && page.getValue().length == 0;
+                position = leads ? stored : positionBefore(page.getKey(), position);
                 break;
             }
             pages.put(page.getKey(), page.getValue());
@@ -151,7 +156,7 @@ final class PageWrites {
 
     /** Returns the position of a write that leaves this page and the later ones to the next write. */
     private Position positionBefore(long page, Position target) {
-        if (page == SharePages.TOTALS_PAGE) {
+        if (firstOffsetOf(page) == Long.MAX_VALUE) {
             return target;
         }
         long read = Math.max(stored.read(), Math.min(target.read(), firstOffsetOf(page)));
@@ -159,7 +164,7 @@ final class PageWrites {
     }
 
     private Snapshot takeSnapshot(long readPosition) {
-        NavigableMap<Long, byte[]> pages = new TreeMap<>(PAGE_ORDER);
+        Map<Long, byte[]> pages = new HashMap<>();
         BiConsumer<Long, byte[]> add = (page, content) -> {
             if (content.length > 0) {
                 pagesWithRows.add(page);
@@ -169,14 +174,16 @@ final class PageWrites {
             }
         };
         ranges.takeChangedPages().forEach(page -> add.accept(page, SharePages.encode(page, ranges)));
-        deferred.takeChangedPages(add);
+        deferred.takeChangedPages(readPosition, add);
         if (totals.sum() != snapshotTotals) {
             snapshotTotals = totals.sum();
             pages.put(SharePages.TOTALS_PAGE, SharePages.encode(totals));
         }
         requested = false;
         snapshotTicket++;
-        return new Snapshot(positionAt(readPosition), pages);
+        NavigableMap<Long, byte[]> sorted = new TreeMap<>(deferred.filter().isStored() ? PAGE_ORDER : FILTER_FIRST);
+        sorted.putAll(pages);
+        return new Snapshot(positionAt(readPosition), sorted);
     }
 
     void stored() {

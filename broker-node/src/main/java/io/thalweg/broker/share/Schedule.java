@@ -37,6 +37,9 @@ public final class Schedule {
     private final PartitionLimits limits;
     private boolean defers;
 
+    /** Whether the index was needed. It is then completed, because unlinked records are never found to be due. */
+    private boolean linking;
+
     Schedule(
             DeferredRecords deferred,
             UnfinishedRanges ranges,
@@ -57,9 +60,24 @@ public final class Schedule {
         defers = true;
     }
 
+    /** Needs feature level 5. */
+    public void allowKeyFilter() {
+        deferred.filter().allow();
+    }
+
     /** Sets the topic's retention by age; {@code Long.MAX_VALUE} if it has none. */
     public void setRetentionMillis(long millis) {
         failures.setRetentionMillis(millis);
+    }
+
+    /** Makes missing records below this offset count as expired. */
+    public void setExpiredEnd(long offset) {
+        failures.setExpiredEnd(offset);
+    }
+
+    /** Returns the total of expired records. */
+    public long expired() {
+        return failures.totals().expired;
     }
 
     /** Returns the number of deferred records. */
@@ -86,9 +104,9 @@ public final class Schedule {
                 ranges.minRetentionMillis(now.wallMillis()));
     }
 
-    /** Returns whether no record can be added until the keys of the deferred records are indexed. */
+    /** Returns whether no record can be added until the keys of the deferred records are known. */
     public boolean awaitsKeys() {
-        return deferred.firstWithUnknownKeys() != null;
+        return deferred.nextUnknownKey() != Long.MAX_VALUE;
     }
 
     private long dueByMillis(ShareTime now) {
@@ -197,7 +215,7 @@ public final class Schedule {
                 ranges.changed(range);
             }
         } else if (defers && ranges.count(State.WRITING_DEAD_LETTER) == 0) {
-            deferred.dropIndex();
+            deferred.forgetKeys();
             UnfinishedRange first;
             while ((first = ranges.firstUpTo(State.SCHEDULED, Long.MAX_VALUE)) != null) {
                 deferFrom(first);
@@ -225,10 +243,15 @@ public final class Schedule {
         if (block == null || block.isIndexed()) {
             block = blockBeyondRetention();
         }
-        if (awaitsKeys() && (wanted > 0 || (block != null && !block.isIndexed()))) {
-            block = deferred.firstWithUnknownKeys();
+        boolean needsBlock = block != null && !block.isIndexed();
+        linking |= wanted > 0 || needsBlock;
+        long offset = linking ? deferred.nextUnknownKey() : Long.MAX_VALUE;
+        if (offset == Long.MAX_VALUE && block != null && needsBlock) {
+            offset = block.nextUnindexed();
+        } else if (offset == Long.MAX_VALUE && linking) {
+            offset = deferred.nextUnlinked();
         }
-        return block == null || block.isIndexed() ? OptionalLong.empty() : OptionalLong.of(block.nextUnindexed());
+        return offset == Long.MAX_VALUE ? OptionalLong.empty() : OptionalLong.of(deferred.readStart(offset));
     }
 
     /**
@@ -238,7 +261,10 @@ public final class Schedule {
      * @return false if the index has run out of space
      */
     public boolean index(long first, long end, List<DueRecord> found) {
-        return deferred.index(first, end, found);
+        long before = deferred.records();
+        boolean fits = deferred.index(first, end, found);
+        failures.missing(first, before - deferred.records());
+        return fits;
     }
 
     /** Returns the first deferred offset at or after this one; {@code Long.MAX_VALUE} if there is none. */
@@ -254,6 +280,7 @@ public final class Schedule {
 
     /** Finishes the records from {@code first} to below {@code end} that wait for a time and have left the log. */
     public void retainExisting(long first, long end, LongPredicate exists) {
+        long before = deferred.records() + ranges.records();
         deferred.retain(first, end, exists);
         for (UnfinishedRange range : ranges.overlapping(first, end - 1)) {
             boolean delayed = range.state == State.SCHEDULED || range.state == State.BACKING_OFF;
@@ -261,6 +288,7 @@ public final class Schedule {
                 ranges.remove(range);
             }
         }
+        failures.missing(first, before - deferred.records() - ranges.records());
     }
 
     /** Finishes a deferred record that is not known to be due, and returns whether there was one. */

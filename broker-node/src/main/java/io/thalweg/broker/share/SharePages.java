@@ -137,7 +137,9 @@ final class SharePages {
                     totals.deadLetters = readVarint(in);
                     totals.dropped = readVarint(in);
                     totals.expired = readVarint(in);
-                } else if (page.getKey() != ResetFilter.PAGE && !DeferredBlock.isPage(page.getKey())) {
+                } else if (page.getKey() != ResetFilter.PAGE
+                        && !DeferredBlock.isPage(page.getKey())
+                        && !KeyFilter.isPage(page.getKey())) {
                     readPage(in, page.getKey(), state.readPosition().orElse(0), ranges, now);
                 }
             } catch (BufferUnderflowException e) {

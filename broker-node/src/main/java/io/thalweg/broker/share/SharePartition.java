@@ -76,7 +76,7 @@ public final class SharePartition {
         long skippedMillis = limits.keeps(ShareRule.TIME_FOR_RESERVATIONS) ? 0 : RESERVATION_MILLIS;
         ShareTotals totals = SharePages.restore(
                 state, ranges, new ShareTime(now.monotonicMillis() - skippedMillis, now.wallMillis()));
-        deferred = new DeferredRecords(state, space);
+        deferred = new DeferredRecords(state, space, new KeyFilter(state, limits.maxUnfinished()));
         writes = new PageWrites(key, state, readPosition, ranges, deferred, totals, limits);
         failures = new Failures(ranges, writes, totals, settings);
         locks = new Locks(stateEpoch, ownerEpoch, ranges, writes, failures, limits);
@@ -244,6 +244,7 @@ public final class SharePartition {
 
     /** Moves the read position forward past control batches, aborted records and gaps. */
     public void skipTo(long offset) {
+        failures.missing(readPosition, offset - readPosition);
         readPosition = Math.max(readPosition, offset);
     }
 
@@ -260,7 +261,7 @@ public final class SharePartition {
     /** Finishes the records in a range that turn out not to exist, for example after compaction, even if locked. */
     public void removeMissing(long first, long last) {
         for (UnfinishedRange range : ranges.overlapping(first, last)) {
-            ranges.remove(range, first, last);
+            failures.missing(first, ranges.remove(range, first, last));
         }
     }
 
@@ -271,7 +272,7 @@ public final class SharePartition {
     public void rewindTo(long logEndOffset) {
         if (logEndOffset < readPosition) {
             removeMissing(logEndOffset, readPosition - 1);
-            deferred.dropIndex();
+            deferred.forgetKeys();
             deferred.remove(logEndOffset, readPosition - 1);
             readPosition = logEndOffset;
             writes.request();
@@ -429,6 +430,9 @@ public final class SharePartition {
         writes.stored();
         settings = result.settings();
         shardFull = result.shardFull();
+        if (shardFull) {
+            deferred.filter().yieldSpace();
+        }
         failures.apply(settings);
     }
 

@@ -76,6 +76,15 @@ public final class StateCopies {
         return out.finish(List.of(state));
     }
 
+    /** Returns the state without its {@link KeyFilter}, in the form that feature level 4 can read. */
+    public static SavedState portable(SavedState state) {
+        Map<Long, byte[]> pages = new TreeMap<>(state.pages());
+        pages.keySet().removeIf(KeyFilter::isPage);
+        pages.replaceAll((page, content) ->
+                DeferredBlock.isPage(page) ? block(state, page).encode(false) : content);
+        return new SavedState(state.epoch(), state.readPosition(), state.startOffset(), state.unfinished(), pages);
+    }
+
     /** Returns the state of a group without order that has finished these records, counted from its start offset. */
     public static SavedState withFinished(long startOffset, BitSet finished, long nowMillis) {
         var out = new StateCopies(startOffset + finished.length());
@@ -277,7 +286,7 @@ public final class StateCopies {
 
     private void flushBlock() {
         if (pendingBlock != null) {
-            pages.put(DeferredBlock.pageOf(pendingBlock.base), pendingBlock.encode());
+            pages.put(DeferredBlock.pageOf(pendingBlock.base), pendingBlock.encode(false));
         }
     }
 

@@ -38,7 +38,10 @@ public final class ExpirySchedule {
                 return Work.ERASE;
             }
         }
-        return expiry.dropsFirst() || (expiry.isAgeUnknown() && nowMillis >= nextRecheckMillis)
+        return expiry.dropsFirst()
+                        || (expiry.isAgeUnknown()
+                                && nowMillis >= nextRecheckMillis
+                                && expiry.jobs().isKnown())
                 ? Work.EXPIRE
                 : Work.NONE;
     }

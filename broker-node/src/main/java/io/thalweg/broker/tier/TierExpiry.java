@@ -1,6 +1,7 @@
 package io.thalweg.broker.tier;
 
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayDeque;
@@ -14,7 +15,12 @@ import java.util.function.Consumer;
  *
  * @param tailBytes the size of the log above the tier end, which counts toward the size limit
  */
-public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, long tailBytes) {
+public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, long tailBytes, UnfinishedJobs jobs) {
+
+    /** For a partition that no scheduled queue reads. */
+    public TierExpiry(TierRoot root, long logStart, RetentionLimits limits, long tailBytes) {
+        this(root, logStart, limits, tailBytes, UnfinishedJobs.Uniform.NO_QUEUE);
+    }
 
     /** Whether the whole first segment is trimmed or has expired. */
     public boolean dropsFirst() {
@@ -29,6 +35,9 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
     public boolean expiresWithTail() {
         TierSegment first = root.first();
         TierSegment last = root.last();
+        if (last != null && followsScheduled(last) && jobs.overlaps(root.startOffset(), root.endOffset())) {
+            return false;
+        }
         if (first == null || last == null || tailBytes >= limits.keepBytes()) {
             return true;
         }
@@ -49,7 +58,9 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
     /** Whether the first segment has a batch that expired more than this long ago. */
     public boolean hasBatchExpiredFor(long millis) {
         TierSegment first = root.first();
-        return first != null && first.times().minAppendMillis() + millis < limits.appendedBeforeMillis();
+        return first != null
+                && first.times().minAppendMillis() + millis < limits.appendedBeforeMillis()
+                && !holdsJobs(first);
     }
 
     /** The next root, without the segments that are wholly trimmed or expired. Reads directories. */
@@ -64,7 +75,7 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
             if (kept.isEmpty()) {
                 kept.add(segment);
             }
-            return limits.isFromTheFuture(segment.times().maxAppendMillis());
+            return limits.isFromTheFuture(segment.times().maxAppendMillis()) && !holdsJobs(segment);
         });
         return kept.isEmpty() ? root.emptied() : startingWith(atOrBefore(kept.getFirst(), parts));
     }
@@ -97,12 +108,12 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
             return expired;
         }
         StoredBatches batches = new StoredBatches(parts, first);
-        long start = batches.retainedFrom(logStart, limits);
+        long start = batches.retainedFrom(logStart, holdsJobs(first) ? RetentionLimits.bySize(Long.MAX_VALUE) : limits);
         if (start == first.baseOffset()) {
             return expired;
         }
         if (start == first.nextOffset()) {
-            return new TierExpiry(root, start, limits, tailBytes).expire(parts);
+            return new TierExpiry(root, start, limits, tailBytes, jobs).expire(parts);
         }
         SegmentUpload replacement = batches.copyFrom(start, expired.version(), nonce);
         send.accept(replacement);
@@ -117,6 +128,24 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
     private boolean hasExpired(TierSegment segment) {
         long bytesAfter = Objects.requireNonNull(root.last()).totals().bytesEnd()
                 - segment.totals().bytesEnd();
-        return limits.passes(segment.times().maxAppendMillis(), bytesAfter + tailBytes);
+        return limits.passes(segment.times().maxAppendMillis(), bytesAfter + tailBytes) && !holdsJobs(segment);
+    }
+
+    /** Whether a segment may have an unfinished job that is scheduled, or that waits for one with its key. */
+    private boolean holdsJobs(TierSegment segment) {
+        long end = segment.nextOffset();
+        long first = Math.max(logStart, segment.baseOffset());
+        if (first >= end || !followsScheduled(segment)) {
+            return false;
+        }
+        return limits.isScheduled(
+                        segment.times().maxAppendMillis(), segment.times().maxCreateMillis())
+                ? jobs.overlaps(first, end)
+                : jobs.mayWaitForKey(first, end);
+    }
+
+    private boolean followsScheduled(TierSegment segment) {
+        return limits.isScheduled(
+                segment.times().maxAppendMillis(), segment.totals().maxCreateMillis());
     }
 }

@@ -4,6 +4,7 @@ import static io.thalweg.broker.compaction.ModelReplica.SEED;
 
 import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.RecordBatch;
@@ -146,6 +147,10 @@ final class ModelPartition {
     /** @throws CleaningAborted if the leader changes meanwhile */
     Cleaning.Result clean() {
         return new Cleaning(new Leading(), SEED, rules(), nowMillis).run(look().copyBytes());
+    }
+
+    void clean(ScheduledBatches batches, UnfinishedJobs jobs) {
+        new JobCleaning(new Leading(), SEED, batches, jobs).run(settings.partBytes());
     }
 
     List<Read> readAll() {

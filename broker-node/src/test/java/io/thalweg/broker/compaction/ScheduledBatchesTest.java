@@ -3,8 +3,13 @@ package io.thalweg.broker.compaction;
 import static io.thalweg.broker.compaction.ModelReplica.SEED;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.log.FixedJobs;
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.record.BatchBuilder;
+import java.util.Random;
+import java.util.Set;
+import java.util.TreeSet;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -40,47 +45,100 @@ final class ScheduledBatchesTest {
             partition.commit();
             partition.clean();
         }
-        partition.retain(expiredFor(1).keepFrom(3, 45_000).wish());
+        partition.retain(expiredFor(1).keep(jobs(3L)));
         assertThat(partition.readAll().get(0).offset()).isEqualTo(3);
 
-        partition.retain(expiredFor(1).keepFrom(Long.MAX_VALUE, 45_000).wish());
+        partition.retain(expiredFor(1).keep(jobs()));
         assertThat(partition.readAll()).isEmpty();
     }
 
     @Test
     void shouldKeepAJobBeyondTheSizeLimit() {
-        assertThat(expiring(RetentionLimits.bySize(1))
-                        .keepFrom(3, 45_000)
-                        .wish()
-                        .logStart())
+        assertThat(expiring(RetentionLimits.bySize(1)).keep(jobs(3L)).logStart())
                 .isEqualTo(3);
+    }
+
+    private static UnfinishedJobs jobs(Long... offsets) {
+        return new FixedJobs(true, Set.of(offsets));
     }
 
     @Test
     void shouldNotKeepABusyLog() {
-        ScheduledBatches.Kept kept = expiredFor(1).keepFrom(3, 35_000);
+        assertThat(expiredFor(1).isCleaningDue(70_000, 0)).isFalse();
+        assertThat(expiredFor(1).isCleaningDue(35_000, 0)).isTrue();
+        assertThat(expiredFor(1).exceeds(jobs(3L), 15_000)).isFalse();
+        assertThat(expiredFor(1).exceeds(jobs(3L, 4L), 15_000)).isTrue();
 
-        assertThat(kept.wish().logStart()).isEqualTo(7);
-        assertThat(kept.losesJobs()).isTrue();
-        assertThat(expiredFor(1).keepFrom(4, 35_000).losesJobs()).isFalse();
+        partition.clean(expiredFor(1), new FixedJobs(false, Set.of(3L, 4L)));
+        partition.release();
+
+        assertThat(partition.readAll()).map(ModelPartition.Read::offset).containsExactly(3L, 6L);
+        assertThat(partition.log().layout().storedStart()).isEqualTo(7);
+        assertThat(expiredFor(1).isCleaningDue(0, Long.MAX_VALUE)).isFalse();
+        partition.trim(4);
+        assertThat(expiredFor(1).isCleaningDue(0, Long.MAX_VALUE))
+                .as("to erase the job")
+                .isTrue();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2, 3})
+    void shouldKeepJobsInABoundedLogThroughFailovers(int seed) {
+        var random = new Random(seed);
+        var limits = RetentionLimits.bySize(20_000);
+        Set<Long> open = new TreeSet<>(Set.of(3L));
+        var jobs = new FixedJobs(seed == 1, open);
+        partition.meanwhile = () -> {
+            if (random.nextInt(30) == 0) {
+                partition.commit();
+                partition.elect(partition.replicas.get(random.nextInt(3)));
+                partition.commit();
+            }
+        };
+        for (int step = 0; step < 300; step++) {
+            long offset = partition.append(new BatchBuilder(SEED)
+                    .add(new byte[1], new byte[1], partition.nowMillis + 60_000)
+                    .add(new byte[1], new byte[5_000], partition.nowMillis)
+                    .build());
+            partition.commit();
+            open.removeIf(job -> job > 3 && random.nextInt(20) == 0);
+            open.add(offset);
+            partition.retain(expiring(limits).keep(jobs));
+            try {
+                if (expiring(limits).isCleaningDue(10_000, 0)) {
+                    partition.clean(expiring(limits), jobs);
+                }
+            } catch (CleaningAborted deposed) {
+                partition.commit();
+            }
+            partition.release();
+
+            assertThat(partition.readAll())
+                    .map(ModelPartition.Read::offset)
+                    .containsAll(open)
+                    .contains(offset + 1)
+                    .isSorted()
+                    .doesNotHaveDuplicates();
+            assertThat(partition.log().store().sizeBytes(partition.log().id())).isLessThan(200_000);
+        }
     }
 
     @Test
     void shouldKeepTheJobsThatWaitedForAFinishedOne() {
-        partition.retain(expiredFor(1).keepFrom(4, 45_000).wish());
-        partition.retain(expiredFor(2).keepFrom(5, 45_000).wish());
+        partition.retain(expiredFor(1).keep(jobs(4L)));
+        partition.retain(expiredFor(2).keep(jobs(5L)));
         assertThat(partition.readAll()).hasSize(4);
 
-        partition.retain(expiredFor(3).keepFrom(7, 45_000).wish());
+        partition.retain(expiredFor(3).keep(jobs(7L)));
         assertThat(partition.readAll()).isEmpty();
     }
 
     @Test
     void shouldMeasureRetentionFromTheDueTimeAndObeyATrim() {
-        assertThat(expiredFor(60_000).isEmpty()).isFalse();
-        assertThat(expiredFor(60_001).isEmpty()).isTrue();
+        assertThat(expiredFor(60_000).hasDueAfter(0)).isTrue();
+        assertThat(expiredFor(60_001).hasDueAfter(0)).isFalse();
 
         partition.trim(4);
-        assertThat(expiredFor(1).isEmpty()).isTrue();
+        assertThat(expiredFor(1).hasDueAfter(0)).isFalse();
     }
 }

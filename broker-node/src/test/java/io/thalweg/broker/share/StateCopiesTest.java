@@ -83,7 +83,7 @@ final class StateCopiesTest {
         for (long base = 0; base < end; base += DeferredBlock.OFFSETS) {
             DeferredBlock block = StateCopies.emptyBlock(base);
             block.bits.set(0, DeferredBlock.OFFSETS);
-            pages.put(DeferredBlock.pageOf(base), block.encode());
+            pages.put(DeferredBlock.pageOf(base), block.encode(false));
         }
         var state = new SavedState(0, end, 0, end, pages);
 
@@ -135,7 +135,7 @@ final class StateCopiesTest {
             } else if (kind == 2) {
                 DeferredBlock block = blocks.computeIfAbsent(DeferredBlock.baseOf(first), StateCopies::emptyBlock);
                 block.bits.set((int) (first - block.base), (int) (last + 1 - block.base));
-                pages.put(DeferredBlock.pageOf(first), block.encode());
+                pages.put(DeferredBlock.pageOf(first), block.encode(false));
             }
             unfinished += kind == 0 ? 0 : last + 1 - first;
             first = last + 1;

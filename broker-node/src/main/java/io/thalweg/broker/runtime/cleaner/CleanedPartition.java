@@ -36,6 +36,7 @@ final class CleanedPartition implements Cleaning.Leader {
 
     private final HostedPartition partition;
     private final long leaderEpoch;
+    private final BooleanSupplier permitted;
     private final @Nullable CleanSection initialSection;
     private final Pacer pacer;
     private final DiskSpace disk;
@@ -55,6 +56,7 @@ final class CleanedPartition implements Cleaning.Leader {
     CleanedPartition(
             HostedPartition partition,
             long leaderEpoch,
+            BooleanSupplier permitted,
             Pacer pacer,
             DiskSpace disk,
             BooleanSupplier diskTight,
@@ -63,6 +65,7 @@ final class CleanedPartition implements Cleaning.Leader {
         this.partition = partition;
         this.leaderEpoch = leaderEpoch;
         this.initialSection = partition.reader().log().layout().cleanSection();
+        this.permitted = permitted;
         this.pacer = pacer;
         this.disk = disk;
         this.diskTight = diskTight;
@@ -73,10 +76,7 @@ final class CleanedPartition implements Cleaning.Leader {
     /** Whether a cleaning of this epoch may go on. */
     boolean isWanted() {
         PartitionPositions now = partition.reader().positions();
-        return now.leading()
-                && now.leaderEpoch() == leaderEpoch
-                && partition.config().cleanupPolicy().compacts()
-                && !pacer.isStopped();
+        return now.leading() && now.leaderEpoch() == leaderEpoch && permitted.getAsBoolean() && !pacer.isStopped();
     }
 
     @Override

@@ -5,6 +5,7 @@ import io.thalweg.broker.compaction.CleanerSettings;
 import io.thalweg.broker.compaction.Cleaning;
 import io.thalweg.broker.compaction.CleaningAborted;
 import io.thalweg.broker.compaction.CleaningRules;
+import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.runtime.access.PartitionPositions;
@@ -12,17 +13,21 @@ import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.partition.HostedPartition;
+import io.thalweg.broker.runtime.retention.JobRetention;
 import io.thalweg.broker.runtime.retention.TimeBounds;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -60,6 +65,8 @@ public final class Cleaner {
     private final RuntimeListener listener;
     private final Pacer pacer;
     private final CleaningRequests requests;
+    private final JobRetention jobs;
+    private final Map<HostedPartition, Led> failedJobCleanings = new HashMap<>();
     private Map<HostedPartition, Led> led = Map.of();
 
     /** What is remembered of a partition during one leader epoch. */
@@ -86,7 +93,9 @@ public final class Cleaner {
             TimeBounds time,
             LongSupplier nanos,
             RuntimeListener listener,
-            CleaningRequests requests) {
+            CleaningRequests requests,
+            JobRetention jobs) {
+        this.jobs = jobs;
         this.requests = requests;
         this.hosted = hosted;
         this.settings = settings;
@@ -127,6 +136,54 @@ public final class Cleaner {
                 requests.end(each.partition(), request);
             }
         }
+        failedJobCleanings
+                .entrySet()
+                .removeIf(entry ->
+                        !leaderOf(entry.getKey(), entry.getValue(), () -> true).isWanted());
+        for (HostedPartition partition : jobs.toClean()) {
+            Led state = failedJobCleanings.computeIfAbsent(
+                    partition, unused -> new Led(partition.reader().positions().leaderEpoch()));
+            guarded(partition, state, () -> cleanAroundJobs(partition, state));
+            jobs.toClean().remove(partition);
+        }
+    }
+
+    private void cleanAroundJobs(HostedPartition partition, Led state) {
+        TopicConfig config = partition.config();
+        CleanedPartition leader =
+                leaderOf(partition, state, () -> config.equals(partition.config()) && staysLocal(partition));
+        if (config.cleanupPolicy().compacts()
+                || !mayTry(state)
+                || !leader.isWanted()
+                || !partition.reader().positions().epochCommitted()) {
+            return;
+        }
+        try {
+            jobs.clean(partition, leader, time, settings.partBytes());
+            failedJobCleanings.remove(partition);
+        } catch (CleaningAborted aborted) {
+            backOff(state);
+            LOG.warn(
+                    "The expired records between the jobs of partition {} stay until a retry succeeds: {}.",
+                    partition.name().text(),
+                    aborted.getMessage());
+        }
+    }
+
+    /** A log cannot have both a clean section and segments in the tier. */
+    private boolean staysLocal(HostedPartition partition) {
+        ClusterImage image = hosted.image();
+        Topic topic = image == null ? null : image.topic(partition.name().id().topic());
+        LogLayout layout = partition.reader().layout();
+        return image != null
+                && topic != null
+                && !layout.hasTier()
+                && (layout.hasWithheld() || !image.uploadsToTier(topic));
+    }
+
+    private CleanedPartition leaderOf(HostedPartition partition, Led state, BooleanSupplier permitted) {
+        return new CleanedPartition(
+                partition, state.leaderEpoch, permitted, pacer, disk, () -> isDiskTight(partition), time, listener);
     }
 
     private List<Candidate> look(Set<HostedPartition> requested) {
@@ -155,8 +212,8 @@ public final class Cleaner {
     }
 
     private void clean(HostedPartition partition, Led state) {
-        CleanedPartition leader = new CleanedPartition(
-                partition, state.leaderEpoch, pacer, disk, () -> isDiskTight(partition), time, listener);
+        CleanedPartition leader = leaderOf(
+                partition, state, () -> partition.config().cleanupPolicy().compacts());
         // The cleanings before this one may have taken long.
         Backlog.Finding finding = find(partition, state);
         if (!finding.due() || !leader.isWanted()) {

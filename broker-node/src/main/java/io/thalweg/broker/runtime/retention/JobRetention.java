@@ -1,57 +1,117 @@
 package io.thalweg.broker.runtime.retention;
 
+import io.thalweg.broker.compaction.Cleaning;
+import io.thalweg.broker.compaction.JobCleaning;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.compaction.RetentionWish;
 import io.thalweg.broker.compaction.ScheduledBatches;
 import io.thalweg.broker.log.RetentionLimits;
+import io.thalweg.broker.log.UnfinishedJobs;
+import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.model.PartitionId;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
-import org.jspecify.annotations.Nullable;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
+import java.util.stream.Stream;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps scheduled jobs beyond their topic's retention, during one pass. Producers cannot send a job that is known to
- * expire, but a queue may be newer than its jobs, and nobody knows in advance when a size limit will reach a job.
+ * Keeps scheduled jobs beyond their topic's retention. Producers cannot send a job that is known to expire, but a queue
+ * may be newer than its jobs, and nobody knows in advance when a size limit will reach a job.
+ *
+ * <p>The retention thread stops the log start at the first such job. If many expired records follow, it asks the
+ * cleaner's thread to remove them.
  */
-final class JobRetention {
-    /** For each partition, so that a distant job does not keep a busy log. */
-    static final long MAX_KEPT_BYTES = 64 << 20;
+public final class JobRetention {
+    /** Up to this size, expired records stay behind a job, and the log needs no holes. */
+    private static final long MAX_KEPT_BYTES = 64 << 20;
 
+    private static final long LOG_INTERVAL_MILLIS = 3_600_000;
     private static final Logger LOG = LoggerFactory.getLogger(JobRetention.class);
 
-    private final Supplier<ToLongFunction<PartitionId>> queues;
-    private @Nullable ToLongFunction<PartitionId> unfinishedOffsets;
+    private final Set<HostedPartition> toClean = ConcurrentHashMap.newKeySet();
+    private final Set<String> logged = new HashSet<>();
+    private long loggedInterval;
+    private volatile Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues =
+            partition -> CompletableFuture.completedFuture(UnfinishedJobs.Uniform.NO_QUEUE);
 
-    /**
-     * @param queues returns the lowest offset of each partition that a scheduled queue may need. It waits for the
-     *     coordinators, so it is called at most once, and only if a scheduled batch is about to expire
-     */
-    JobRetention(Supplier<ToLongFunction<PartitionId>> queues) {
-        this.queues = queues;
+    /** @param lookup completes within seconds, and does not fail */
+    public void findWith(Function<PartitionId, CompletableFuture<UnfinishedJobs>> lookup) {
+        queues = lookup;
     }
 
-    RetentionWish limit(
-            PartitionId partition, String name, LogicalLog log, RetentionLimits limits, RetentionWish wish) {
-        if (wish.logStart() <= log.layout().logStart() || log.layout().hasTier()) {
-            return wish;
+    public CompletableFuture<UnfinishedJobs> find(PartitionId partition) {
+        return queues.apply(partition);
+    }
+
+    /** The partitions that wait for {@link #clean}. The cleaner removes each after its attempt. */
+    public Set<HostedPartition> toClean() {
+        return toClean;
+    }
+
+    /** Returns what retention may delete. Waits for the coordinators only if a scheduled batch has expired. */
+    RetentionWish limit(HostedPartition partition, ScheduledBatches batches, long nowMillis) {
+        LogicalLog log = batches.log();
+        if (batches.expired().logStart() <= log.layout().logStart() || !batches.hasDueAfter(Long.MIN_VALUE)) {
+            return batches.expired();
         }
-        var scheduled = new ScheduledBatches(log, limits, wish);
-        if (scheduled.isEmpty()) {
-            return wish;
+        UnfinishedJobs jobs = find(partition.name().id()).join();
+        if (jobs == UnfinishedJobs.Uniform.NO_QUEUE && batches.hasDueAfter(nowMillis)) {
+            warn(
+                    partition,
+                    nowMillis,
+                    "deletes records with future timestamps, because no queue with schedule=timestamp has read the"
+                            + " topic. If they are jobs, start a worker.");
         }
-        if (unfinishedOffsets == null) {
-            unfinishedOffsets = queues.get();
+        RetentionWish kept = batches.keep(jobs);
+        if (kept.logStart() == batches.expired().logStart()) {
+            return kept;
         }
-        ScheduledBatches.Kept kept = scheduled.keepFrom(unfinishedOffsets.applyAsLong(partition), MAX_KEPT_BYTES);
-        if (kept.losesJobs()) {
-            LOG.warn(
-                    "Retention deletes scheduled records of partition {} that a queue may not have finished, because"
-                            + " they would keep over {} MiB of expired records. Raise the topic's retention.",
-                    name,
-                    MAX_KEPT_BYTES >> 20);
+        if (partition.config().retentionBytes() >= 0 && partition.shortener().isDiskTight(Stream.empty())) {
+            RetentionWish bySize = RetentionWish.of(
+                    log, RetentionLimits.bySize(batches.limits().keepBytes()), true);
+            if (new ScheduledBatches(log, batches.limits(), bySize).exceeds(jobs, MAX_KEPT_BYTES)) {
+                warn(
+                        partition,
+                        nowMillis,
+                        "deletes jobs that exceed retention.bytes, because the disk is nearly full.");
+                return bySize;
+            }
         }
-        return kept.wish();
+        if (jobs.isKnown()) {
+            warn(
+                    partition,
+                    nowMillis,
+                    "keeps expired records for unfinished jobs. To delete them, cancel the jobs or trim the topic.");
+            if (batches.isCleaningDue(MAX_KEPT_BYTES, nowMillis)) {
+                toClean.add(partition);
+            }
+        }
+        return kept;
+    }
+
+    /** Decides again, because the log and its settings may have changed since the request. */
+    public void clean(HostedPartition partition, Cleaning.Leader leader, TimeBounds time, int partBytes) {
+        LogicalLog log = leader.log();
+        RetentionLimits limits = RetentionPass.limits(partition.config(), time, time.earliestMillis());
+        var batches = new ScheduledBatches(log, limits, RetentionWish.of(log, limits, true));
+        UnfinishedJobs jobs = find(partition.name().id()).join();
+        if (!(jobs instanceof UnfinishedJobs.Uniform) && batches.isCleaningDue(MAX_KEPT_BYTES, time.earliestMillis())) {
+            new JobCleaning(leader, partition.name().seed(), batches, jobs).run(partBytes);
+        }
+    }
+
+    /** Logs each event once an hour for a topic. */
+    private void warn(HostedPartition partition, long nowMillis, String event) {
+        if (nowMillis / LOG_INTERVAL_MILLIS != loggedInterval) {
+            loggedInterval = nowMillis / LOG_INTERVAL_MILLIS;
+            logged.clear();
+        }
+        if (logged.add(partition.name().id().topic() + event)) {
+            LOG.warn("The retention of partition {} {}", partition.name().text(), event);
+        }
     }
 }

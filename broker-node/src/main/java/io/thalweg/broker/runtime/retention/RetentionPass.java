@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.retention;
 
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.compaction.RetentionWish;
+import io.thalweg.broker.compaction.ScheduledBatches;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.StorageFault;
@@ -10,13 +11,10 @@ import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicConfig;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.function.BooleanSupplier;
-import java.util.function.Supplier;
-import java.util.function.ToLongFunction;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -64,13 +62,8 @@ public final class RetentionPass {
         this.gate = gate;
     }
 
-    /**
-     * Asks the leaders to move their log starts.
-     *
-     * @param queues as for {@link JobRetention}
-     */
-    public void run(Supplier<ToLongFunction<PartitionId>> queues) {
-        var jobs = new JobRetention(queues);
+    /** Asks the leaders to move their log starts. */
+    public void run(JobRetention jobs) {
         ClusterImage image = hosted.image();
         time.look(image == null ? 0 : image.timeMillis(), metadataLedByAnother.getAsBoolean());
         boolean anyHeldBack = false;
@@ -124,21 +117,22 @@ public final class RetentionPass {
             return false;
         }
         boolean compacts = config.cleanupPolicy().compacts();
-        RetentionLimits limits = limits(config, time.earliestMillis());
-        RetentionWish expired = RetentionWish.of(log, limits, compacts);
-        RetentionWish wish = jobs.limit(partition.name().id(), partition.name().text(), log, limits, expired);
+        RetentionLimits limits = limits(config, time, time.earliestMillis());
+        RetentionWish expired =
+                RetentionWish.of(log, limits, compacts || jobs.toClean().contains(partition));
+        RetentionWish wish = jobs.limit(partition, new ScheduledBatches(log, limits, expired), time.earliestMillis());
         boolean staysLocal =
                 !log.layout().hasTier() && (compacts || log.layout().hasWithheld());
         if (!wish.isEmpty() && (staysLocal || gate.mayExpire(positions, wish.logStart()))) {
             partition.shortener().retain(wish);
         }
         return time.inDoubt()
-                && RetentionWish.of(log, limits(config, time.latestMillis()), compacts)
+                && RetentionWish.of(log, limits(config, time, time.latestMillis()), compacts)
                                 .logStart()
                         > expired.logStart();
     }
 
-    private RetentionLimits limits(TopicConfig config, long now) {
+    static RetentionLimits limits(TopicConfig config, TimeBounds time, long now) {
         long keepBytes = config.retentionBytes() < 0 ? Long.MAX_VALUE : config.retentionBytes();
         return config.retentionMillis() < 0
                 ? RetentionLimits.bySize(keepBytes)

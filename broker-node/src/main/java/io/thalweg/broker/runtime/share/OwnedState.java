@@ -24,6 +24,7 @@ final class OwnedState {
     private final Deliveries deliveries;
     private final Outcomes outcomes;
     private final DeadLetterRelay deadLetters;
+    private final ExpiryWarning expiries;
 
     /** Requests for figures and lists, each with the write that shows that the state has not been reset. */
     private final ArrayDeque<Inquiry> inquiries = new ArrayDeque<>();
@@ -58,6 +59,7 @@ final class OwnedState {
         deliveries = new Deliveries(context, key, partition, source, writer, leaderEpoch);
         outcomes = new Outcomes(context, partition, source);
         deadLetters = new DeadLetterRelay(context, key, partition, source, changed);
+        expiries = new ExpiryWarning(context, key, partition.schedule().expired());
         reported = partition.figures(0, OptionalLong.empty(), context.now());
         if (partition.startOffset() < partition.readPosition()
                 && partition.settings().deadLetterTopic() != null) {
@@ -120,6 +122,7 @@ final class OwnedState {
         boolean offer = !awaitsLease && !deliveries.hasWaiting() && !source.isPaused();
         waiters.wake(offer ? partition.available() : 0, context.millis());
         deadLetters.step();
+        expiries.update(partition.schedule().expired());
         answerInquiries();
         source.startRead();
         source.dropFinished();
@@ -216,7 +219,8 @@ final class OwnedState {
         if (failure != null && writer.mustWriteAlone()) {
             return "Cannot store the group's progress. " + failure.getMessage();
         }
-        return deadLetters.problem().isEmpty() ? source.problem() : deadLetters.problem();
+        String problem = deadLetters.problem().isEmpty() ? source.problem() : deadLetters.problem();
+        return problem.isEmpty() ? expiries.problem() : problem;
     }
 
     /** Adds the state's progress since the last call to the broker's counters. */

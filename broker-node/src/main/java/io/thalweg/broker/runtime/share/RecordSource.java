@@ -103,8 +103,8 @@ final class RecordSource {
             partition.removeMissing(0, logStart - 1);
         }
         partition.removeBelow(logStart);
-        followMetadata();
         followCompaction();
+        followMetadata();
         promote(0);
     }
 
@@ -123,12 +123,18 @@ final class RecordSource {
         if (image.counters().featureLevel() >= FeatureLevel.EXTENDED_QUEUE_STATE) {
             partition.allowExtendedState();
         }
+        if (image.counters().featureLevel() >= FeatureLevel.DURABLE_JOBS) {
+            partition.schedule().allowKeyFilter();
+        }
         Topic topic = image.topic(key.partition().topic());
         long millis = topic != null && topic.config().cleanupPolicy().deletes()
                 ? topic.config().retentionMillis()
                 : -1;
         retentionMillis = millis < 0 ? Long.MAX_VALUE : millis;
         partition.schedule().setRetentionMillis(retentionMillis);
+        partition
+                .schedule()
+                .setExpiredEnd(topic == null || topic.config().cleanupPolicy().compacts() ? 0 : cleanedEnd);
     }
 
     private void promote(int wanted) {

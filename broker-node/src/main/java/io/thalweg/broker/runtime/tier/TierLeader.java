@@ -31,6 +31,7 @@ final class TierLeader {
     private final TierJobs jobs;
     private final Set<TierRule> brokenRules;
     private final RootChange change;
+    private final RecentJobs unfinished;
     private final UploadBacklog backlog;
     private final ExpirySchedule expiries;
     private final LocalRelease release;
@@ -61,11 +62,18 @@ final class TierLeader {
         }
     }
 
-    TierLeader(long leaderEpoch, TierSettings settings, TierJobs jobs, RootChange change, Set<TierRule> brokenRules) {
+    TierLeader(
+            long leaderEpoch,
+            TierSettings settings,
+            TierJobs jobs,
+            RootChange change,
+            RecentJobs unfinished,
+            Set<TierRule> brokenRules) {
         this.leaderEpoch = leaderEpoch;
         this.settings = settings;
         this.jobs = jobs;
         this.change = change;
+        this.unfinished = unfinished;
         this.brokenRules = brokenRules;
         this.backlog = new UploadBacklog(settings);
         this.release = new LocalRelease(settings, jobs);
@@ -111,7 +119,7 @@ final class TierLeader {
         }
         backlog.measure(log, Math.max(root.endOffset(), log.layout().storedStart()));
         RetentionLimits limits = time.limits(config.retentionMillis(), config.retentionBytes());
-        if (new TierExpiry(root, 0, limits, backlog.bytes()).expiresWithTail()) {
+        if (new TierExpiry(root, 0, limits, backlog.bytes(), unfinished).expiresWithTail()) {
             expiredTo = Math.max(expiredTo, tailExpiredTo);
         }
         tailExpiredTo = 0;
@@ -120,6 +128,7 @@ final class TierLeader {
     /** Advances the change in progress, releases local batches, and returns the jobs that are due. */
     List<DueJob> step(ClusterImage image, TierKeys keys, Partition partition, LedPartition led, PassTime time) {
         long now = time.monotonicMillis();
+        unfinished.refresh(now);
         DueJob next = advance(image, keys, partition, led, time);
         TierProposal open = change.proposal();
         if (open != null && brokenRules.contains(TierRule.RELEASE_ONLY_BELOW_COMMITTED_TIER_END)) {
@@ -183,7 +192,11 @@ final class TierLeader {
         if (!root.isEmpty() && (due == null || lastExpiry == null)) {
             RetentionLimits limits =
                     time.limits(topic.config().retentionMillis(), topic.config().retentionBytes());
-            DueJob expiry = dueExpiry(keys, partition, new TierExpiry(root, logStart, limits, backlog.bytes()), now);
+            var rule = new TierExpiry(root, logStart, limits, backlog.bytes(), unfinished);
+            DueJob expiry = dueExpiry(keys, partition, rule, now);
+            if (expiry != null) {
+                unfinished.onExpiry(rule, topic.name(), time.earliestMillis());
+            }
             due = expiry == null ? due : expiry;
         }
         if (due == null && gap) {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.link.Proposed;
 import io.thalweg.broker.tier.DamagedSegment;
@@ -26,6 +27,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Function;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +59,8 @@ public final class TierPass {
     private final TierJobs jobs;
     private final Map<PartitionId, TierLeader> leaders = new LinkedHashMap<>();
     private final Set<PartitionUid> commitRequests = ConcurrentHashMap.newKeySet();
+    private volatile Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues =
+            partition -> CompletableFuture.completedFuture(UnfinishedJobs.Uniform.NO_QUEUE);
     private volatile UploadFigures figures = UploadFigures.NONE;
     private volatile Map<PartitionUid, DamagedSegment> listedDamage = Map.of();
 
@@ -134,6 +138,11 @@ public final class TierPass {
         listedDamage = damage;
     }
 
+    /** Keeps the segments with unfinished jobs beyond their retention. Thread-safe. */
+    public void retainJobsOf(Function<PartitionId, CompletableFuture<UnfinishedJobs>> lookup) {
+        queues = lookup;
+    }
+
     /** The figures of the last pass. Thread-safe. */
     public UploadFigures figures() {
         return figures;
@@ -143,7 +152,9 @@ public final class TierPass {
         TierLeader leader = leaders.get(partition.id());
         if (leader == null || !leader.isCurrent(partition)) {
             RootChange change = new RootChange(settings, ports.abandoned());
-            leader = new TierLeader(partition.leaderEpoch().value(), settings, jobs, change, brokenRules);
+            PartitionId id = partition.id();
+            var unfinished = new RecentJobs(() -> queues.apply(id));
+            leader = new TierLeader(partition.leaderEpoch().value(), settings, jobs, change, unfinished, brokenRules);
             leaders.put(partition.id(), leader);
         }
         return leader;

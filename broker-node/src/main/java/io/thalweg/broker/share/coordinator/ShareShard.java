@@ -16,6 +16,7 @@ import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.broker.share.ShareState;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
+import io.thalweg.broker.share.StateCopies;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.nio.charset.StandardCharsets;
@@ -240,7 +241,7 @@ public final class ShareShard {
 
     /** The read position is negative if the group has not read the partition. */
     public ShareDecision<SavedState> exportState(ShareKey key) {
-        return table.decide(StateTransfer.export(table.require(key.group()), key.partition()));
+        return table.decide(StateCopies.portable(StateTransfer.export(table.require(key.group()), key.partition())));
     }
 
     /** Merges a state into that of a group without members, and returns whether the group was ahead of it. */

@@ -34,7 +34,7 @@ final class StateTransfer {
         SavedState present = export(group, partition);
         StateCopies.Merged merged = replace || imported.isHeld() || present.readPosition() <= 0
                 ? new StateCopies.Merged(imported, false)
-                : StateCopies.merge(present, imported);
+                : StateCopies.merge(StateCopies.portable(present), imported);
         SavedState next = merged.state();
         Map<Long, byte[]> changes = new TreeMap<>(next.pages());
         present.pages().keySet().forEach(number -> changes.putIfAbsent(number, new byte[0]));

@@ -99,6 +99,13 @@ public final class TestLog {
         return write(next(records, timeMillis));
     }
 
+    /** Appends one record that is due later. */
+    public void appendJob(long timeMillis, long dueMillis) {
+        RecordBatch batch = next(1, dueMillis);
+        batch.stamp(end, epoch, timeMillis);
+        write(batch);
+    }
+
     /** Appends a batch that is withheld from clients. */
     public RecordBatch appendPart() {
         RecordBatch part = CompactionRecords.of(SEED, CompactionRecords.Kind.PART, ByteBuffer.allocate(500));

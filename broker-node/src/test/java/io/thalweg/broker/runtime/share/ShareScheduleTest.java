@@ -66,7 +66,8 @@ final class ShareScheduleTest {
     @Slow
     void shouldNeedLessThanAByteForEachScheduledRecord(String order) {
         int records = 300_000;
-        LeaderRig rig = rig(order);
+        // ScheduledFailoverTest bounds the key filter of level 5.
+        LeaderRig rig = rig(order).atFeatureLevel(order.equals("key") ? 4 : 5);
         Random random = new Random(1);
         rig.schedule(records, offset -> "k" + offset, offset -> HOUR + random.nextLong(20 * HOUR));
         rig.produce("now");

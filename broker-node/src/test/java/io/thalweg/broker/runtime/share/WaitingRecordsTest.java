@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.OptionalInt;
 import java.util.Random;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -118,5 +119,21 @@ final class WaitingRecordsTest {
         assertThat(offsets(rig.receive(1))).isEmpty();
         rig.advance(1);
         assertThat(offsets(rig.receive(1))).containsExactly(0L);
+    }
+
+    @Test
+    void shouldReportTheRecordsThatExpiredBetweenKeptJobs() {
+        LeaderRig rig = new LeaderRig(SCHEDULE, "timestamp");
+        rig.produceAt(rig.wallMillis + HOUR);
+        rig.log.remove(rig.produce("a", "b"));
+        rig.produce("c");
+        rig.log.cleanedEnd = 4;
+
+        rig.ack(rig.poll(5), ACCEPT);
+
+        assertThat(rig.figures().expired()).isEqualTo(2);
+        assertThat(rig.figures().diagnosis().problem()).contains("have expired");
+        rig.advance(HOUR / 6);
+        assertThat(rig.figures().diagnosis().problem()).isEmpty();
     }
 }

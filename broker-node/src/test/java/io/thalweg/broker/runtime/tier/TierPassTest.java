@@ -3,8 +3,12 @@ package io.thalweg.broker.runtime.tier;
 import static io.thalweg.broker.runtime.tier.TieredBroker.BATCH_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.log.FixedJobs;
 import io.thalweg.metadata.model.TierRoot;
+import java.time.Duration;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -253,5 +257,35 @@ final class TierPassTest {
         assertThat(many.metadata.proposed()).hasSize(commands + 1);
         assertThat(many.bucket.requests()).isEqualTo(requests);
         assertThat(many.storeReads).isZero();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"retention.ms,true", "retention.ms,false", "retention.bytes,true", "retention.bytes,false"})
+    void shouldKeepTheSegmentOfAJobUntilItIsFinishedOrTrimmed(String limit, boolean trims) {
+        var erasing = new TieredBroker(1, Map.of(), Duration.ofSeconds(20));
+        TieredBroker.Led led = erasing.partitions.get(0);
+        Set<Long> open = new HashSet<>(Set.of(15L, 25L));
+        erasing.pass.retainJobsOf(partition -> CompletableFuture.completedFuture(new FixedJobs(true, open)));
+        led.append(15);
+        led.appendJob(HOUR);
+        led.append(29);
+        erasing.run(20);
+
+        erasing.alter(Map.of(limit, "1"));
+        led.expire(42);
+        erasing.run(60);
+        assertThat(led.log().layout().logStart()).isEqualTo(10);
+
+        open.remove(15L);
+        erasing.run(60);
+        assertThat(led.log().layout().logStart()).isEqualTo(20);
+
+        if (trims) {
+            led.trim(26);
+        } else {
+            open.clear();
+        }
+        erasing.run(60);
+        assertThat(led.root().isEmpty()).isTrue();
     }
 }

@@ -193,6 +193,10 @@ final class TieredBroker {
             }
         }
 
+        void appendJob(long delayMillis) {
+            batches.appendJob(nowMillis, nowMillis + delayMillis);
+        }
+
         long end() {
             return batches.end();
         }

@@ -32,7 +32,6 @@ public final class SimTopics {
     public static final TopicId COORDINATOR = new TopicId(new UUID(0, 2));
     private static final BrokerId BROKER = new BrokerId(1);
     private static final ClusterImage WITHOUT_TOPICS = withoutTopics(FeatureLevel.SUPPORTED);
-    private static final ClusterImage BEFORE_UPGRADE = withoutTopics(FeatureLevel.QUEUES);
 
     private final SimClock clock;
     private final LongSupplier delay;
@@ -99,17 +98,17 @@ public final class SimTopics {
         return CommandApply.apply(image, command, image.index() + 1);
     }
 
-    /** Starts with the previous feature level, until {@link #upgrade}. Only before the first change. */
-    public void startBeforeUpgrade() {
-        image = BEFORE_UPGRADE;
+    /** Starts with an earlier feature level, until {@link #upgrade}. Only before the first change. */
+    public void startAtLevel(int level) {
+        image = withoutTopics(level);
     }
 
-    public boolean isUpgraded() {
-        return image.counters().featureLevel() == FeatureLevel.SUPPORTED;
+    public boolean hasLevel(int level) {
+        return image.counters().featureLevel() >= level;
     }
 
     public void upgrade() {
-        if (isUpgraded() || !apply(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED))) {
+        if (hasLevel(FeatureLevel.SUPPORTED) || !apply(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED))) {
             throw new IllegalStateException("the feature level cannot be raised");
         }
     }

@@ -9,6 +9,7 @@ import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.Violation;
 import io.thalweg.broker.simulation.share.ModelLog.Job;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -155,8 +156,9 @@ final class ShareOracle {
 
     void writes(ShareWrite write) {
         // Deferred records are outside the limit.
-        boolean mayDefer =
-                settings.everScheduled || (epoch(write.stateEpoch()).ordered && world.cluster.topics.isUpgraded());
+        boolean mayDefer = settings.everScheduled
+                || (epoch(write.stateEpoch()).ordered
+                        && world.cluster.topics.hasLevel(FeatureLevel.EXTENDED_QUEUE_STATE));
         if (!mayDefer && write.unfinished() > world.limits.maxUnfinished()) {
             world.cluster.fail(new Violation("B1", write.unfinished() + " records are unfinished"));
         }

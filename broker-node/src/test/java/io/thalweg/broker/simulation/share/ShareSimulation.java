@@ -11,6 +11,7 @@ import io.thalweg.broker.simulation.Violation;
 import io.thalweg.broker.simulation.coordinator.Seeds;
 import io.thalweg.broker.simulation.coordinator.SimCluster;
 import io.thalweg.broker.simulation.coordinator.Workload;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.List;
 import java.util.Objects;
 import java.util.Set;
@@ -49,8 +50,10 @@ public final class ShareSimulation implements Workload {
     static Seeds seeds(Set<ShareRule> brokenRules) {
         return new Seeds("thalweg.queues", cluster -> {
             if (cluster.clock.chance(0.15)) {
-                cluster.topics.startBeforeUpgrade();
-                cluster.clock.at(cluster.clock.between(0, 10_000), cluster.topics::upgrade);
+                long upgradeMillis = cluster.clock.between(0, 10_000);
+                cluster.topics.startAtLevel(
+                        upgradeMillis % 3 == 0 ? FeatureLevel.EXTENDED_QUEUE_STATE : FeatureLevel.QUEUES);
+                cluster.clock.at(upgradeMillis, cluster.topics::upgrade);
             }
             cluster.run(1, 10_000, List.of(new ShareSimulation(cluster, brokenRules, false)));
         });

@@ -8,6 +8,7 @@ import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.coordinator.CoordinatorLog;
 import io.thalweg.broker.simulation.coordinator.CoordinatorProcess;
 import io.thalweg.broker.simulation.coordinator.SimCluster;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
@@ -50,7 +51,7 @@ final class World {
     World(SimCluster cluster, Set<ShareRule> brokenRules) {
         this.cluster = cluster;
         clock = cluster.clock;
-        storesNativeLocks = cluster.topics.isUpgraded();
+        storesNativeLocks = cluster.topics.hasLevel(FeatureLevel.EXTENDED_QUEUE_STATE);
         lacksMemory = clock.chance(0.2);
         writeFailoverRate = clock.chance(0.6) ? 0 : 0.06;
         lossRate = clock.chance(0.3) ? 0.002 : 0.025;

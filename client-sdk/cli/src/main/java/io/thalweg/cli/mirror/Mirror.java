@@ -159,7 +159,9 @@ final class Mirror {
         sourceLogs = sourceLogs.withoutRetries();
         target.disableLogRetries();
         try {
-            start().forEach(log -> schedule(pool, log, 0));
+            List<MirroredLog> logs = start();
+            patiently(this::holdScheduledQueues);
+            logs.forEach(log -> schedule(pool, log, 0));
             terminal.note(
                     "mirroring " + topics.size() + " topics; if stopped, the next run resumes from the same position");
             for (long round = 1; ; round++) {
@@ -187,6 +189,16 @@ final class Mirror {
         List<MirroredLog> logs = adopt(source.topics(choice));
         withSchemas(MirroredSchemas::copy);
         return logs;
+    }
+
+    /** The target keeps an old job only if it knows the job's queue. The first round ends the hold. */
+    private void holdScheduledQueues() {
+        if (readers != null) {
+            Map<String, QueueCopy> queues = new HashMap<>(source.queues(topics.values(), choice));
+            queues.values()
+                    .removeIf(queue -> !"timestamp".equals(queue.settings().get("schedule")));
+            readers.queues().hold(queues);
+        }
     }
 
     private void followTopics(boolean thorough) {

@@ -196,8 +196,9 @@ public final class QueueConditions {
             }
             long delayMillis = each.total().diagnosis().longestDelayMillis();
             if (settings.scheduled() && delayMillis > maxAgeMillis(each.topic())) {
-                problems.add("A job in topic " + name + " is due after the end of its retention, and may be deleted;"
-                        + " raise retention.ms above " + delayMillis + ", or cancel the job.");
+                problems.add("A job in topic " + name + " is due after the end of its retention, and delays the"
+                        + " deletion of later records; raise retention.ms above " + delayMillis
+                        + ", or cancel the job.");
             }
             addProblems(problems, name, each.total(), nowMillis);
         }

@@ -1,7 +1,11 @@
 package io.thalweg.broker.rpc.queue.admin;
 
+import io.thalweg.broker.log.UnfinishedJobs;
+import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.ShareGroupDescription;
+import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.broker.share.UnfinishedOffsets;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
@@ -10,6 +14,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** The progress of the queues with {@code schedule=timestamp}, as their coordinators have stored it. Immutable. */
 public final class ScheduledQueues {
@@ -41,14 +47,45 @@ public final class ScheduledQueues {
         return readers.containsKey(topic) || (before && !complete);
     }
 
-    /** Returns {@code Long.MAX_VALUE} if no such queue reads the topic, and 0 if a coordinator has not responded. */
-    public long firstUnfinishedOffset(PartitionId partition) {
-        if (!complete) {
-            return 0;
+    /** Requests the state of each such queue in a partition. Does not fail. */
+    CompletableFuture<UnfinishedJobs> jobs(
+            PartitionId partition, Function<ShareKey, CompletableFuture<SavedState>> states) {
+        List<ShareGroupDescription> groups = readers.get(partition.topic());
+        if (!complete || groups == null) {
+            return CompletableFuture.completedFuture(
+                    complete ? UnfinishedJobs.Uniform.NO_QUEUE : UnfinishedJobs.Uniform.UNKNOWN);
         }
-        return readers.getOrDefault(partition.topic(), List.of()).stream()
-                .mapToLong(group -> group.startOffsets().getOrDefault(partition, 0L))
-                .min()
-                .orElse(Long.MAX_VALUE);
+        List<CompletableFuture<Progress>> calls = new ArrayList<>();
+        for (ShareGroupDescription group : groups) {
+            boolean ordered = "key".equals(group.storedSettings().get(ShareSettingCatalogue.ORDER));
+            long start = group.startOffsets().getOrDefault(partition, 0L);
+            calls.add(states.apply(new ShareKey(group.group(), partition))
+                    .handle((state, failure) -> failure != null || state.isHeld()
+                            ? new Progress(ordered, start, null)
+                            : new Progress(ordered, state.readPosition(), new UnfinishedOffsets(state))));
+        }
+        return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                .thenApply(all ->
+                        new Jobs(calls.stream().map(CompletableFuture::join).toList()));
+    }
+
+    /** @param read null if the state is unavailable. The position is then the first unfinished offset */
+    private record Progress(
+            boolean ordered, long position, @Nullable UnfinishedOffsets read) {
+        boolean hasRead(long first, long end) {
+            return read == null ? end > position : read.overlaps(first, end);
+        }
+    }
+
+    private record Jobs(List<Progress> queues) implements UnfinishedJobs {
+        @Override
+        public boolean overlaps(long first, long end) {
+            return queues.stream().anyMatch(queue -> end > queue.position() || queue.hasRead(first, end));
+        }
+
+        @Override
+        public boolean mayWaitForKey(long first, long end) {
+            return queues.stream().anyMatch(queue -> queue.ordered() && queue.hasRead(first, end));
+        }
     }
 }

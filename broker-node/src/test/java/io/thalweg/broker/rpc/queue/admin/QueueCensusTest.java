@@ -3,20 +3,24 @@ package io.thalweg.broker.rpc.queue.admin;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.rpc.admin.LaggingMetadata;
 import io.thalweg.broker.rpc.queue.admin.QueueCensus.TopicProgress;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
+import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareKey;
+import io.thalweg.broker.share.StateCopies;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
 import java.util.ArrayDeque;
+import java.util.BitSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Queue;
@@ -24,6 +28,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.stream.IntStream;
+import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -99,6 +104,27 @@ final class QueueCensusTest {
         assertThat(census.coordinatedBy(new BrokerId(1)).join()).hasSize(1);
     }
 
+    @Test
+    void shouldFindTheJobsOfCopiedStatesAndAssumeAnyWhileARestoreRuns() {
+        SavedState source = StateCopies.withFinished(5, BitSet.valueOf(new long[] {0b110}), 0);
+        UnfinishedJobs copied = jobs(StateCopies.relocate(source, List.of(new StateCopies.Run(0, 8, 5_000)), 5_008));
+
+        assertThat(LongStream.range(5_000, 5_009).filter(offset -> copied.overlaps(offset, offset + 1)))
+                .containsExactly(5_005L, 5_008L);
+        assertThat(copied.mayWaitForKey(0, 6_000)).isTrue();
+        assertThat(copied.mayWaitForKey(5_006, 6_000)).isFalse();
+        assertThat(jobs(SavedState.held()).mayWaitForKey(5_006, 6_000)).isTrue();
+        unavailableShard = 0;
+        assertThat(jobs(source)).isEqualTo(UnfinishedJobs.Uniform.UNKNOWN);
+    }
+
+    private UnfinishedJobs jobs(SavedState state) {
+        QueueCensus census = census(QueueCensusTest::respond, Duration.ofMinutes(1));
+        return new JobCensus(() -> ScheduledQueues.of(census), key -> CompletableFuture.completedFuture(state), () -> 0)
+                .of(new PartitionId(JOBS, 0))
+                .join();
+    }
+
     private QueueCensus census(Function<ShareKey, CompletableFuture<ShareFigures>> leaders, Duration timeout) {
         return new QueueCensus(metadata::image, this::groupsOf, leaders, timeout);
     }
@@ -108,8 +134,8 @@ final class QueueCensusTest {
             return CompletableFuture.failedFuture(new ShareException(ShareError.COORDINATOR_UNAVAILABLE, "loading"));
         }
         Map<PartitionId, Long> read = Map.of(new PartitionId(JOBS, 0), 5L, new PartitionId(DELETED, 0), 5L);
-        return CompletableFuture.completedFuture(
-                List.of(new ShareGroupDescription(new GroupId("g" + shard), 0, Map.of(), List.of(), read)));
+        return CompletableFuture.completedFuture(List.of(new ShareGroupDescription(
+                new GroupId("g" + shard), 0, Map.of("schedule", "timestamp", "order", "key"), List.of(), read)));
     }
 
     private static CompletableFuture<ShareFigures> respond(ShareKey key) {

@@ -1,0 +1,33 @@
+package io.thalweg.broker.log;
+
+/** The records of one partition that its scheduled queues have not finished. Ranges exclude their end. Thread-safe. */
+public interface UnfinishedJobs {
+
+    /** Whether the range has an unfinished or unread record. */
+    boolean overlaps(long first, long end);
+
+    /** Whether the range has an unfinished record that a queue with order has read. */
+    boolean mayWaitForKey(long first, long end);
+
+    /** If false, every range counts as unfinished. */
+    default boolean isKnown() {
+        return this != Uniform.UNKNOWN;
+    }
+
+    /** The answers that are the same for all offsets. */
+    enum Uniform implements UnfinishedJobs {
+        NO_QUEUE,
+        /** A coordinator has not responded. */
+        UNKNOWN;
+
+        @Override
+        public boolean overlaps(long first, long end) {
+            return this == UNKNOWN;
+        }
+
+        @Override
+        public boolean mayWaitForKey(long first, long end) {
+            return this == UNKNOWN;
+        }
+    }
+}
