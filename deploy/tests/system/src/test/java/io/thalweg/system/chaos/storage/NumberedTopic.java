@@ -117,6 +117,10 @@ final class NumberedTopic {
         readAll(client, record -> {
             int partition = record.partition();
             long number = checkedNumber(record);
+            if (found[partition] > 0 && number > next[partition] && logStart(client, partition) >= record.offset()) {
+                // The retention pass after the last write has overtaken the reader.
+                found[partition] = 0;
+            }
             if (number % partitions != partition || (found[partition] > 0 && number != next[partition])) {
                 throw new AssertionError(place(record) + " has record " + number + ", not " + next[partition]);
             }
@@ -133,6 +137,12 @@ final class NumberedTopic {
                     .as("the record after the last one of %s-%d", topic.name(), partition)
                     .isEqualTo(written * partitions + partition);
         }
+    }
+
+    private long logStart(ThalwegClient client, int index) {
+        var partition = new TopicPartition(topic.name(), index);
+        var offsets = client.admin().listOffsets(Map.of(partition, Position.earliest()));
+        return Objects.requireNonNull(offsets.join().get(partition)).offset();
     }
 
     /** Checks that reading the compacted topic gives the last value of every key that was not deleted. */
