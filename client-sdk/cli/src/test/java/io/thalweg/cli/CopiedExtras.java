@@ -7,6 +7,8 @@ import io.thalweg.client.api.schema.SchemaDefinition;
 import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.schema.SchemaVersion;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
@@ -21,7 +23,7 @@ record CopiedExtras(CopiedCluster source, CopiedCluster target) {
               message MEntry { option map_entry = true; string key = 1; string value = 2; }
               message Credit { int32 credit = 1; } message Debit { int32 debit = 1; } }""");
 
-    void checkRestore(Path store) {
+    void checkRestore(Path store) throws IOException {
         SchemaVersion tagged = fill("extras");
         SchemaAdmin original = source.client().schemas();
         SchemaVersion counting = original.register("extras-value", EVENT).join();
@@ -36,6 +38,13 @@ record CopiedExtras(CopiedCluster source, CopiedCluster target) {
                 .ended(0);
 
         source.run("backup create --without-access --topic extras", store).ended(0);
+        // This backup reuses the schema files. Release 0.4.0 must reject both.
+        source.run("backup create --without-access --topic extras", store).ended(0);
+        try (var manifests = Files.list(store.resolve("manifests"))) {
+            assertThat(manifests)
+                    .hasSize(2)
+                    .allSatisfy(file -> assertThat(file).content().contains("\"format\":3"));
+        }
         target.run("backup restore --topic extras --prefix old-", store).ended(0);
 
         assertCopied(tagged, "old-extras-key");

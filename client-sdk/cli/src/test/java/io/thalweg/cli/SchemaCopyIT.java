@@ -239,7 +239,7 @@ final class SchemaCopyIT {
     }
 
     @Test
-    void shouldCarryGuidsNormalizeAndTheKindOfWriters(@TempDir Path store) {
+    void shouldCarryGuidsNormalizeAndTheKindOfWriters(@TempDir Path store) throws IOException {
         var extras = new CopiedExtras(source, target);
         extras.checkRestore(store);
         for (String kind : List.of("thalweg", "kafka")) {

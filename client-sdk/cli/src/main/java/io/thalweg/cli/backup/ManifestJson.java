@@ -36,9 +36,19 @@ final class ManifestJson {
     /** For a backup that has schemas or omits tiered records, which earlier releases would restore incompletely. */
     private static final long EXTENDED_FORMAT = 2;
 
+    /** For a backup with registry state of feature level 5. */
+    private static final long EXTRAS_FORMAT = 3;
+
     private static final int SEAL_BYTES = seal(new byte[0]).length;
 
     private ManifestJson() {}
+
+    private static long format(Manifest manifest) {
+        if (manifest.schemas().stream().anyMatch(Manifest.SchemaFile::hasExtras)) {
+            return EXTRAS_FORMAT;
+        }
+        return manifest.needsTier() || !manifest.schemas().isEmpty() ? EXTENDED_FORMAT : FORMAT;
+    }
 
     static byte[] write(Manifest manifest) {
         Map<String, Object> groups = new TreeMap<>();
@@ -57,7 +67,7 @@ final class ManifestJson {
         ExportedAccess access = manifest.access();
         byte[] content = Json.text(Json.object(
                         "format",
-                        manifest.needsTier() || !manifest.schemas().isEmpty() ? EXTENDED_FORMAT : FORMAT,
+                        format(manifest),
                         "id",
                         manifest.id(),
                         "clusterId",
@@ -75,7 +85,14 @@ final class ManifestJson {
                         "schemas",
                         manifest.schemas().stream()
                                 .map(file -> Json.object(
-                                        "backup", file.backup(), "bytes", file.bytes(), "sha256", file.sha256()))
+                                        "backup",
+                                        file.backup(),
+                                        "bytes",
+                                        file.bytes(),
+                                        "sha256",
+                                        file.sha256(),
+                                        "extras",
+                                        file.hasExtras()))
                                 .toList(),
                         "access",
                         access == null
@@ -197,7 +214,7 @@ final class ManifestJson {
     static Manifest parse(byte[] content) {
         var json = new Node(Json.parse(content, ManifestJson::compact));
         long format = json.number("format");
-        require(format == FORMAT || format == EXTENDED_FORMAT, "it was written by a newer version of thalweg");
+        require(format >= FORMAT && format <= EXTRAS_FORMAT, "it was written by a newer version of thalweg");
         Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
         json.at("groups").members().forEach((group, positions) -> groups.put(group, positions(positions)));
         Map<String, QueueCopy> queues = new TreeMap<>();
@@ -231,7 +248,8 @@ final class ManifestJson {
     }
 
     private static Manifest.SchemaFile schemaFile(Node json) {
-        var file = new Manifest.SchemaFile(json.text("backup"), json.number("bytes"), json.text("sha256"));
+        boolean extras = json.at("extras").value() instanceof Boolean value && value;
+        var file = new Manifest.SchemaFile(json.text("backup"), json.number("bytes"), json.text("sha256"), extras);
         require(
                 Backups.ID.matcher(file.backup()).matches() && file.sha256().matches("[0-9a-f]{64}"),
                 "a schema file has an invalid name");
