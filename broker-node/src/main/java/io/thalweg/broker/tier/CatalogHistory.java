@@ -5,7 +5,9 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
+import java.util.ArrayDeque;
 import java.util.Collections;
+import java.util.Deque;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
@@ -94,7 +96,7 @@ public final class CatalogHistory {
             known.put(next.trimmedTo(), next);
         } else if (next.trimmedTo() <= last.getKey()) {
             known.put(last.getKey(), next);
-        } else if (end(next) > end(last.getValue())) {
+        } else if (end(next) >= end(last.getValue())) {
             known.put(Math.max(end(last.getValue()), next.trimmedTo()), next);
         }
     }
@@ -121,10 +123,18 @@ public final class CatalogHistory {
                 .toList();
     }
 
-    /** Readers with ascending ranges. They may overlap, and leave a gap where records were never uploaded. */
+    /**
+     * Readers with ascending ranges, which leave a gap where records were never uploaded. Each ends where the next
+     * begins, because a later root has the repaired segments.
+     */
     public List<TierReplay> replays(PartitionId id) {
-        return states.getOrDefault(id, Collections.emptyNavigableMap()).values().stream()
-                .map(partition -> new TierReplay(store, first.tierId(), partition))
-                .toList();
+        Deque<TierReplay> replays = new ArrayDeque<>();
+        for (Partition partition : states.getOrDefault(id, Collections.emptyNavigableMap())
+                .descendingMap()
+                .values()) {
+            long limit = replays.isEmpty() ? Long.MAX_VALUE : replays.getFirst().startOffset();
+            replays.addFirst(new TierReplay(store, first.tierId(), partition, limit));
+        }
+        return List.copyOf(replays);
     }
 }

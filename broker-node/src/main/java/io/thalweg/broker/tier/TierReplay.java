@@ -28,11 +28,18 @@ public final class TierReplay {
     private final Partition partition;
     private final TierLog log;
     private final BatchSeed seed;
+    private final long limit;
     private final Map<TierSegment, List<TierSegment>> unproven = new HashMap<>();
     private @Nullable TierSegment segment;
     private List<TierBlock> blocks = List.of();
 
     public TierReplay(TierStore store, String tierId, Partition partition) {
+        this(store, tierId, partition, Long.MAX_VALUE);
+    }
+
+    /** @param limit caps {@link #endOffset}; the last chunk may extend beyond it */
+    TierReplay(TierStore store, String tierId, Partition partition, long limit) {
+        this.limit = limit;
         this.store = store;
         this.keys = new TierKeys(tierId);
         this.partition = partition;
@@ -53,7 +60,7 @@ public final class TierReplay {
     }
 
     public long endOffset() {
-        return Math.max(partition.trimmedTo(), log.root().endOffset());
+        return Math.max(partition.trimmedTo(), Math.min(limit, log.root().endOffset()));
     }
 
     public long bytes() {

@@ -212,18 +212,18 @@ public final class RestoreSource {
         }
         long offset = from;
         for (TierReplay replay : replays(log)) {
-            read(
+            offset = read(
                     log,
                     replay,
                     Math.max(offset, replay.startOffset()),
                     Math.min(to, replay.endOffset()),
                     chunks,
                     skipped);
-            offset = Math.max(offset, replay.endOffset());
         }
     }
 
-    private static void read(
+    /** Returns the offset after the last chunk. */
+    private static long read(
             Manifest.Log log,
             TierReplay replay,
             long from,
@@ -252,6 +252,7 @@ public final class RestoreSource {
                 offset = next;
             }
         }
+        return offset;
     }
 
     private List<TierReplay> replays(Manifest.Log log) {
