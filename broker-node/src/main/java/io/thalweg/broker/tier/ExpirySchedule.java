@@ -29,6 +29,10 @@ public final class ExpirySchedule {
 
     /** The work that is due at a monotonic time. */
     public Work due(TierExpiry expiry, long nowMillis) {
+        // Whole segments go first, because an erasure fails if the next one is damaged.
+        if (expiry.dropsFirst()) {
+            return Work.EXPIRE;
+        }
         if (eraseAfter != null
                 && nowMillis >= nextErasureMillis
                 && !expiry.root().isEmpty()) {
@@ -38,10 +42,9 @@ public final class ExpirySchedule {
                 return Work.ERASE;
             }
         }
-        return expiry.dropsFirst()
-                        || (expiry.isAgeUnknown()
-                                && nowMillis >= nextRecheckMillis
-                                && expiry.jobs().isKnown())
+        return expiry.isAgeUnknown()
+                        && nowMillis >= nextRecheckMillis
+                        && expiry.jobs().isKnown()
                 ? Work.EXPIRE
                 : Work.NONE;
     }

@@ -26,7 +26,9 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
                 if (lastKey != null && key.compareTo(lastKey) > 0) {
                     return false;
                 }
-                if (key.compareTo(afterKey) > 0 && (!listed.contains(key) || segment.equals(root.first()))) {
+                if (key.compareTo(afterKey) > 0
+                        && segment.baseOffset() < segment.nextOffset()
+                        && (!listed.contains(key) || segment.equals(root.first()))) {
                     suspects.addFirst(segment);
                 }
                 return true;

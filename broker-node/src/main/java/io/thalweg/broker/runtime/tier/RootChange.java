@@ -122,7 +122,8 @@ final class RootChange {
                     result.partition(), result.leaderEpoch(), result.root(), Math.max(logStart, result.logStart()));
             proposesJob = true;
         } else if (!(failure instanceof CancellationException)) {
-            abandon();
+            // A job finds a damaged segment before it stores an object.
+            abandoned |= !(failure instanceof DamagedSegment);
             failed(led, failure, nowMillis);
         }
     }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.MemoryTierStore.Request;
+import io.thalweg.broker.tier.MissingSegments;
 import io.thalweg.broker.tier.SegmentLineage;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentSizes;
@@ -150,13 +151,17 @@ final class LostSegmentsTest {
         garbage.sweep(log.partition().uid(), log.root(), log.root(), "");
         broker.run(200);
         assertThat(broker.bucket.objects()).isEmpty();
-        assertThat(log.root().version() - version).as("commits, which back off").isLessThan(20);
+        assertThat(log.root().version()).isEqualTo(version);
 
         log.append(20);
         broker.run(200);
         assertThat(restorable()).isEqualTo(offsets(100, 120));
         keys.subList(5, 10).forEach(key -> broker.bucket.put(key, requireNonNull(all.get(key))));
-        garbage.sweep(log.partition().uid(), log.root(), log.root(), "");
+        TierGarbage.Progress page = garbage.sweep(log.partition().uid(), log.root(), log.root(), "");
+        assertThat(new MissingSegments(
+                                broker.bucket, tierKeys(), log.partition().uid(), log.root())
+                        .lastIn("", page))
+                .isNull();
         broker.run(200);
         assertThat(readable()).isEqualTo(offsets(60, 120));
     }

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.tier.MemoryTierStore;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.stream.IntStream;
@@ -72,6 +73,38 @@ final class TierUndoTest {
 
         cluster.settle(Duration.ofMinutes(10));
         assertThat(cluster.segments()).hasSize(1).doesNotContainAnyElementsOf(uploaded);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 3})
+    void shouldEraseBeforeLostSegmentsAndInThemOnceTheyArePutBack(int lost) {
+        cluster = TieredProcess.create(bucket, TieredBroker.settings(Duration.ofHours(1), DAY));
+        upload(50);
+        cluster.log.release(50);
+        List<String> uploaded = cluster.segments();
+        Map<String, byte[]> removed = new HashMap<>();
+        uploaded.subList(2, 2 + lost).forEach(key -> removed.put(key, bucket.get(key)));
+        removed.keySet().forEach(bucket::delete);
+        cluster.log.trim(25);
+
+        IntStream.range(0, 3).forEach(round -> cluster.settle(Duration.ofMinutes(10)));
+        assertThat(cluster.segments()).doesNotContainAnyElementsOf(uploaded.subList(0, 2));
+
+        bucket.objects().putAll(removed);
+        IntStream.range(0, 3).forEach(round -> cluster.settle(Duration.ofMinutes(10)));
+        assertThat(cluster.segments()).hasSize(3).doesNotContain(uploaded.get(2));
+    }
+
+    @Test
+    void shouldUndoATrimWithTheSegmentsThatWereRepairedSince() {
+        cluster.broker.alter(Map.of("local.retention.ms", "-1"));
+        upload(50);
+        cluster.log.trim(15);
+        bucket.objects().remove(cluster.segments().get(3));
+        cluster.broker.pressure = true;
+        cluster.settle(Duration.ofMinutes(5));
+
+        assertThat(cluster.readSince(0)).isEqualTo(50);
     }
 
     @Test
