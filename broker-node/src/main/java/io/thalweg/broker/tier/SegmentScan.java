@@ -22,6 +22,7 @@ final class SegmentScan {
     private final List<TierBlock> blocks = new ArrayList<>();
     private int bytes;
     private long records;
+    private long earlierCreateMillis = Long.MIN_VALUE;
     private long minAppendMillis = Long.MAX_VALUE;
     private long maxAppendMillis = Long.MIN_VALUE;
 
@@ -86,6 +87,11 @@ final class SegmentScan {
         return records;
     }
 
+    /** Includes a segment that the directory may omit in the running maximum of the create times. */
+    void follow(TierSegment earlier) {
+        earlierCreateMillis = earlier.times().maxCreateMillis();
+    }
+
     /** Completes the segment, given the cumulative bytes and records at its end. Call it once. */
     SegmentUpload finish(long version, long nonce, TierDirectory predecessors, long bytesEnd, long recordsEnd) {
         byte[] index = SegmentCodec.encode(new SegmentIndex(blocks));
@@ -109,7 +115,7 @@ final class SegmentScan {
                         bytesEnd,
                         recordsEnd - records,
                         recordsEnd,
-                        Math.max(maxCreateMillis, predecessors.maxCreateMillis())));
+                        Math.max(maxCreateMillis, Math.max(earlierCreateMillis, predecessors.maxCreateMillis()))));
         byte[] footer = SegmentCodec.footer(index, directory, segment, producers.finish(segment));
         return new SegmentUpload(segment, source, blocks, footer, md5.digest(footer));
     }

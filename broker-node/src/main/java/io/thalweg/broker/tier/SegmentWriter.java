@@ -59,6 +59,10 @@ public final class SegmentWriter {
     public SegmentUpload add(BatchSource source, Predicate<RecordBatch> aborted, long fromOffset, long endOffset) {
         SegmentScan scan = new SegmentScan(source, aborted, producers);
         scan.read(fromOffset, endOffset, sizes.blockBytes(), sizes.segmentBytes());
+        if (first != null) {
+            // Retention must know that these records may wait for a job in the first segment.
+            scan.follow(first);
+        }
         SegmentUpload upload = scan.finish(
                 root.version() + 1,
                 random.getAsLong(),

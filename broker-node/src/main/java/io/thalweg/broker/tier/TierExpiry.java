@@ -35,6 +35,10 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
     public boolean expiresWithTail() {
         TierSegment first = root.first();
         TierSegment last = root.last();
+        // The totals that 0.4.0 wrote can omit the first segment.
+        if (first != null && holdsJobs(first)) {
+            return false;
+        }
         if (last != null && followsScheduled(last) && jobs.overlaps(root.startOffset(), root.endOffset())) {
             return false;
         }

@@ -260,6 +260,32 @@ final class TierPassTest {
     }
 
     @ParameterizedTest
+    @CsvSource({"3600000,30", "5000,45"})
+    void shouldKeepAJobOfTheFirstSegmentThroughLaterUploads(long delayMillis, long startAfterJob) {
+        var busy = new TieredBroker(1, Map.of(), Duration.ofDays(1));
+        TieredBroker.Led led = busy.partitions.get(0);
+        Set<Long> open = new HashSet<>(Set.of(0L, 35L));
+        busy.pass.retainJobsOf(partition -> CompletableFuture.completedFuture(new FixedJobs(true, open)));
+        led.appendJob(delayMillis);
+        led.append(5);
+        for (int upload = 0; upload < 4; upload++) {
+            led.append(10);
+            busy.run(20);
+        }
+
+        busy.alter(Map.of("retention.bytes", "1"));
+        led.expire(45);
+        busy.run(30);
+        assertThat(led.log().layout().logStart()).isZero();
+
+        open.remove(0L);
+        busy.run(30);
+        led.expire(45);
+        busy.run(30);
+        assertThat(led.log().layout().logStart()).isEqualTo(startAfterJob);
+    }
+
+    @ParameterizedTest
     @CsvSource({"retention.ms,true", "retention.ms,false", "retention.bytes,true", "retention.bytes,false"})
     void shouldKeepTheSegmentOfAJobUntilItIsFinishedOrTrimmed(String limit, boolean trims) {
         var erasing = new TieredBroker(1, Map.of(), Duration.ofSeconds(20));
