@@ -22,6 +22,9 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
     /** Erasing alone copies no more than about a megabyte a second. */
     private static final long ERASURE_BYTES_PER_MILLI = 1_000;
 
+    /** Jobs that finish one after another would otherwise have an idle log copied at that rate for weeks. */
+    private static final long ERASURE_PAUSE_MILLIS = 3_600_000;
+
     /** Whether a scheduled batch is due after this time. */
     public boolean hasDueAfter(long millis) {
         return find(batch -> isScheduled(batch) && batch.maxCreateTimeMillis() > millis);
@@ -40,13 +43,13 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
         return needed ? RetentionWish.at(log, scheduled[0]) : expired;
     }
 
-    /** Whether the batches with unfinished records are larger than this. */
+    /** Whether the batches with unfinished records are larger than this; if those are unknown, the scheduled ones. */
     public boolean exceeds(UnfinishedJobs jobs, long maxBytes) {
         long[] bytes = {0};
         return find(batch -> {
             boolean needed = isScheduled(batch)
                     ? jobs.overlaps(firstOf(batch), batch.nextOffset())
-                    : jobs.mayWaitForKey(firstOf(batch), batch.nextOffset());
+                    : jobs.isKnown() && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset());
             bytes[0] += needed ? batch.length() : 0;
             return bytes[0] > maxBytes;
         });
@@ -66,9 +69,11 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
         }
         Directory directory = log.directory();
         long copiedBytes = directory.bytesFrom(0);
+        long copyMillis = copiedBytes / ERASURE_BYTES_PER_MILLI;
+        long pauseMillis = Math.max(copyMillis, Math.min(ERASURE_PAUSE_MILLIS, 1_000 * copyMillis));
         boolean erases = copiedBytes > 0
                 && directory.parts().get(0).firstOffset() < log.layout().logStart()
-                && nowMillis - directory.cleanedMillis() >= copiedBytes / ERASURE_BYTES_PER_MILLI;
+                && nowMillis - directory.cleanedMillis() >= pauseMillis;
         long[] missingBytes = {Math.max(minBytes, copiedBytes)};
         log.outline(log.layout().logStart(), batch -> {
             missingBytes[0] -= batch.baseOffset() < cut && !batch.withheld() ? batch.length() : 0;

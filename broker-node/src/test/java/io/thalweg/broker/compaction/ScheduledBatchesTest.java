@@ -1,6 +1,7 @@
 package io.thalweg.broker.compaction;
 
 import static io.thalweg.broker.compaction.ModelReplica.SEED;
+import static io.thalweg.broker.log.UnfinishedJobs.Uniform.UNKNOWN;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.FixedJobs;
@@ -60,6 +61,22 @@ final class ScheduledBatchesTest {
 
     private static UnfinishedJobs jobs(Long... offsets) {
         return new FixedJobs(true, Set.of(offsets));
+    }
+
+    @Test
+    void shouldNotGiveUpOneJobOnAFullDiskBecauseACoordinatorIsSilent() {
+        assertThat(expiredFor(1).exceeds(UNKNOWN, 15_000)).isFalse();
+        assertThat(expiredFor(1).exceeds(UNKNOWN, 5_000)).isTrue();
+    }
+
+    @Test
+    void shouldNotCopyAnIdleLogAfterEachFinishedJob() {
+        partition.clean(expiredFor(1), jobs(3L));
+        partition.trim(4);
+        long cleaned = partition.log().directory().cleanedMillis();
+
+        assertThat(expiredFor(1).isCleaningDue(0, cleaned + 10_000)).isFalse();
+        assertThat(expiredFor(1).isCleaningDue(0, cleaned + 30_000)).isTrue();
     }
 
     @Test
