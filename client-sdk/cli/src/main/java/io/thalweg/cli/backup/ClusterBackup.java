@@ -3,6 +3,7 @@ package io.thalweg.cli.backup;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.ClusterSchemas;
+import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.SchemaIndex;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicChoice;
@@ -17,6 +18,7 @@ import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
@@ -26,6 +28,7 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
@@ -110,7 +113,11 @@ public final class ClusterBackup {
         var groups = source.groups(shapes);
         var settings = source.groupSettings(groups.keySet(), choice);
         var queues = source.withStates(source.queues(shapes, choice), shapes, terminal::note);
-        Map<LogName, Manifest.Log> logs = copy(shapes, id, full ? Map.of() : earlier);
+        Set<TopicPartition> withJobs = queues.values().stream()
+                .filter(QueueCopy::isScheduled)
+                .flatMap(queue -> queue.startOffsets().keySet().stream())
+                .collect(Collectors.toSet());
+        Map<LogName, Manifest.Log> logs = copy(shapes, id, full ? Map.of() : earlier, withJobs);
         List<Manifest.Topic> topics = new ArrayList<>();
         for (TopicShape shape : shapes) {
             if (logs.keySet().containsAll(shape.logs())) {
@@ -219,7 +226,8 @@ public final class ClusterBackup {
         }
     }
 
-    private Map<LogName, Manifest.Log> copy(List<TopicShape> topics, String id, Map<LogName, Manifest.Log> earlier) {
+    private Map<LogName, Manifest.Log> copy(
+            List<TopicShape> topics, String id, Map<LogName, Manifest.Log> earlier, Set<TopicPartition> withJobs) {
         Backups.Inventory inventory = backups.inventory();
         Map<LogName, Manifest.Log> logs = new ConcurrentHashMap<>();
         Map<LogName, Manifest.Log> continued = new HashMap<>(earlier);
@@ -233,7 +241,8 @@ public final class ClusterBackup {
             Workers.each(topics.stream().flatMap(topic -> topic.logs().stream()).toList(), log -> {
                 try {
                     var backup = new LogBackup(source.logs(), log, backups.store(), id, stored, terminal::note, sizes)
-                            .above(tierEnds.getOrDefault(log, 0L));
+                            .above(tierEnds.getOrDefault(log, 0L))
+                            .withJobs(withJobs.contains(log.partition()));
                     logs.put(log, backup.run(continued.get(log), inventory));
                 } catch (ThalwegException e) {
                     if (e instanceof RetriableException || !source.isDeleted(log)) {

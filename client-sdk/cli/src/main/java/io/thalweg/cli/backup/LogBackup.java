@@ -44,6 +44,7 @@ final class LogBackup {
     private long next;
     private long lastEpoch = -1;
     private boolean compacted;
+    private boolean hasJobs;
 
     /** @param stored hears the size of each new segment */
     LogBackup(
@@ -66,6 +67,12 @@ final class LogBackup {
     /** Omits the records below an offset, which a catalog in the store already covers. */
     LogBackup above(long offset) {
         tierEnd = offset;
+        return this;
+    }
+
+    /** Whether a scheduled queue reads the log, so that retention can remove records above the log start. */
+    LogBackup withJobs(boolean value) {
+        hasJobs = value;
         return this;
     }
 
@@ -134,6 +141,9 @@ final class LogBackup {
                 .filter(segment -> segment.to() > start)
                 .takeWhile(segment -> inventory.has(earlier, segment))
                 .forEach(segments::add);
+        if (hasJobs && hasExpiredRecords()) {
+            segments.clear();
+        }
         int large = segments.size();
         while (large > 0 && segments.get(large - 1).bytes() < SEGMENT_BYTES / MOST_SMALL_SEGMENTS) {
             large--;
@@ -143,6 +153,23 @@ final class LogBackup {
         }
         next = segments.isEmpty() ? start : segments.get(segments.size() - 1).to();
         lastEpoch = next == earlier.end() ? earlier.lastEpoch() : -1;
+    }
+
+    /** Samples the last offset of segments 1, 2, 4 and so on, because the first ones may hold only jobs. */
+    private boolean hasExpiredRecords() {
+        try {
+            for (int number = 1; number <= segments.size(); number *= 2) {
+                long last = segments.get(number - 1).to() - 1;
+                List<StoredBatch> found = source.read(name, last, -1, 1);
+                if (!found.isEmpty() && found.get(0).offset() > last) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (ThalwegException unreadable) {
+            // The earlier backup may have the only intact copy.
+            return false;
+        }
     }
 
     private List<StoredBatch> addNext(int maxBytes) {

@@ -28,6 +28,10 @@ public record QueueCopy(
         return new QueueCopy(settings, queue.startOffsets(), Map.of());
     }
 
+    public boolean isScheduled() {
+        return "timestamp".equals(settings.get("schedule"));
+    }
+
     /**
      * Returns the queues that have read the chosen topics, with their offsets in those topics.
      *

@@ -195,8 +195,7 @@ final class Mirror {
     private void holdScheduledQueues() {
         if (readers != null) {
             Map<String, QueueCopy> queues = new HashMap<>(source.queues(topics.values(), choice));
-            queues.values()
-                    .removeIf(queue -> !"timestamp".equals(queue.settings().get("schedule")));
+            queues.values().removeIf(queue -> !queue.isScheduled());
             readers.queues().hold(queues);
         }
     }

@@ -34,6 +34,7 @@ final class BackupsTest {
     private final MemoryStore store = new MemoryStore();
     private final Backups backups = new Backups(store);
     private long tierEnd;
+    private boolean hasJobs;
 
     @Test
     void shouldAskFor8MibOfABacklogAtOnce() {
@@ -72,6 +73,17 @@ final class BackupsTest {
         assertThat(second.newBytes()).isPositive().isEqualTo(second.bytes() - first.bytes());
         assertThat(backUp().newBytes()).isZero();
         assertThat(text(second)).isEqualTo(source.text());
+    }
+
+    @Test
+    void shouldDropWhatRetentionHasRemovedBehindAJob() {
+        hasJobs = true;
+        IntStream.range(0, 3).forEach(i -> growAndBackUp());
+        source.compactAway(3);
+        source.clean(2);
+
+        assertThat(text(backUp())).isEqualTo(source.text());
+        assertThat(backUp().newBytes()).isZero();
     }
 
     @Test
@@ -248,6 +260,7 @@ final class BackupsTest {
         Manifest.Log log = new LogBackup(
                         source, MemoryLog.NAME, store, id, bytes -> {}, note -> {}, new TransferSizes(() -> 0))
                 .above(tierEnd)
+                .withJobs(hasJobs)
                 .run(earlier, backups.inventory());
         var shape = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of());
         return new Manifest(
