@@ -422,7 +422,7 @@ final class NodeBuilder {
                 settings.node().dataDirectory(),
                 onFatal);
         queues.start(timer, metrics);
-        runtime.retainJobsOf(queues.jobs()::of);
+        runtime.retainJobsOf(queues.jobs()::of, settings.node().eraseAfter());
         NodeQueueAdmin.addMeters(sources, queues, statistics.seriesLimit(), metrics);
         NodeQueueAdmin.startUpkeep(sources, queues, timer);
         return assembly.add("queues", queues, queues::close);

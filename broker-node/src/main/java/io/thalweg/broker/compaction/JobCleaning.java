@@ -27,16 +27,18 @@ public final class JobCleaning {
     private final long cut;
     private boolean followsScheduled;
 
-    public JobCleaning(Cleaning.Leader leader, BatchSeed seed, ScheduledBatches batches, UnfinishedJobs jobs) {
+    /** @param erases whether to pass the earlier copies too, which means copying the unexpired records before them */
+    public JobCleaning(
+            Cleaning.Leader leader, BatchSeed seed, ScheduledBatches batches, UnfinishedJobs jobs, boolean erases) {
         this.leader = leader;
         this.seed = seed;
         this.batches = batches;
         this.jobs = jobs;
         this.scan = new LogScan(leader, batches.log());
-        this.cut = batches.cut();
+        this.cut = erases ? batches.erasureCut() : batches.cut();
     }
 
-    /** Only if {@link ScheduledBatches#isCleaningDue}. */
+    /** Only if {@link ScheduledBatches#isCleaningDue} or {@link ScheduledBatches#isErasureDue}. */
     public void run(int partBytes) {
         LogicalLog log = batches.log();
         long room = Math.min(leader.room(), (long) MAX_PARTS * partBytes);
@@ -101,6 +103,7 @@ public final class JobCleaning {
     }
 
     private boolean isNeeded(boolean scheduled, long first, long end) {
-        return scheduled ? jobs.overlaps(first, end) : followsScheduled && jobs.mayWaitForKey(first, end);
+        return end > batches.expired().logStart()
+                || (scheduled ? jobs.overlaps(first, end) : followsScheduled && jobs.mayWaitForKey(first, end));
     }
 }

@@ -5,7 +5,9 @@ import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
+import java.time.Duration;
 import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Finds the jobs among the batches that retention would delete. Reads the index, and the expired parts of a clean
@@ -80,6 +82,33 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
             return batch.baseOffset() < cut && missingBytes[0] >= 0;
         });
         return (erases || missingBytes[0] < 0) && !Backlog.endsWithCopy(log);
+    }
+
+    /**
+     * Whether an earlier cleaning has copied records that are deleted by now, and retention has not passed those copies
+     * within half of {@code storage.erase.after}.
+     */
+    public boolean isErasureDue(@Nullable Duration eraseAfter, long nowMillis) {
+        LogLayout layout = log.layout();
+        if (eraseAfter == null || layout.withheldEnd() <= layout.storedStart() || layout.hasTier()) {
+            return false;
+        }
+        long[] copiedMillis = {nowMillis};
+        log.outline(layout.withheldEnd() - 1, batch -> {
+            copiedMillis[0] = batch.appendTimeMillis();
+            return false;
+        });
+        return nowMillis - copiedMillis[0] >= eraseAfter.toMillis() / 2
+                && (layout.cleanSection() == null
+                        || log.directory().parts().stream().anyMatch(part -> part.firstOffset() < layout.logStart()))
+                && erasureCut() <= log.cleanableEnd()
+                && !Backlog.endsWithCopy(log);
+    }
+
+    /** As {@link #cut}, but also after everything that earlier cleanings have written. */
+    long erasureCut() {
+        CleanSection last = log.layout().cleanSection();
+        return Math.max(Math.max(cut(), log.layout().withheldEnd()), last == null ? 0 : last.offset() + 1);
     }
 
     /** All records below this batch boundary have expired. */

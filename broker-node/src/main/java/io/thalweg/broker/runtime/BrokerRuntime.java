@@ -45,6 +45,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
+import java.time.Duration;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -201,6 +202,7 @@ public final class BrokerRuntime implements AutoCloseable {
         HostedTier tier = new HostedTier(hosting.partitions(), ports.disk(), peerDisks, this::passTime, pass);
         expiryGate = tier::mayExpire;
         pass.retainJobsOf(jobs::find);
+        jobs.onCleaningDue(pass::onHeldByJobs);
         housekeeping.scheduleWithFixedDelay(
                 () -> guarded(tier::run, fatalErrors), intervalMillis, intervalMillis, TimeUnit.MILLISECONDS);
     }
@@ -245,8 +247,10 @@ public final class BrokerRuntime implements AutoCloseable {
     }
 
     /** Tells retention how to find the unfinished jobs of a partition. Call it before the first image. */
-    public void retainJobsOf(Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues) {
+    public void retainJobsOf(
+            Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues, @Nullable Duration eraseAfter) {
         jobs.findWith(queues);
+        jobs.eraseAfter(eraseAfter);
     }
 
     private void scheduleHeldBackSends(BulkThrottle throttle, Consumer<Throwable> onFatal) {

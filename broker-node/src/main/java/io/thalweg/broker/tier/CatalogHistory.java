@@ -94,7 +94,7 @@ public final class CatalogHistory {
         Map.Entry<Long, Partition> last = known.lastEntry();
         if (last == null) {
             known.put(next.trimmedTo(), next);
-        } else if (next.trimmedTo() <= last.getKey()) {
+        } else if (JobSegment.completeFrom(next) <= last.getKey()) {
             known.put(last.getKey(), next);
         } else if (end(next) >= end(last.getValue())) {
             known.put(Math.max(end(last.getValue()), next.trimmedTo()), next);
@@ -125,15 +125,16 @@ public final class CatalogHistory {
 
     /**
      * Readers with ascending ranges, which leave a gap where records were never uploaded. Each ends where the next
-     * begins, because a later root has the repaired segments.
+     * is complete, because a later root has the repaired segments. Ranges may overlap.
      */
     public List<TierReplay> replays(PartitionId id) {
         Deque<TierReplay> replays = new ArrayDeque<>();
+        long limit = Long.MAX_VALUE;
         for (Partition partition : states.getOrDefault(id, Collections.emptyNavigableMap())
                 .descendingMap()
                 .values()) {
-            long limit = replays.isEmpty() ? Long.MAX_VALUE : replays.getFirst().startOffset();
             replays.addFirst(new TierReplay(store, first.tierId(), partition, limit));
+            limit = JobSegment.completeFrom(partition);
         }
         return List.copyOf(replays);
     }

@@ -87,9 +87,9 @@ final class SegmentScan {
         return records;
     }
 
-    /** Includes a segment that the directory may omit in the running maximum of the create times. */
-    void follow(TierSegment earlier) {
-        earlierCreateMillis = earlier.times().maxCreateMillis();
+    /** Includes segments that the directory may omit in the running maximum of the create times. */
+    void follow(long maxCreateMillis) {
+        earlierCreateMillis = maxCreateMillis;
     }
 
     /** Completes the segment, given the cumulative bytes and records at its end. Call it once. */

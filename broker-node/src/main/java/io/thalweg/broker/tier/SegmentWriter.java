@@ -61,7 +61,7 @@ public final class SegmentWriter {
         scan.read(fromOffset, endOffset, sizes.blockBytes(), sizes.segmentBytes());
         if (first != null) {
             // Retention must know that these records may wait for a job in the first segment.
-            scan.follow(first);
+            scan.follow(first.times().maxCreateMillis());
         }
         SegmentUpload upload = scan.finish(
                 root.version() + 1,

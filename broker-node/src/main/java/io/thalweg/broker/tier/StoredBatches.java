@@ -8,6 +8,7 @@ import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Objects;
 import java.util.Set;
 import java.util.function.IntFunction;
@@ -31,7 +32,15 @@ final class StoredBatches implements BatchSource {
         return readBlock(fromOffset);
     }
 
-    private LogSlice readBlock(long fromOffset) {
+    List<TierBlock> blocks() {
+        return index.blocks();
+    }
+
+    boolean isAbortedInLastRead(RecordBatch batch) {
+        return abortedOffsets.contains(batch.baseOffset());
+    }
+
+    LogSlice readBlock(long fromOffset) {
         TierBlock block = index.blockAt(fromOffset);
         ByteBuffer bytes = parts.block(segment, block).duplicate();
         Set<Long> aborted = new HashSet<>();
@@ -75,7 +84,7 @@ final class StoredBatches implements BatchSource {
         // The table ignores the batches that it already covers.
         SegmentProducers producers =
                 Objects.requireNonNullElse(parts.producers(segment), SegmentProducers.startingAt(offset));
-        SegmentScan scan = new SegmentScan(this, batch -> abortedOffsets.contains(batch.baseOffset()), producers);
+        SegmentScan scan = new SegmentScan(this, this::isAbortedInLastRead, producers);
         scan.read(offset, segment.nextOffset(), 0, Integer.MAX_VALUE);
         return scan.finish(
                 version,

@@ -124,19 +124,30 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
         return startingWith(replacement.segment());
     }
 
-    private TierRoot startingWith(TierSegment first) {
+    /** The next root, in which a segment replaces everything up to its end. */
+    public TierRoot startingWith(TierSegment first) {
         TierSegment last = first.nextOffset() == root.endOffset() ? first : root.last();
         return root.next(first, last, root.endOffset(), root.endChain());
     }
 
+    /** Whether only unfinished jobs keep the first segment. */
+    public boolean isHeldByJobs() {
+        TierSegment first = root.first();
+        return first != null && isPastLimits(first) && holdsJobs(first);
+    }
+
     private boolean hasExpired(TierSegment segment) {
+        return isPastLimits(segment) && !holdsJobs(segment);
+    }
+
+    boolean isPastLimits(TierSegment segment) {
         long bytesAfter = Objects.requireNonNull(root.last()).totals().bytesEnd()
                 - segment.totals().bytesEnd();
-        return limits.passes(segment.times().maxAppendMillis(), bytesAfter + tailBytes) && !holdsJobs(segment);
+        return limits.passes(segment.times().maxAppendMillis(), bytesAfter + tailBytes);
     }
 
     /** Whether a segment may have an unfinished job that is scheduled, or that waits for one with its key. */
-    private boolean holdsJobs(TierSegment segment) {
+    boolean holdsJobs(TierSegment segment) {
         long end = segment.nextOffset();
         long first = Math.max(logStart, segment.baseOffset());
         if (first >= end || !followsScheduled(segment)) {

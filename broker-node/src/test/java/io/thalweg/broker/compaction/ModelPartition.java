@@ -150,7 +150,11 @@ final class ModelPartition {
     }
 
     void clean(ScheduledBatches batches, UnfinishedJobs jobs) {
-        new JobCleaning(new Leading(), SEED, batches, jobs).run(settings.partBytes());
+        new JobCleaning(new Leading(), SEED, batches, jobs, false).run(settings.partBytes());
+    }
+
+    void erase(ScheduledBatches batches, UnfinishedJobs jobs) {
+        new JobCleaning(new Leading(), SEED, batches, jobs, true).run(settings.partBytes());
     }
 
     List<Read> readAll() {

@@ -8,6 +8,8 @@ import io.thalweg.broker.log.FixedJobs;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.record.BatchBuilder;
+import java.time.Duration;
+import java.util.List;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
@@ -79,6 +81,41 @@ final class ScheduledBatchesTest {
         assertThat(expiredFor(1).isCleaningDue(0, cleaned + 30_000)).isTrue();
     }
 
+    @ParameterizedTest
+    @ValueSource(ints = {4, 5, 6})
+    void shouldEraseTheCopyOfATrimmedJobThatRetentionNeverPasses(int trim) {
+        var limits = RetentionLimits.bySize(20_000);
+        partition.clean(expiring(limits), jobs(3L));
+        partition.release();
+        long copyEnd = partition.log().layout().withheldEnd();
+        partition.nowMillis += 4_000;
+        assertThat(isErasureDue(limits, 2)).as("nothing is deleted").isFalse();
+        partition.trim(trim);
+        partition.release();
+        List<Long> kept = offsetsFrom(5);
+        assertThat(isErasureDue(limits, 10)).as("too early").isFalse();
+        assertThat(isErasureDue(limits, 8)).isTrue();
+
+        partition.erase(expiring(limits), jobs());
+        partition.release();
+        partition.nowMillis += 4_000;
+
+        assertThat(partition.log().layout().storedStart()).isGreaterThanOrEqualTo(copyEnd);
+        assertThat(offsetsFrom(0)).contains(6L).isEqualTo(kept);
+        assertThat(isErasureDue(limits, 2)).isFalse();
+    }
+
+    private boolean isErasureDue(RetentionLimits limits, int seconds) {
+        return expiring(limits).isErasureDue(Duration.ofSeconds(seconds), partition.nowMillis);
+    }
+
+    private List<Long> offsetsFrom(long first) {
+        return partition.readAll().stream()
+                .map(ModelPartition.Read::offset)
+                .filter(offset -> offset >= first)
+                .toList();
+    }
+
     @Test
     void shouldNotKeepABusyLog() {
         assertThat(expiredFor(1).isCleaningDue(70_000, 0)).isFalse();
@@ -99,12 +136,13 @@ final class ScheduledBatchesTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3})
+    @ValueSource(ints = {1, 2, 3, 4, 5})
     void shouldKeepJobsInABoundedLogThroughFailovers(int seed) {
         var random = new Random(seed);
         var limits = RetentionLimits.bySize(20_000);
         Set<Long> open = new TreeSet<>(Set.of(3L));
         var jobs = new FixedJobs(seed == 1, open);
+        boolean erases = seed > 3;
         partition.meanwhile = () -> {
             if (random.nextInt(30) == 0) {
                 partition.commit();
@@ -118,11 +156,14 @@ final class ScheduledBatchesTest {
                     .add(new byte[1], new byte[5_000], partition.nowMillis)
                     .build());
             partition.commit();
-            open.removeIf(job -> job > 3 && random.nextInt(20) == 0);
+            open.removeIf(job -> (job > 3 || erases) && random.nextInt(20) == 0);
             open.add(offset);
             partition.retain(expiring(limits).keep(jobs));
+            List<Long> unexpired = offsetsFrom(expiring(limits).expired().logStart());
             try {
-                if (expiring(limits).isCleaningDue(10_000, 0)) {
+                if (erases && isErasureDue(limits, 0)) {
+                    partition.erase(expiring(limits), jobs);
+                } else if (expiring(limits).isCleaningDue(10_000, 0)) {
                     partition.clean(expiring(limits), jobs);
                 }
             } catch (CleaningAborted deposed) {
@@ -133,6 +174,7 @@ final class ScheduledBatchesTest {
             assertThat(partition.readAll())
                     .map(ModelPartition.Read::offset)
                     .containsAll(open)
+                    .containsAll(unexpired)
                     .contains(offset + 1)
                     .isSorted()
                     .doesNotHaveDuplicates();

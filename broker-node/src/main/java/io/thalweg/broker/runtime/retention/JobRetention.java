@@ -9,12 +9,15 @@ import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.model.PartitionId;
+import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -35,12 +38,24 @@ public final class JobRetention {
     private final Set<HostedPartition> toClean = ConcurrentHashMap.newKeySet();
     private final Set<String> logged = new HashSet<>();
     private long loggedInterval;
+    private volatile @Nullable Duration eraseAfter;
+    private volatile Consumer<PartitionId> onCleaningDue = partition -> {};
     private volatile Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues =
             partition -> CompletableFuture.completedFuture(UnfinishedJobs.Uniform.NO_QUEUE);
 
     /** @param lookup completes within seconds, and does not fail */
     public void findWith(Function<PartitionId, CompletableFuture<UnfinishedJobs>> lookup) {
         queues = lookup;
+    }
+
+    /** @param limit the setting {@code storage.erase.after}; null for none */
+    public void eraseAfter(@Nullable Duration limit) {
+        eraseAfter = limit;
+    }
+
+    /** The cleaner skips a topic that may upload, so the tier must know too. */
+    public void onCleaningDue(Consumer<PartitionId> listener) {
+        onCleaningDue = listener;
     }
 
     public CompletableFuture<UnfinishedJobs> find(PartitionId partition) {
@@ -55,6 +70,9 @@ public final class JobRetention {
     /** Returns what retention may delete. Waits for the coordinators only if a scheduled batch has expired. */
     RetentionWish limit(HostedPartition partition, ScheduledBatches batches, long nowMillis) {
         LogicalLog log = batches.log();
+        if (!partition.config().cleanupPolicy().compacts() && batches.isErasureDue(eraseAfter, nowMillis)) {
+            toClean.add(partition);
+        }
         if (batches.expired().logStart() <= log.layout().logStart() || !batches.hasDueAfter(Long.MIN_VALUE)) {
             return batches.expired();
         }
@@ -88,6 +106,7 @@ public final class JobRetention {
                     "keeps expired records for unfinished jobs. To delete them, cancel the jobs or trim the topic.");
             if (batches.isCleaningDue(MAX_KEPT_BYTES, nowMillis)) {
                 toClean.add(partition);
+                onCleaningDue.accept(partition.name().id());
             }
         }
         return kept;
@@ -99,8 +118,10 @@ public final class JobRetention {
         RetentionLimits limits = RetentionPass.limits(partition.config(), time, time.earliestMillis());
         var batches = new ScheduledBatches(log, limits, RetentionWish.of(log, limits, true));
         UnfinishedJobs jobs = find(partition.name().id()).join();
-        if (!(jobs instanceof UnfinishedJobs.Uniform) && batches.isCleaningDue(MAX_KEPT_BYTES, time.earliestMillis())) {
-            new JobCleaning(leader, partition.name().seed(), batches, jobs).run(partBytes);
+        long now = time.earliestMillis();
+        boolean erases = jobs.isKnown() && batches.isErasureDue(eraseAfter, now);
+        if (erases || (!(jobs instanceof UnfinishedJobs.Uniform) && batches.isCleaningDue(MAX_KEPT_BYTES, now))) {
+            new JobCleaning(leader, partition.name().seed(), batches, jobs, erases).run(partBytes);
         }
     }
 

@@ -1,7 +1,9 @@
 package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.compaction.LogicalLog;
+import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.tier.BatchSource;
+import io.thalweg.broker.tier.JobSegment;
 import io.thalweg.broker.tier.SegmentCheck;
 import io.thalweg.broker.tier.SegmentLineage;
 import io.thalweg.broker.tier.SegmentReader;
@@ -20,6 +22,7 @@ import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -135,11 +138,35 @@ final class TierJobs {
         Consumer<SegmentUpload> send = upload -> upload.send(ports.store(), keys, partition.uid());
         CompletableFuture<TierProposal> result = submit(() -> {
             TierRoot next = erase ? expiry.erase(parts, ports.random().getAsLong(), send) : expiry.expire(parts);
-            return new TierProposal(
-                    partition.uid(), partition.leaderEpoch(), next, Math.max(expiry.logStart(), next.startOffset()));
+            return proposal(partition, expiry, next);
         });
         return track(
                 result, erase ? Math.min(expiry.root().bytes(), settings.sizes().segmentBytes()) : 0);
+    }
+
+    /** Removes the expired records between jobs, up to an offset. Is canceled if that would free too little. */
+    CompletableFuture<TierProposal> mergeJobs(TierKeys keys, Partition partition, TierExpiry expiry, long endOffset) {
+        UUID topic = partition.id().topic().value();
+        var seed = new BatchSeed(
+                topic.getMostSignificantBits(),
+                topic.getLeastSignificantBits(),
+                partition.id().index());
+        var merge = new JobSegment(expiry, reader(keys, partition), seed);
+        CompletableFuture<TierProposal> result = submit(() -> {
+            SegmentUpload upload = merge.prepare(
+                    endOffset, settings.sizes().segmentBytes(), ports.random().getAsLong());
+            if (upload == null) {
+                throw new CancellationException();
+            }
+            upload.send(ports.store(), keys, partition.uid());
+            return proposal(partition, expiry, expiry.startingWith(upload.segment()));
+        });
+        return track(result, settings.sizes().segmentBytes());
+    }
+
+    private static TierProposal proposal(Partition partition, TierExpiry expiry, TierRoot next) {
+        return new TierProposal(
+                partition.uid(), partition.leaderEpoch(), next, Math.max(expiry.logStart(), next.startOffset()));
     }
 
     /** Checks that the segments between two offsets are in the bucket. */

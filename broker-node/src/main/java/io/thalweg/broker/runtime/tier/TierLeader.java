@@ -35,6 +35,8 @@ final class TierLeader {
     private final UploadBacklog backlog;
     private final ExpirySchedule expiries;
     private final LocalRelease release;
+    private final JobMerges merges;
+    private boolean merging;
     private boolean uploads;
     private long tierEnd;
     private long localStart;
@@ -74,6 +76,7 @@ final class TierLeader {
         this.jobs = jobs;
         this.change = change;
         this.unfinished = unfinished;
+        this.merges = new JobMerges(settings);
         this.brokenRules = brokenRules;
         this.backlog = new UploadBacklog(settings);
         this.release = new LocalRelease(settings, jobs);
@@ -134,6 +137,11 @@ final class TierLeader {
         if (open != null && brokenRules.contains(TierRule.RELEASE_ONLY_BELOW_COMMITTED_TIER_END)) {
             led.release(open.root().endOffset());
         }
+        if (merging && open != null) {
+            // The merged segments become garbage above the root's start.
+            change.abandon();
+        }
+        merging &= change.isInProgress();
         // Only now, because the backlog is measured from the stored start.
         release.poll(led, now);
         localStart = release.localStart(led);
@@ -173,7 +181,7 @@ final class TierLeader {
         }
         uploads = image.uploadsToTier(topic)
                 && !log.layout().hasWithheld()
-                && (!UploadBacklog.expiresLocally(topic.config()) || led.diskPressure());
+                && (!UploadBacklog.expiresLocally(topic.config()) || led.diskPressure() || merges.isHeld());
         if (uploads || !root.isEmpty()) {
             backlog.measure(log, Math.max(logStart, gap ? storedStart : tierEnd));
         }
@@ -182,6 +190,7 @@ final class TierLeader {
         }
         boolean expired = !root.isEmpty() && logStart >= tierEnd;
         if (expired || change.hasAbandoned()) {
+            merges.setHeld(merges.isHeld() && !expired);
             TierRoot next = expired ? root.emptied() : root.unchanged();
             change.propose(
                     new TierProposal(partition.uid(), partition.leaderEpoch(), next, expired ? logStart : 0), now);
@@ -193,6 +202,7 @@ final class TierLeader {
             RetentionLimits limits =
                     time.limits(topic.config().retentionMillis(), topic.config().retentionBytes());
             var rule = new TierExpiry(root, logStart, limits, backlog.bytes(), unfinished);
+            merges.setHeld(rule.isHeldByJobs());
             DueJob expiry = dueExpiry(keys, partition, rule, now);
             if (expiry != null) {
                 unfinished.onExpiry(rule, topic.name(), time.earliestMillis());
@@ -248,13 +258,25 @@ final class TierLeader {
     private @Nullable DueJob dueExpiry(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis) {
         ExpirySchedule.Work work = expiries.due(expiry, nowMillis);
         if (work == ExpirySchedule.Work.NONE) {
-            return null;
+            return merges.isDue(expiry, nowMillis) ? dueMerge(keys, partition, expiry, nowMillis) : null;
         }
         boolean erase = work == ExpirySchedule.Work.ERASE;
         return dueChange(erase ? settings.sizes().segmentBytes() : Long.MAX_VALUE, nowMillis, () -> {
             lastExpiry = new StartedExpiry(work, expiry, nowMillis, jobs.expire(keys, partition, expiry, erase));
             return lastExpiry.job();
         });
+    }
+
+    private DueJob dueMerge(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis) {
+        return dueChange(settings.sizes().segmentBytes(), nowMillis, () -> {
+            merging = true;
+            return jobs.mergeJobs(keys, partition, expiry, merges.begin(localStart, nowMillis));
+        });
+    }
+
+    /** Many expired records follow a job in the local log. */
+    void onHeldByJobs() {
+        merges.setHeld(true);
     }
 
     private @Nullable DueJob dueRepair(TierKeys keys, Partition partition, LedPartition led, long nowMillis) {

@@ -59,6 +59,7 @@ public final class TierPass {
     private final TierJobs jobs;
     private final Map<PartitionId, TierLeader> leaders = new LinkedHashMap<>();
     private final Set<PartitionUid> commitRequests = ConcurrentHashMap.newKeySet();
+    private final Set<PartitionId> heldByJobs = ConcurrentHashMap.newKeySet();
     private volatile Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues =
             partition -> CompletableFuture.completedFuture(UnfinishedJobs.Uniform.NO_QUEUE);
     private volatile UploadFigures figures = UploadFigures.NONE;
@@ -94,6 +95,9 @@ public final class TierPass {
             TierLeader leader = leaderOf(partition);
             if (requested.contains(partition.uid())) {
                 leader.change().abandon();
+            }
+            if (heldByJobs.remove(led.id())) {
+                leader.onHeldByJobs();
             }
             leader.onScan(listedDamage.get(partition.uid()));
             try {
@@ -141,6 +145,11 @@ public final class TierPass {
     /** Keeps the segments with unfinished jobs beyond their retention. Thread-safe. */
     public void retainJobsOf(Function<PartitionId, CompletableFuture<UnfinishedJobs>> lookup) {
         queues = lookup;
+    }
+
+    /** Uploads a log in which many expired records follow a job, to remove them in the tier. Thread-safe. */
+    public void onHeldByJobs(PartitionId partition) {
+        heldByJobs.add(partition);
     }
 
     /** The figures of the last pass. Thread-safe. */
