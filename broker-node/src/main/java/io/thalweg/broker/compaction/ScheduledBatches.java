@@ -90,7 +90,8 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
      */
     public boolean isErasureDue(@Nullable Duration eraseAfter, long nowMillis) {
         LogLayout layout = log.layout();
-        if (eraseAfter == null || layout.withheldEnd() <= layout.storedStart() || layout.hasTier()) {
+        long start = Math.max(layout.storedStart(), layout.logStart());
+        if (eraseAfter == null || layout.withheldEnd() <= start || layout.hasTier()) {
             return false;
         }
         long[] copiedMillis = {nowMillis};

@@ -64,8 +64,9 @@ public final class CatalogWriter {
 
     private boolean losesUncataloged(Partition before, ClusterImage image) {
         Partition after = image.partition(before.uid());
-        long deletedTo = Math.min(before.tier().endOffset(), after == null ? Long.MAX_VALUE : after.trimmedTo());
-        if (deletedTo <= before.trimmedTo()) {
+        long keptFrom = after == null ? Long.MAX_VALUE : JobSegment.completeFrom(after);
+        long deletedTo = Math.min(before.tier().endOffset(), keptFrom);
+        if (deletedTo <= JobSegment.completeFrom(before)) {
             return false;
         }
         ClusterImage latest = intermediate.isEmpty() ? written : intermediate.getLast();

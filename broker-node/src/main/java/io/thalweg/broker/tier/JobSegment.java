@@ -23,8 +23,8 @@ import org.jspecify.annotations.Nullable;
  * {@link TierFailure}.
  */
 public final class JobSegment {
-    /** Bounds the indexes that one attempt reads. */
-    private static final int MAX_SEGMENTS_WITH_JOBS = 16;
+    /** The low half of the nonce of such a segment: "JOBS". */
+    private static final int MARK = 0x4a4f4253;
 
     /** Keeps the result within one PUT. Further segments stay until jobs have finished. */
     private static final int MAX_KEPT_BYTES = 256 << 20;
@@ -39,7 +39,6 @@ public final class JobSegment {
     private long startOffset = -1;
     private long keptBytes;
     private long maxCreateMillis = Long.MIN_VALUE;
-    private int segmentsWithJobs;
     private volatile Predicate<RecordBatch> abortedInLastRead = batch -> false;
 
     /** One kept block, or removed records that end in this segment. */
@@ -83,7 +82,7 @@ public final class JobSegment {
         producers.table().expire(Long.MAX_VALUE);
         return scan.finish(
                 root.version() + 1,
-                nonce,
+                marked(nonce),
                 TierDirectory.EMPTY,
                 last.totals().bytesEnd(),
                 last.totals().recordsEnd());
@@ -113,7 +112,7 @@ public final class JobSegment {
                 remove(segment, block.nextOffset());
             }
         }
-        return ++segmentsWithJobs < MAX_SEGMENTS_WITH_JOBS && keptBytes < MAX_KEPT_BYTES;
+        return keptBytes < MAX_KEPT_BYTES;
     }
 
     private void remove(TierSegment segment, long endOffset) {
@@ -149,13 +148,17 @@ public final class JobSegment {
         return new LogSlice(from, to, bytes.flip());
     }
 
-    /** The offset from which a partition certainly lacks no records because of such a replacement. */
+    /** The offset from which a partition lacks no records because of such a replacement. */
     static long completeFrom(Partition partition) {
         TierSegment first = partition.tier().first();
-        boolean sparse = first != null
-                && first.layout().previous().equals(TierSegment.Link.NONE)
-                && first.totals().recordsEnd() - first.totals().recordsBefore()
-                        < first.nextOffset() - first.baseOffset();
-        return first != null && sparse ? Math.max(partition.trimmedTo(), first.nextOffset()) : partition.trimmedTo();
+        return Math.max(partition.trimmedTo(), first != null && isMerged(first) ? first.nextOffset() : 0);
+    }
+
+    static boolean isMerged(TierSegment segment) {
+        return (int) segment.nonce() == MARK;
+    }
+
+    static long marked(long nonce) {
+        return (nonce << Integer.SIZE) | MARK;
     }
 }

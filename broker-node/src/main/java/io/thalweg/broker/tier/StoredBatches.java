@@ -86,9 +86,10 @@ final class StoredBatches implements BatchSource {
                 Objects.requireNonNullElse(parts.producers(segment), SegmentProducers.startingAt(offset));
         SegmentScan scan = new SegmentScan(this, this::isAbortedInLastRead, producers);
         scan.read(offset, segment.nextOffset(), 0, Integer.MAX_VALUE);
+        scan.follow(segment.totals().maxCreateMillis());
         return scan.finish(
                 version,
-                nonce,
+                JobSegment.isMerged(segment) ? JobSegment.marked(nonce) : nonce,
                 TierDirectory.EMPTY,
                 segment.totals().bytesEnd(),
                 segment.totals().recordsEnd());

@@ -59,6 +59,11 @@ public final class TierReplay {
         return Math.max(partition.trimmedTo(), log.root().startOffset());
     }
 
+    /** Between the start and this offset, retention has left only unfinished jobs. */
+    public long completeFrom() {
+        return JobSegment.completeFrom(partition);
+    }
+
     public long endOffset() {
         return Math.max(partition.trimmedTo(), Math.min(limit, log.root().endOffset()));
     }

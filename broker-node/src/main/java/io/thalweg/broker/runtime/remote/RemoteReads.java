@@ -134,9 +134,10 @@ public final class RemoteReads {
             if (offset < log.root().endOffset() && parts.batchAt(offset, offset).leaderEpoch() == positionEpoch) {
                 return false;
             }
-            // One Gap can replace the withheld batches of several epochs.
+            // One Gap can replace the withheld or expired batches of several epochs.
             RecordBatch previous = parts.batchAt(offset - 1, offset);
-            return previous.leaderEpoch() != positionEpoch && !CompactionRecords.isWithheld(previous);
+            boolean isGap = previous.isCopy() && !CopiedBatches.isContent(previous);
+            return previous.leaderEpoch() != positionEpoch && !isGap && !CompactionRecords.isWithheld(previous);
         });
     }
 

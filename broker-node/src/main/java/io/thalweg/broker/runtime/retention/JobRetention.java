@@ -119,8 +119,8 @@ public final class JobRetention {
         var batches = new ScheduledBatches(log, limits, RetentionWish.of(log, limits, true));
         UnfinishedJobs jobs = find(partition.name().id()).join();
         long now = time.earliestMillis();
-        boolean erases = jobs.isKnown() && batches.isErasureDue(eraseAfter, now);
-        if (erases || (!(jobs instanceof UnfinishedJobs.Uniform) && batches.isCleaningDue(MAX_KEPT_BYTES, now))) {
+        boolean erases = batches.isErasureDue(eraseAfter, now);
+        if (!(jobs instanceof UnfinishedJobs.Uniform) && (erases || batches.isCleaningDue(MAX_KEPT_BYTES, now))) {
             new JobCleaning(leader, partition.name().seed(), batches, jobs, erases).run(partBytes);
         }
     }

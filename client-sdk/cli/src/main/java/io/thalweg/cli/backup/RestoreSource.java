@@ -139,12 +139,12 @@ public final class RestoreSource {
     }
 
     private void omitGaps(Manifest.Log log) {
-        long end = log.tieredFrom();
+        long end = Long.MAX_VALUE;
         for (TierReplay replay : replays(log)) {
-            if (replay.startOffset() > end) {
+            if (replay.completeFrom() > end) {
                 omit(
                         log.name().partition().topic(),
-                        "offsets " + end + " to " + (replay.startOffset() - 1) + " of " + log.name()
+                        "offsets " + end + " to " + (replay.completeFrom() - 1) + " of " + log.name()
                                 + " were deleted before a catalog had them");
             }
             end = replay.endOffset();

@@ -227,7 +227,9 @@ public final class TargetLog {
         Checkpoint now = state;
         List<StoredBatch> missing = new ArrayList<>();
         for (StoredBatch batch : batches) {
-            boolean holdsLast = batch.offset() < now.recordsEnd() && batch.nextOffset() >= now.recordsEnd();
+            // Behind a job, retention replaces tiered records with a gap.
+            boolean removed = batch.control() && batch.appendTime() == 0 && batch.sourceOffset() >= 0;
+            boolean holdsLast = !removed && batch.offset() < now.recordsEnd() && batch.nextOffset() >= now.recordsEnd();
             if (holdsLast && (batch.nextOffset() != now.recordsEnd() || batch.appendTime() != now.appendTime())) {
                 throw CopyFailures.otherHistory(name);
             }
