@@ -71,7 +71,7 @@ final class HungDiskTest {
                 1, blockingStore(), BrokerEpoch.NONE, metadata, Map.of(GroupCoordinators.TOPIC, groups)));
         brokers.add(LocalBroker.start(2, new MemoryLogStore(), BrokerEpoch.NONE, metadata));
         brokers.add(LocalBroker.start(3, new MemoryLogStore(), BrokerEpoch.NONE, metadata));
-        metadata.apply(new Command.FinaliseFeatures(FeatureLevel.DEMOTION));
+        metadata.apply(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED));
         create(ORDERS, "orders");
         create(GROUPS, GroupCoordinators.TOPIC);
         Appends.awaitPositions(sick().access(), ORDERS, PartitionPositions::epochCommitted);

@@ -26,7 +26,7 @@ final class ControllerIdTest {
     @Test
     void shouldNameAHealthyBrokerInsteadOfADegradedOne() {
         IntStream.rangeClosed(1, 3).forEach(this::register);
-        metadata.apply(new Command.FinaliseFeatures(FeatureLevel.DEMOTION));
+        metadata.apply(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED));
 
         metadata.apply(new Command.DegradeBroker(
                 new BrokerId(1),

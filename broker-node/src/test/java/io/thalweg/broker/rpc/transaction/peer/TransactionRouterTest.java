@@ -180,7 +180,7 @@ final class TransactionRouterTest {
     void shouldFailOnlyTheCallsForPartitionsThatADegradedReceiverLoses(int receiver) {
         BrokerId sick = new BrokerId(receiver);
         TopicId replicated = new TopicId(new UUID(2, 9));
-        metadata.apply(new Command.FinaliseFeatures(FeatureLevel.DEMOTION));
+        metadata.apply(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED));
         metadata.apply(new Command.CreateTopic(
                 replicated,
                 "replicated",
