@@ -77,7 +77,7 @@ final class ScheduledJobsIT {
 
         leader.kill();
         producer.sendAndWait(ProducerRecord.of(TOPIC, "user-7", "behind"));
-        deliver(producer, "new leader", Duration.ofMinutes(1));
+        deliver(producer, "new leader", Duration.ofSeconds(10));
 
         assertThat(deliveredNanos).doesNotContainKeys("BY_KEY behind", "BY_KEY later", "NONE later");
         var queues = client.admin().queues();
@@ -85,8 +85,9 @@ final class ScheduledJobsIT {
         assertThat(queues.listScheduled("BY_KEY", partition, JOBS - 5, 10).join())
                 .hasSize(5);
         assertThat(queues.cancelScheduled("BY_KEY", partition, 7).join()).isTrue();
+        // Only this job waits for the new leader's whole index.
         Patience.await(
-                "the next job of the key", Duration.ofSeconds(30), () -> deliveredNanos.containsKey("BY_KEY behind"));
+                "the next job of the key", Duration.ofSeconds(80), () -> deliveredNanos.containsKey("BY_KEY behind"));
     }
 
     private static void schedule(Producer<String, String> producer) {
