@@ -3,7 +3,9 @@
 # The caller sets `script` to its path and `logs` to a directory, declares its stages, and passes `--stage NAME` to execute_stage.
 
 stages=()
-declare -A load_of needs_of command_of pid_of status_of
+# In hundredths of a second: what a broker needs until it has caught up, at 2 GHz.
+start_cpu_ticks=900
+declare -A load_of needs_of command_of pid_of status_of watched_cgroup_of
 
 # Declares a stage. Stages start in this order, as soon as their load fits.
 #   LOAD     the stage's average CPU use, in percent of one CPU; `alone`; or `idle` for work without timeouts,
@@ -41,11 +43,29 @@ cgroup_of() { # NAME
 # Gives this subshell the CPU share of a stage's load. Otherwise a stage with many threads starves the one beside it.
 reserve_cpu() { # NAME
   local cgroup load=${load_of[$1]/idle/1}
-  [ "$load" != alone ] && cgroup=$(cgroup_of "$1") && mkdir -p "$cgroup" &&
-    echo $((10 * load)) >"$cgroup/cpu.shares" && echo "$BASHPID" >"$cgroup/cgroup.procs"
+  [ "$load" != alone ] && cgroup=$(cgroup_of "$1") && mkdir -p "$cgroup/starting" &&
+    echo 10240 >"$cgroup/starting/cpu.shares" && echo $((10 * load)) >"$cgroup/cpu.shares" && echo "$BASHPID" >"$cgroup/cgroup.procs"
 }
 
-release_cpu() { rmdir "$(cgroup_of "$1")" 2>/dev/null || true; } # NAME
+release_cpu() { # NAME
+  local cgroup
+  cgroup=$(cgroup_of "$1") && rmdir "$cgroup/starting" "$cgroup" 2>/dev/null || true
+}
+
+# Gives the JVMs of a stage the weight of ten threads for their first seconds of CPU time, within the stage's share.
+# A JVM starts on one thread. Beside the many threads of a test's load, a broker would need half a minute for that.
+favor_starting_jvms() { # CGROUP
+  local from to pid stat
+  [ -d "$1/starting" ] || return 0
+  for from in "$1" "$1/starting"; do
+    while read -r pid; do
+      read -ra stat <"/proc/$pid/stat" || continue
+      to=$1
+      if [ "${stat[1]}" = '(java)' ] && ((stat[13] + stat[14] < start_cpu_ticks)); then to+=/starting; fi
+      [ "$to" = "$from" ] || echo "$pid" >"$to/cgroup.procs" || true
+    done <"$from/cgroup.procs" 2>/dev/null
+  done
+}
 
 start_stage() { # NAME
   local prefix=() TIMEFORMAT='%0R %0U %0S'
@@ -63,6 +83,7 @@ start_stage() { # NAME
     time "${prefix[@]}" bash "$script" --stage "$1" </dev/null >"$logs/$1.log" 2>&1
   ) 2>"$logs/$1.time" &
   pid_of[$1]=$!
+  watched_cgroup_of[$1]=$(cgroup_of "$1") || true
   set +m
 }
 
@@ -152,6 +173,7 @@ run_stages() { # NAME...
   for name; do status_of[$name]=waiting; done
   while [[ " ${status_of[*]} " =~ \ (waiting|running)\  ]]; do
     for name in "${!pid_of[@]}"; do
+      favor_starting_jvms "${watched_cgroup_of[$name]}"
       kill -0 "${pid_of[$name]}" 2>/dev/null || finish_stage "$name"
     done
     if [ "${status_of[*]}" = "$seen" ]; then
