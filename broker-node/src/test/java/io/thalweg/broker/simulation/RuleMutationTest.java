@@ -27,13 +27,13 @@ final class RuleMutationTest {
         "TRUNCATE_BY_EPOCH, 40, 400",
         "COMMIT_ON_UNION, 1, 60",
         "COUNT_DURABLE_END, 640, 1100",
-        "ACK_OF_ENTRY_EPOCH, 200, 1100",
+        "ACK_OF_ENTRY_EPOCH, 850, 1100",
         "STRICT_REMOVAL, 1, 200",
         "WATERMARKS_ONLY_MATCHED, 1, 60",
         "JOIN_WHEN_CAUGHT_UP, 1, 20",
         "DEDUPLICATE, 1, 10",
         "OVERLAY_FOLLOWS_LOG, 1, 100",
-        "ACK_AFTER_FAULT, 50, 900"
+        "ACK_AFTER_FAULT, 490, 900"
     })
     void shouldFindWhatARuleProtects(Rule rule, long first, long last) {
         ReplicationRules rules = ReplicationRules.without(rule);
@@ -44,7 +44,7 @@ final class RuleMutationTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"QUARANTINE_BEFORE_CUT, 1, 20", "ROWS_GO_BACK_WITH_LOG, 150, 900"})
+    @CsvSource({"QUARANTINE_BEFORE_CUT, 1, 20", "ROWS_GO_BACK_WITH_LOG, 340, 900"})
     void shouldFindWhatARuleProtectsAfterARecovery(Rule rule, long first, long last) {
         ReplicationRules rules = ReplicationRules.without(rule);
 

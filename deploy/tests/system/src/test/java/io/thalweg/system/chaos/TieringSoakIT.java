@@ -52,6 +52,7 @@ final class TieringSoakIT {
                 1_024,
                 1_280,
                 2,
+                "quick",
                 "-Dthalweg.journal.bytes=16777216 -Dthalweg.tier.segment.bytes=33554432 -Dthalweg.tier.pass.millis=50");
     }
 
@@ -59,17 +60,18 @@ final class TieringSoakIT {
     @ReleaseOnly("needs 6 GB of memory and 25 GB of disk")
     void shouldKeepTenTimesTheSizeOfTheDisks() throws Exception {
         int gibibytes = Integer.getInteger("tiering.gibibytes", 20);
-        soak(2_048, gibibytes * 1_024L, Math.max(1, gibibytes / 2), "");
+        // Only the optimizing compiler has fast MD5 and SHA-256. The short form ends before that repays its work.
+        soak(2_048, gibibytes * 1_024L, Math.max(1, gibibytes / 2), "full", "");
     }
 
-    private void soak(int diskMebibytes, long totalMebibytes, int rounds, String javaOptions) throws Exception {
+    private void soak(int diskMebibytes, long totalMebibytes, int rounds, String compiler, String javaOptions)
+            throws Exception {
         try (var cluster = new TieredCluster(directory, javaOptions)) {
             for (BrokerProcess broker : cluster.brokers.all()) {
                 Optional<SmallDisk> disk = SmallDisk.mount(broker.data(), diskMebibytes);
                 assumeTrue(disk.isPresent(), "a small file system needs Linux and the right to mount (root)");
                 disks.add(disk.orElseThrow());
-                // Only the optimizing compiler has fast MD5 and SHA-256.
-                broker.setVariable("THALWEG_COMPILER", "");
+                broker.setVariable("THALWEG_COMPILER", compiler);
             }
             cluster.start();
             cluster.enableTiering();
