@@ -94,7 +94,7 @@ public final class FeatureLevel {
     /** The registry's setting {@code normalize}, and imports that keep more of the source's state. */
     public static final int EXTENDED_SCHEMAS = 5;
 
-    /** Queues store what a new leader needs to serve scheduled jobs at once. */
+    /** Queues store what a new leader needs to serve scheduled jobs at once, and tiers have gaps between jobs. */
     public static final int DURABLE_JOBS = 5;
 
     /** The highest level that this software supports. A new cluster starts at it. */

@@ -204,6 +204,9 @@ final class TierLeader {
             var rule = new TierExpiry(root, logStart, limits, backlog.bytes(), unfinished);
             merges.setHeld(rule.isHeldByJobs());
             DueJob expiry = dueExpiry(keys, partition, rule, now);
+            if (expiry == null && merges.isDue(image, rule, now)) {
+                expiry = dueMerge(keys, partition, rule, now);
+            }
             if (expiry != null) {
                 unfinished.onExpiry(rule, topic.name(), time.earliestMillis());
             }
@@ -258,7 +261,7 @@ final class TierLeader {
     private @Nullable DueJob dueExpiry(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis) {
         ExpirySchedule.Work work = expiries.due(expiry, nowMillis);
         if (work == ExpirySchedule.Work.NONE) {
-            return merges.isDue(expiry, nowMillis) ? dueMerge(keys, partition, expiry, nowMillis) : null;
+            return null;
         }
         boolean erase = work == ExpirySchedule.Work.ERASE;
         return dueChange(erase ? settings.sizes().segmentBytes() : Long.MAX_VALUE, nowMillis, () -> {

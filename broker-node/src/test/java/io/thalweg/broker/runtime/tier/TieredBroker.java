@@ -109,19 +109,8 @@ final class TieredBroker {
         this.bucket = bucket;
         metadata = new DirectMetadata(image);
         link = metadata.linkOf(1);
-        Broker before = image.broker(SELF);
         metadata.connect(1, (next, changes) -> {});
-        CommandReply reply = metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
-                SELF,
-                new UUID(2, seed),
-                new UUID(3, 3),
-                new TreeMap<>(),
-                "",
-                before == null ? RestartKind.LOSSY : RestartKind.CLEAN,
-                before == null ? BrokerEpoch.NONE : before.epoch(),
-                0,
-                List.of(),
-                FeatureLevel.SUPPORTED)));
+        CommandReply reply = register(metadata, seed, FeatureLevel.SUPPORTED);
         identity = new BrokerIdentity(SELF, ((CommandReply.Accepted) reply).brokerEpoch());
         metadata.apply(new Command.ActivateBroker(identity));
         if (image.tiering() == null) {
@@ -139,6 +128,22 @@ final class TieredBroker {
         var ports = new TierPorts(
                 bucket, tasks::add, current, new Random(seed)::nextLong, abandoned::add, () -> owned.getAsBoolean());
         pass = new TierPass(SELF, settings, ports, Set.of());
+    }
+
+    /** The first registration sets the cluster's feature level. */
+    static CommandReply register(DirectMetadata metadata, long seed, int featureLevel) {
+        Broker before = metadata.image().broker(SELF);
+        return metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
+                SELF,
+                new UUID(2, seed),
+                new UUID(3, 3),
+                new TreeMap<>(),
+                "",
+                before == null ? RestartKind.LOSSY : RestartKind.CLEAN,
+                before == null ? BrokerEpoch.NONE : before.epoch(),
+                0,
+                List.of(),
+                featureLevel)));
     }
 
     static TierSettings settings(@Nullable Duration eraseAfter, Duration deletionDelay) {

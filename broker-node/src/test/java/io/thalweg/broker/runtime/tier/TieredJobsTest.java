@@ -5,9 +5,13 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.broker.log.FixedJobs;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.tier.CatalogHistory;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.broker.tier.TierReplay;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -16,6 +20,7 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -64,6 +69,24 @@ final class TieredJobsTest {
         open.clear();
         settle(3, DAY);
         assertThat(readable()).hasSize(20);
+    }
+
+    @Test
+    void shouldMergeNothingWhileARollbackIsPossible() {
+        var metadata = new DirectMetadata(ClusterImage.empty(new UUID(1, 1)));
+        TieredBroker.register(metadata, 1, FeatureLevel.DURABLE_JOBS - 1);
+        cluster = cluster.start(new TieredProcess.Snapshot(metadata.image(), 0, 0), 2);
+        startQueue();
+        open.add(3L);
+        appendWithJob(100);
+        cluster.broker.alter(Map.of("retention.bytes", "1"));
+
+        settle(5, Duration.ofMinutes(1));
+        assertThat(readable()).hasSize(100);
+
+        cluster.broker.metadata.apply(new Command.FinaliseFeatures(FeatureLevel.DURABLE_JOBS));
+        settle(5, Duration.ofMinutes(1));
+        assertThat(readable()).hasSize(11).startsWith(3L, 90L);
     }
 
     @Test
