@@ -9,6 +9,7 @@ import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.BitSet;
 import java.util.List;
+import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -25,6 +26,7 @@ public final class JobCleaning {
     private final UnfinishedJobs jobs;
     private final LogScan scan;
     private final long cut;
+    private final Set<Long> awaitedBatches;
     private boolean followsScheduled;
 
     /** @param erases whether to pass the earlier copies too, which means copying the unexpired records before them */
@@ -36,6 +38,7 @@ public final class JobCleaning {
         this.jobs = jobs;
         this.scan = new LogScan(leader, batches.log());
         this.cut = erases ? batches.erasureCut() : batches.cut();
+        this.awaitedBatches = batches.awaitedBatches(jobs);
     }
 
     /** Only if {@link ScheduledBatches#isCleaningDue} or {@link ScheduledBatches#isErasureDue}. */
@@ -76,9 +79,9 @@ public final class JobCleaning {
 
     private void filter(RecordBatch batch, boolean last, Consumer<RecordBatch> kept) {
         boolean scheduled = batches.limits().isScheduled(batch.appendTimeMillis(), batch.maxCreateTimeMillis());
-        boolean first = scheduled && !followsScheduled;
+        boolean awaited = (scheduled && !followsScheduled) || awaitedBatches.contains(batch.baseOffset());
         followsScheduled |= scheduled;
-        if (!first && !last && !isNeeded(scheduled, batch.baseOffset(), batch.nextOffset())) {
+        if (!awaited && !last && !isNeeded(scheduled, batch.baseOffset(), batch.nextOffset())) {
             return;
         }
         if (!BatchFilter.isReadable(batch)) {
@@ -88,8 +91,8 @@ public final class JobCleaning {
         var survivors = new BitSet();
         try (RecordWalk walk = RecordWalk.of(batch)) {
             for (int index = 0; walk.next(); index++) {
-                // The first due time stays for the records that have waited for it.
-                boolean stays = (first && walk.createTimeMillis() == batch.maxCreateTimeMillis())
+                // The due time stays for the records that have waited for it.
+                boolean stays = (awaited && walk.createTimeMillis() == batch.maxCreateTimeMillis())
                         || (last && index == batch.recordCount() - 1)
                         || isNeeded(scheduled, walk.offset(), walk.offset() + 1);
                 survivors.set(index, stays && walk.offset() >= scan.logStart());

@@ -6,6 +6,8 @@ import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -15,8 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>It {@linkplain RetentionLimits#isScheduled is scheduled}, and has an unfinished record.
- *   <li>It follows a scheduled batch, and has a record that may wait for its key. The scheduled batch then stays even
- *       if it is finished, so that the next pass comes to the same result.
+ *   <li>It follows a scheduled batch, and has a record that may wait for its key. The batch with the latest due
+ *       time before it then stays even if it is finished, because the record's age counts from that time.
  * </ul>
  */
 public record ScheduledBatches(LogicalLog log, RetentionLimits limits, RetentionWish expired) {
@@ -34,24 +36,66 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
 
     /** Limits the deletion to the batches below the first needed one. */
     public RetentionWish keep(UnfinishedJobs jobs) {
-        long[] scheduled = {-1};
+        var latest = new LatestDue();
+        long[] start = {-1};
         boolean needed = find(batch -> {
-            if (isScheduled(batch)) {
-                scheduled[0] = batch.baseOffset();
-                return jobs.overlaps(firstOf(batch), batch.nextOffset());
+            if (!isScheduled(batch)) {
+                start[0] = latest.offset;
+                return latest.offset >= 0 && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset());
             }
-            return scheduled[0] >= 0 && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset());
+            latest.add(batch);
+            if (!jobs.overlaps(firstOf(batch), batch.nextOffset())) {
+                return false;
+            }
+            // A job that has finished before its due time was cancelled, and must not stay for other jobs.
+            boolean waited =
+                    !limits.isFromTheFuture(latest.millis) && jobs.mayWaitForKey(firstOf(batch), expired.logStart());
+            start[0] = waited ? latest.offset : batch.baseOffset();
+            return true;
         });
-        return needed ? RetentionWish.at(log, scheduled[0]) : expired;
+        return needed ? RetentionWish.at(log, start[0]) : expired;
     }
 
-    /** Whether the batches with unfinished records are larger than this; if those are unknown, the scheduled ones. */
-    public boolean exceeds(UnfinishedJobs jobs, long maxBytes) {
+    /** The base offsets of the batches that have the latest due time before a record that may wait for its key. */
+    Set<Long> awaitedBatches(UnfinishedJobs jobs) {
+        var latest = new LatestDue();
+        Set<Long> offsets = new HashSet<>();
+        find(batch -> {
+            boolean scheduled = isScheduled(batch);
+            if (scheduled) {
+                latest.add(batch);
+            }
+            if (latest.offset >= 0
+                    && latest.offset != batch.baseOffset()
+                    && !(scheduled && limits.isFromTheFuture(latest.millis))
+                    && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset())) {
+                offsets.add(latest.offset);
+            }
+            return false;
+        });
+        return offsets;
+    }
+
+    private static final class LatestDue {
+        private long offset = -1;
+        private long millis = Long.MIN_VALUE;
+
+        void add(BatchOutline batch) {
+            if (batch.maxCreateTimeMillis() >= millis) {
+                offset = batch.baseOffset();
+                millis = batch.maxCreateTimeMillis();
+            }
+        }
+    }
+
+    /** Whether the batches with unfinished records are larger than this; if those are unknown, the ones not yet due. */
+    public boolean exceeds(UnfinishedJobs jobs, long maxBytes, long nowMillis) {
         long[] bytes = {0};
         return find(batch -> {
             boolean needed = isScheduled(batch)
-                    ? jobs.overlaps(firstOf(batch), batch.nextOffset())
-                    : jobs.isKnown() && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset());
+                    ? (jobs.isExact() || batch.maxCreateTimeMillis() > nowMillis)
+                            && jobs.overlaps(firstOf(batch), batch.nextOffset())
+                    : jobs.isExact() && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset());
             bytes[0] += needed ? batch.length() : 0;
             return bytes[0] > maxBytes;
         });

@@ -14,6 +14,11 @@ public interface UnfinishedJobs {
         return this != Uniform.UNKNOWN;
     }
 
+    /** If false, finished records may count as unfinished. */
+    default boolean isExact() {
+        return isKnown();
+    }
+
     /** The answers that are the same for all offsets. */
     enum Uniform implements UnfinishedJobs {
         NO_QUEUE,

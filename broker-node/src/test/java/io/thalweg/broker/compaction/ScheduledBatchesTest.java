@@ -67,8 +67,44 @@ final class ScheduledBatchesTest {
 
     @Test
     void shouldNotGiveUpOneJobOnAFullDiskBecauseACoordinatorIsSilent() {
-        assertThat(expiredFor(1).exceeds(UNKNOWN, 15_000)).isFalse();
-        assertThat(expiredFor(1).exceeds(UNKNOWN, 5_000)).isTrue();
+        assertThat(expiredFor(1).exceeds(UNKNOWN, 15_000, 0)).isFalse();
+        assertThat(expiredFor(1).exceeds(UNKNOWN, 5_000, 0)).isTrue();
+        assertThat(expiredFor(1).exceeds(UNKNOWN, 5_000, partition.nowMillis + 60_000))
+                .as("due jobs may be finished")
+                .isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCountTheAgeOfAWaitingRecordFromTheLatestDueTime(boolean cleans) {
+        appendDueIn(90_000);
+        appendDueIn(70_000);
+        long waiting = appendDueIn(0);
+
+        if (cleans) {
+            partition.clean(expiredFor(1), jobs(waiting));
+        }
+        partition.retain(expiredFor(1).keep(jobs(waiting)));
+        partition.retain(expiredFor(80_000).keep(jobs(waiting)));
+
+        assertThat(offsetsFrom(0)).contains(waiting);
+    }
+
+    @Test
+    void shouldKeepAFinishedJobButNoCancelledOneForAJobThatWasDueEarlier() {
+        long earlier = appendDueIn(30_000);
+        var beforeDue = new RetentionLimits(partition.nowMillis + 1, partition.nowMillis + 10_000, Long.MAX_VALUE);
+
+        assertThat(expiredFor(1).keep(jobs(earlier)).logStart()).isEqualTo(3);
+        assertThat(expiring(beforeDue).keep(jobs(earlier)).logStart()).isEqualTo(earlier);
+    }
+
+    private long appendDueIn(long millis) {
+        long offset = partition.append(new BatchBuilder(SEED)
+                .add(new byte[1], new byte[1], partition.nowMillis + millis)
+                .build());
+        partition.commit();
+        return offset;
     }
 
     @Test
@@ -120,8 +156,8 @@ final class ScheduledBatchesTest {
     void shouldNotKeepABusyLog() {
         assertThat(expiredFor(1).isCleaningDue(70_000, 0)).isFalse();
         assertThat(expiredFor(1).isCleaningDue(35_000, 0)).isTrue();
-        assertThat(expiredFor(1).exceeds(jobs(3L), 15_000)).isFalse();
-        assertThat(expiredFor(1).exceeds(jobs(3L, 4L), 15_000)).isTrue();
+        assertThat(expiredFor(1).exceeds(jobs(3L), 15_000, 0)).isFalse();
+        assertThat(expiredFor(1).exceeds(jobs(3L, 4L), 15_000, 0)).isTrue();
 
         partition.clean(expiredFor(1), new FixedJobs(false, Set.of(3L, 4L)));
         partition.release();

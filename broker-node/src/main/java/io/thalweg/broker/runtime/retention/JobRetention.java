@@ -91,7 +91,7 @@ public final class JobRetention {
         if (partition.config().retentionBytes() >= 0 && partition.shortener().isDiskTight(Stream.empty())) {
             RetentionWish bySize = RetentionWish.of(
                     log, RetentionLimits.bySize(batches.limits().keepBytes()), true);
-            if (new ScheduledBatches(log, batches.limits(), bySize).exceeds(jobs, MAX_KEPT_BYTES)) {
+            if (new ScheduledBatches(log, batches.limits(), bySize).exceeds(jobs, MAX_KEPT_BYTES, nowMillis)) {
                 warn(
                         partition,
                         nowMillis,

@@ -70,4 +70,9 @@ final class RecentJobs implements UnfinishedJobs {
     public boolean isKnown() {
         return current().isKnown();
     }
+
+    @Override
+    public boolean isExact() {
+        return current().isExact();
+    }
 }

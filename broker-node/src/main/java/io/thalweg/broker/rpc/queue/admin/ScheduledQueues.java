@@ -87,5 +87,10 @@ public final class ScheduledQueues {
         public boolean mayWaitForKey(long first, long end) {
             return queues.stream().anyMatch(queue -> queue.ordered() && queue.hasRead(first, end));
         }
+
+        @Override
+        public boolean isExact() {
+            return queues.stream().allMatch(queue -> queue.read() != null);
+        }
     }
 }

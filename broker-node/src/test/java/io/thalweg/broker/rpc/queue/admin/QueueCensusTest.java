@@ -113,7 +113,9 @@ final class QueueCensusTest {
                 .containsExactly(5_005L, 5_008L);
         assertThat(copied.mayWaitForKey(0, 6_000)).isTrue();
         assertThat(copied.mayWaitForKey(5_006, 6_000)).isFalse();
+        assertThat(copied.isExact()).isTrue();
         assertThat(jobs(SavedState.held()).mayWaitForKey(5_006, 6_000)).isTrue();
+        assertThat(jobs(SavedState.held()).isExact()).isFalse();
         unavailableShard = 0;
         assertThat(jobs(source)).isEqualTo(UnfinishedJobs.Uniform.UNKNOWN);
     }
