@@ -47,9 +47,7 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
             if (!jobs.overlaps(firstOf(batch), batch.nextOffset())) {
                 return false;
             }
-            // A job that has finished before its due time was cancelled, and must not stay for other jobs.
-            boolean waited =
-                    !limits.isFromTheFuture(latest.millis) && jobs.mayWaitForKey(firstOf(batch), expired.logStart());
+            boolean waited = extendsOtherJobs(latest) && jobs.mayWaitForKey(firstOf(batch), expired.logStart());
             start[0] = waited ? latest.offset : batch.baseOffset();
             return true;
         });
@@ -67,13 +65,18 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
             }
             if (latest.offset >= 0
                     && latest.offset != batch.baseOffset()
-                    && !(scheduled && limits.isFromTheFuture(latest.millis))
+                    && (!scheduled || extendsOtherJobs(latest))
                     && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset())) {
                 offsets.add(latest.offset);
             }
             return false;
         });
         return offsets;
+    }
+
+    /** Only a time limit needs the due time. A job that finished before that was cancelled, and must not stay. */
+    private boolean extendsOtherJobs(LatestDue latest) {
+        return limits.appendedBeforeMillis() != Long.MIN_VALUE && !limits.isFromTheFuture(latest.millis);
     }
 
     private static final class LatestDue {

@@ -94,9 +94,11 @@ final class ScheduledBatchesTest {
     void shouldKeepAFinishedJobButNoCancelledOneForAJobThatWasDueEarlier() {
         long earlier = appendDueIn(30_000);
         var beforeDue = new RetentionLimits(partition.nowMillis + 1, partition.nowMillis + 10_000, Long.MAX_VALUE);
+        var bySize = RetentionLimits.bySize(0);
 
         assertThat(expiredFor(1).keep(jobs(earlier)).logStart()).isEqualTo(3);
         assertThat(expiring(beforeDue).keep(jobs(earlier)).logStart()).isEqualTo(earlier);
+        assertThat(expiring(bySize).keep(jobs(earlier)).logStart()).isEqualTo(earlier);
     }
 
     private long appendDueIn(long millis) {
