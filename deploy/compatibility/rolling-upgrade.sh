@@ -4,13 +4,14 @@
 # Prints numbered records, 100 per second, until the file "enough" exists. Also writes them to a file.
 # Prints nothing while the file "paused" exists. While "starting" exists, prints the records of each second at once, because
 # many small batches would leave a starting broker little CPU time on a slow machine.
+# Neighboring batches share keys, which reveals a reordering. The keys rotate, so that an ordered queue can catch up.
 numbers() { # FILE
   local i=0
   while [ ! -e "$work/enough" ] && [ -d "$work" ]; do
     if [ -e "$work/paused" ]; then sleep 1 && continue; fi
     for _ in {1..10}; do
       i=$((i + 1))
-      printf 'k%d=%d\n' $((i % 13)) "$i"
+      printf 'k%d=%d\n' $((i % 13 + i / 500 % 10 * 13)) "$i"
     done
     if [ ! -e "$work/starting" ]; then sleep 0.1; elif ((i % 100 == 0)); then sleep 1; fi
   done | tee "$1"
