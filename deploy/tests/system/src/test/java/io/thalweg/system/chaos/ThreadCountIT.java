@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
@@ -23,6 +24,7 @@ import org.junit.jupiter.api.io.TempDir;
 
 /** Counts the threads of three brokers: one as on 64 CPUs, one with a single loop, and one as in all other tests. */
 @EnabledOnOs(OS.LINUX)
+@ReleaseOnly("counts threads, and guards no data")
 final class ThreadCountIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
 
