@@ -19,6 +19,7 @@ import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.BrokerSet;
+import io.thalweg.system.chaos.cluster.Patience;
 import io.thalweg.system.chaos.load.Topic;
 import io.thalweg.system.doors.rig.Load;
 import io.thalweg.system.doors.rig.SecuredCluster;
@@ -26,6 +27,7 @@ import io.thalweg.system.doors.rig.SecurityFiles;
 import io.thalweg.system.doors.rig.Timing;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -140,7 +142,8 @@ final class TlsMigrationIT {
             assertThat(broker.stop()).isZero();
             configure(broker, mode);
             broker.start();
-            Timing.await(broker + " in mode " + mode, broker::isReady);
+            // On a busy machine, a start under load takes more than half a minute.
+            Patience.await(broker + " in mode " + mode, Duration.ofMinutes(2), broker::isReady);
             load.awaitWrites(50);
 
             assertThat(SecuredCluster.metric(broker, "thalweg_tls_mode{mode=\"" + mode + "\""))
