@@ -7,9 +7,9 @@ import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.broker.record.TransactionalBatches;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.BitSet;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -26,7 +26,7 @@ public final class JobCleaning {
     private final UnfinishedJobs jobs;
     private final LogScan scan;
     private final long cut;
-    private final Set<Long> awaitedBatches;
+    private final long[] awaitedBatches;
     private boolean followsScheduled;
 
     /** @param erases whether to pass the earlier copies too, which means copying the unexpired records before them */
@@ -79,7 +79,8 @@ public final class JobCleaning {
 
     private void filter(RecordBatch batch, boolean last, Consumer<RecordBatch> kept) {
         boolean scheduled = batches.limits().isScheduled(batch.appendTimeMillis(), batch.maxCreateTimeMillis());
-        boolean awaited = (scheduled && !followsScheduled) || awaitedBatches.contains(batch.baseOffset());
+        boolean awaited =
+                (scheduled && !followsScheduled) || Arrays.binarySearch(awaitedBatches, batch.baseOffset()) >= 0;
         followsScheduled |= scheduled;
         if (!awaited && !last && !isNeeded(scheduled, batch.baseOffset(), batch.nextOffset())) {
             return;

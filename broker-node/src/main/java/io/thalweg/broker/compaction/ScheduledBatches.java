@@ -6,9 +6,8 @@ import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import java.time.Duration;
-import java.util.HashSet;
-import java.util.Set;
 import java.util.function.Predicate;
+import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -54,24 +53,26 @@ public record ScheduledBatches(LogicalLog log, RetentionLimits limits, Retention
         return needed ? RetentionWish.at(log, start[0]) : expired;
     }
 
-    /** The base offsets of the batches that have the latest due time before a record that may wait for its key. */
-    Set<Long> awaitedBatches(UnfinishedJobs jobs) {
+    /** The sorted base offsets of the batches with the latest due time before a record that may wait for its key. */
+    long[] awaitedBatches(UnfinishedJobs jobs) {
         var latest = new LatestDue();
-        Set<Long> offsets = new HashSet<>();
+        LongStream.Builder offsets = LongStream.builder();
+        long[] added = {-1};
         find(batch -> {
             boolean scheduled = isScheduled(batch);
             if (scheduled) {
                 latest.add(batch);
             }
-            if (latest.offset >= 0
+            if (latest.offset > added[0]
                     && latest.offset != batch.baseOffset()
                     && (!scheduled || extendsOtherJobs(latest))
                     && jobs.mayWaitForKey(firstOf(batch), batch.nextOffset())) {
                 offsets.add(latest.offset);
+                added[0] = latest.offset;
             }
             return false;
         });
-        return offsets;
+        return offsets.build().toArray();
     }
 
     /** Only a time limit needs the due time. A job that finished before that was cancelled, and must not stay. */
