@@ -5,7 +5,7 @@
 stages=()
 # In hundredths of a second: what a broker needs until it has caught up, at 2 GHz.
 start_cpu_ticks=900
-declare -A load_of needs_of command_of pid_of status_of watched_cgroup_of
+declare -A load_of needs_of command_of pid_of status_of watched_cgroup_of favored
 
 # Declares a stage. Stages start in this order, as soon as their load fits.
 #   LOAD     the stage's average CPU use, in percent of one CPU; `alone`; or `idle` for work without timeouts,
@@ -52,6 +52,16 @@ release_cpu() { # NAME
   cgroup=$(cgroup_of "$1") && rmdir "$cgroup/starting" "$cgroup" 2>/dev/null || true
 }
 
+# Lets a JVM compile and collect before the other threads of its stage run. Otherwise a load that saturates the CPUs
+# starves the compiler, and stays in the interpreter, where it needs many times the CPU time.
+favor_service_threads() { # PID
+  local task name
+  for task in "/proc/$1/task"/*; do
+    read -r name <"$task/comm" || continue
+    case $name in 'C1 Compiler'* | 'GC Thread'* | 'VM Thread') renice -15 -p "${task##*/}" >/dev/null || true ;; esac
+  done
+}
+
 # Gives the JVMs of a stage the weight of ten threads for their first seconds of CPU time, within the stage's share.
 # A JVM starts on one thread. Beside the many threads of a test's load, a broker would need half a minute for that.
 favor_starting_jvms() { # CGROUP
@@ -63,6 +73,11 @@ favor_starting_jvms() { # CGROUP
       to=$1
       if [ "${stat[1]}" = '(java)' ] && ((stat[13] + stat[14] < start_cpu_ticks)); then to+=/starting; fi
       [ "$to" = "$from" ] || echo "$pid" >"$to/cgroup.procs" || true
+      # The threads exist after half a second of CPU time. Field 21 is the start time, because process ids are reused.
+      if [ "${stat[1]}" = '(java)' ] && ((stat[13] + stat[14] >= 50)) && [ "${favored[$pid]:-}" != "${stat[21]}" ]; then
+        favored[$pid]=${stat[21]}
+        favor_service_threads "$pid"
+      fi
     done <"$from/cgroup.procs" 2>/dev/null
   done
 }
@@ -131,8 +146,18 @@ start_if_ready() { # NAME CPUS
   fi
 }
 
+report_failures() { # NAME...
+  local name
+  for name; do
+    [ "${status_of[$name]}" = FAILED ] || continue
+    echo "==> $name: FAILED; the end of $logs/$name.log:"
+    tail -n 200 "$logs/$name.log"
+  done
+}
+
 stop_stages() {
   local name
+  [ "${#pid_of[@]}" = 0 ] || report_failures "${!status_of[@]}"
   for name in "${!pid_of[@]}"; do
     kill -- "-${pid_of[$name]}" 2>/dev/null || true
     echo "==> $name: interrupted; the end of $logs/$name.log:"
@@ -144,11 +169,7 @@ stop_stages() {
 
 report_stages() { # NAME...
   local name wall user system total=0 status=0
-  for name; do
-    [ "${status_of[$name]}" = FAILED ] || continue
-    echo "==> $name: FAILED; the end of $logs/$name.log:"
-    tail -n 200 "$logs/$name.log"
-  done
+  report_failures "$@"
   printf '\n%-28s %8s %8s\n' stage 'wall, s' 'CPU, s'
   for name; do
     wall=0 user=0 system=0
