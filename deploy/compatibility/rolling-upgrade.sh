@@ -1,9 +1,9 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
 # Upgrades three brokers of the release one at a time, while clients of the release write and read.
 
-# Prints numbered records, 100 per second, until the file "enough" exists. Also writes them to a file.
-# Prints nothing while the file "paused" exists. While "starting" exists, prints the records of each second at once, because
-# many small batches would leave a starting broker little CPU time on a slow machine.
+# Prints numbered records until the file "enough" exists, and also writes them to a file. Pauses while "paused" exists.
+# The rate is 100 per second while "busy" exists, that is, while a broker leaves or rejoins, and otherwise 10 per second.
+# On a slow machine, the full rate would starve the starting JVMs, and leave a backlog of minutes.
 # Neighboring batches share keys, which reveals a reordering. The keys rotate, so that an ordered queue can catch up.
 numbers() { # FILE
   local i=0
@@ -13,7 +13,7 @@ numbers() { # FILE
       i=$((i + 1))
       printf 'k%d=%d\n' $((i % 13 + i / 500 % 10 * 13)) "$i"
     done
-    if [ ! -e "$work/starting" ]; then sleep 0.1; elif ((i % 100 == 0)); then sleep 1; fi
+    if [ -e "$work/busy" ]; then sleep 0.1; else sleep 1; fi
   done | tee "$1"
 }
 
@@ -48,13 +48,17 @@ start_listeners() {
 is_healthy() { new cluster health >"$tmp/health" 2>&1; }
 
 replace_broker() { # FROM TO ID stop|kill
+  touch "$work/busy"
+  sleep 2
   quietly "$1" local "$4" "$3"
+  sleep 2
+  rm "$work/busy"
   # A cluster of 0.1.0 has no Kafka port yet.
   since 0.2.0 || local -x THALWEG_LISTENER_KAFKA_BIND=127.0.0.1:0
-  touch "$work/starting"
   quietly "$2" local start "$3"
-  rm "$work/starting"
+  touch "$work/busy"
   await "the cluster is healthy with the $2 build on broker $3" is_healthy
+  rm "$work/busy"
 }
 
 read_load() { "$1" consume "$2" --until-end --format '%k=%v%n' >"$tmp/read"; } # BUILD TOPIC

@@ -104,6 +104,11 @@ final class Applications implements AutoCloseable {
         }
     }
 
+    /** For the time after the last recovery, when the full load would only delay the final checks. */
+    void lowerLoad() {
+        recorder.yieldTo(() -> true);
+    }
+
     void setSlowdown(int factor) {
         recorder.setSlowdown(factor);
     }

@@ -141,9 +141,8 @@ final class ChaosRun {
             }
             try {
                 ordeal.suffer(brokers, client, nemesis, applications);
-                if (transactions != null) {
-                    transactions.awaitCommits(RECOVERY);
-                }
+                applications.awaitWrites(MORE_WRITES, RECOVERY);
+                applications.lowerLoad();
                 Liveness.check(brokers, brokers.all(), RECOVERY);
             } catch (IllegalStateException e) {
                 report.accept(String.valueOf(e.getMessage()));
