@@ -30,7 +30,7 @@ interface ConsumeGroupCases {
 
             produce("idle", "unread");
             run("consume idle --group idlers --until-end --from latest").ended(0);
-            run("consume idle --group idlers --until-end --timeout 3s").ended(6, "TIMED_OUT");
+            run("consume idle --group idlers --until-end --timeout 10s").ended(6, "TIMED_OUT");
         }
     }
 

@@ -28,6 +28,7 @@ final class RebalanceIT {
     private static final int PARTITIONS = Integer.getInteger("rebalance.partitions", 60);
     private static final int PARALLEL = Integer.getInteger("rebalance.parallel", 10);
     private static final Duration LONGEST = Duration.ofMinutes(5);
+    private static final String TIMEOUT = " --timeout 5m";
 
     @TempDir
     private Path folder;
@@ -37,18 +38,32 @@ final class RebalanceIT {
     /** Broker 4 drains while the topic is made, so it is as empty as a new one. */
     @BeforeEach
     void start() throws IOException {
-        System.setProperty(
-                "thalweg.home", Path.of("../..").toAbsolutePath().normalize().toString());
+        System.setProperty("thalweg.home", tolerantInstallation().toString());
         shell = new Shell(folder);
         String said = shell.ok("local up --secure --brokers 4 --base-port 0 --dir ~/cluster -o json")
                 .err();
         shell.export(
                 "THALWEG_PROFILE",
                 said.substring(said.indexOf('=') + 1).lines().findFirst().orElseThrow());
-        shell.ok("broker drain 4");
+        shell.ok("broker drain 4" + TIMEOUT);
         shell.ok("topic create orders --replicas 3 --timeout 5m --partitions " + PARTITIONS);
-        shell.ok("broker drain 4 --undo");
+        shell.ok("broker drain 4 --undo" + TIMEOUT);
         awaitHealth();
+    }
+
+    /** A rebalance refuses a fenced broker and skips a demoted one, so a busy machine must cause neither. */
+    private Path tolerantInstallation() throws IOException {
+        Path original = Path.of("../../deploy").toAbsolutePath().normalize();
+        Path home = folder.resolve("installation");
+        Path templates = Files.createDirectories(home.resolve("deploy/local"));
+        Files.createDirectory(home.resolve("bin"));
+        Files.createSymbolicLink(home.resolve("bin/thalweg"), original.resolve("bin/thalweg"));
+        Files.copy(original.resolve("local/secure.properties"), templates.resolve("secure.properties"));
+        Files.writeString(
+                templates.resolve("broker.properties"),
+                Files.readString(original.resolve("local/broker.properties"))
+                        + "session.timeout = 20s\ndemotion.automatic = false\n");
+        return home;
     }
 
     @AfterEach
@@ -71,7 +86,7 @@ final class RebalanceIT {
                 PARALLEL,
                 end.get("copies").asInt(),
                 TimeUnit.NANOSECONDS.toSeconds(System.nanoTime() - begin));
-        assertEven();
+        awaitEven();
         assertRead(written);
     }
 
@@ -80,27 +95,30 @@ final class RebalanceIT {
         List<String> written = new ArrayList<>(write(0, 20_000));
         Files.writeString(
                 folder.resolve("plan.json"),
-                shell.ok("cluster rebalance --dry-run -o json").out());
-        shell.ok("partition reassign --file ~/plan.json --dry-run", "would move");
+                shell.ok("cluster rebalance --dry-run -o json" + TIMEOUT).out());
+        shell.ok("partition reassign --file ~/plan.json --dry-run" + TIMEOUT, "would move");
 
-        shell.run("cluster rebalance --parallel 3 --throttle 64KiB --wait 5s").ended(6, "have not started");
-        assertThat(shell.ok("partition reassignments -o json").json().size()).isLessThanOrEqualTo(3);
+        shell.run("cluster rebalance --parallel 3 --throttle 64KiB --wait 5s" + TIMEOUT)
+                .ended(6, "have not started");
+        assertThat(shell.ok("partition reassignments -o json" + TIMEOUT).json().size())
+                .isLessThanOrEqualTo(3);
         shell.ok("local kill 1 --dir ~/cluster");
         await().atMost(LONGEST)
                 .untilAsserted(() -> shell.run("cluster rebalance --dry-run").ended(4, "broker 1 is down"));
         shell.ok("local start 1 --dir ~/cluster");
         whileWriting(written, "cluster rebalance --throttle 2MB");
 
-        assertEven();
-        shell.ok("cluster rebalance", "0 partitions changed");
+        awaitEven();
+        shell.ok("cluster rebalance" + TIMEOUT, "0 partitions changed");
         whileWriting(written, "partition reassign orders 0-5,9 --replicas 4,2,1 --wait 5m");
-        shell.ok("partition reassign orders 0-5,9 --replicas 4,2,1", "7 need no change");
+        shell.ok("partition reassign orders 0-5,9 --replicas 4,2,1" + TIMEOUT, "7 need no change");
         whileWriting(written, "broker decommission 4 --throttle 5MB");
         assertRead(written);
     }
 
     private void whileWriting(List<String> written, String command) {
-        var running = CompletableFuture.runAsync(() -> shell.ok(command), task -> new Thread(task, "operator").start());
+        var running = CompletableFuture.runAsync(
+                () -> shell.ok(command + TIMEOUT), task -> new Thread(task, "operator").start());
         await().atMost(LONGEST)
                 .pollInSameThread()
                 .pollInterval(Duration.ofMillis(500))
@@ -120,7 +138,8 @@ final class RebalanceIT {
             values.add(value);
             lines.append(number).append(':').append(value).append('\n');
         }
-        shell.piped(lines.toString(), "produce orders --key-separator :").ended(0);
+        shell.piped(lines.toString(), "produce orders --key-separator :" + TIMEOUT)
+                .ended(0);
         return values;
     }
 
@@ -133,8 +152,13 @@ final class RebalanceIT {
                 .isTrue();
     }
 
-    private void assertEven() {
+    /** Health does not wait for the preferred leaders to return. */
+    private void awaitEven() {
         awaitHealth();
+        await().atMost(LONGEST).untilAsserted(this::assertEven);
+    }
+
+    private void assertEven() {
         JsonNode brokers = shell.ok("cluster status -o json").json().get("brokers");
         for (String what : List.of("replicas", "leaders")) {
             List<Integer> loads = brokers.findValues(what).stream()

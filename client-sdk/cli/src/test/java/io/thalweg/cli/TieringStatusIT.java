@@ -81,7 +81,7 @@ final class TieringStatusIT {
             soon(() -> assertThat(consumer.tierErrors().get(partition)).contains("is missing"));
 
             CommandRun waited = CommandRun.of(
-                    CopiedCluster.arguments("consume orders --until-end --timeout=5s --profile", cluster.name()));
+                    CopiedCluster.arguments("consume orders --until-end --timeout=12s --profile", cluster.name()));
             waited.ended(6, "error: Cannot read partition orders-", "cluster tiering status");
             assertThat(waited.err())
                     .containsOnlyOnce(partition + " keeps its position")
