@@ -56,3 +56,14 @@ rest_of() { # PACKAGE PATTERNS...
   others=${*:2}
   echo "io/thalweg/$1/**/*IT${others:+,!${others//,/,!}}"
 }
+
+console() (
+  if [ "${CI:-}" != true ] && ! { command -v npm && command -v chromium; } >/dev/null; then
+    echo "skipped: needs npm and chromium"
+    return
+  fi
+  cd client-sdk/cli/console || exit
+  npm ci --no-audit --no-fund
+  npm run check
+  npm test
+)

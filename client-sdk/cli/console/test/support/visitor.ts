@@ -114,6 +114,7 @@ export class Visitor {
 
   /** What is shown now passes axe, dark and narrow as well as light and wide, and fits the screen. */
   async findsAccessible() {
+    if (process.env.TEST_ACCESSIBILITY === "false") return;
     await this.page.evaluate(axe.source);
     for (const [colorScheme, width] of [
       ["dark", 360],

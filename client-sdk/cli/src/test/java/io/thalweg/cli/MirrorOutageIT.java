@@ -51,6 +51,7 @@ final class MirrorOutageIT {
     private Path directory;
 
     @Test
+    @ReleaseOnly("checks that no partition delays another; MirrorQuorumIT also loses two source brokers")
     void shouldCopyFromTheBrokersThatRemainOrReturn() {
         try (var source = new CopiedCluster(directory.resolve("source"), 3);
                 var target = new CopiedCluster(directory.resolve("target"));

@@ -3,6 +3,7 @@ package io.thalweg.metadata.apply;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import com.sun.management.ThreadMXBean;
+import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.harness.Slow;
 import io.thalweg.metadata.apply.LargeCommands.Large;
 import io.thalweg.metadata.codec.ImageCodec;
@@ -65,6 +66,7 @@ final class LargeCommandsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {3, 10})
+    @ReleaseOnly("checks costs only; the other test checks the results")
     void shouldApplyCommandsThatChangeManyPartitionsCheaply(int brokers) throws IOException {
         LargeCommands commands = new LargeCommands(brokers);
         // An image that has just been read is scattered; any collection brings it together.

@@ -15,7 +15,7 @@ import io.thalweg.benchmark.plan.Plan;
 import io.thalweg.benchmark.plan.Step;
 import io.thalweg.benchmark.plan.Timing;
 import io.thalweg.benchmark.report.Results;
-import io.thalweg.harness.Slow;
+import io.thalweg.harness.ReleaseOnly;
 import java.io.BufferedReader;
 import java.io.IOException;
 import java.io.InputStreamReader;
@@ -109,7 +109,7 @@ final class RunnerTest {
     }
 
     @Test
-    @Slow
+    @ReleaseOnly("tests the benchmark, which runs only before a release")
     void shouldWarmUpUntilSteadySkipFinishedStepsAndContinueAfterAFailure() throws IOException, InterruptedException {
         Results results = new Results(directory.resolve("results.tsv"));
         results.add("Fake", 1, "large-1kb-1p", Map.of(Metric.RECORDS_PER_SECOND, 1.0));
