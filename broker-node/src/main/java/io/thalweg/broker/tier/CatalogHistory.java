@@ -81,7 +81,7 @@ public final class CatalogHistory {
 
     private void add(ClusterImage image, Predicate<String> selected) {
         for (Topic topic : image.topics()) {
-            if (!topic.internal()
+            if (!topic.hidden()
                     && selected.test(topic.name())
                     && topics.computeIfAbsent(topic.name(), name -> topic).id().equals(topic.id())) {
                 topic.partitions().forEach(uid -> add(Objects.requireNonNull(image.partition(uid))));

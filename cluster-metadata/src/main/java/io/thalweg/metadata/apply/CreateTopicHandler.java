@@ -46,7 +46,8 @@ final class CreateTopicHandler {
     }
 
     private @Nullable CommandReply identityRefusal(@Nullable Topic same) {
-        String problem = TopicNames.problem(command.name(), command.internal());
+        String problem =
+                TopicNames.problem(command.name(), command.internal() || TopicNames.isMirrorState(command.name()));
         if (problem != null) {
             return CommandReply.rejected(RejectionReason.INVALID_NAME, problem);
         }

@@ -27,6 +27,9 @@ public final class TopicSettings {
 
     /** Why a client's topic can't have this valid name at the cluster's feature level, or null. */
     public static CommandReply.@Nullable Rejected nameRefusal(ClusterImage image, String name) {
+        if (TopicNames.isMirrorState(name) && image.counters().featureLevel() < FeatureLevel.STANDBY) {
+            return FinaliseFeaturesHandler.notFinalised("a standby", FeatureLevel.STANDBY);
+        }
         if (!TopicNames.needsLaterLevel(name, image.counters().featureLevel())) {
             return null;
         }

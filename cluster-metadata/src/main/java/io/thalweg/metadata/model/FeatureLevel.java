@@ -97,6 +97,9 @@ public final class FeatureLevel {
     /** Queues store what a new leader needs to serve scheduled jobs at once, and tiers have gaps between jobs. */
     public static final int DURABLE_JOBS = 5;
 
+    /** The hidden topics of mirrors, and the fence of a promoted standby. */
+    public static final int STANDBY = 5;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 5;
 

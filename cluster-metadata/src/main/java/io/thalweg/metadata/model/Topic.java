@@ -29,9 +29,14 @@ public record Topic(
         partitions = List.copyOf(partitions);
     }
 
-    /** Internal and compacted topics stay local, because each cleaning rewrites the whole log. */
+    /** Whether applications neither see nor use the topic: it belongs to the brokers or to a mirror. */
+    public boolean hidden() {
+        return internal || TopicNames.isMirrorState(name);
+    }
+
+    /** Hidden and compacted topics stay local, because each cleaning rewrites the whole log. */
     public boolean supportsTiering() {
-        return !internal && !config.cleanupPolicy().compacts();
+        return !hidden() && !config.cleanupPolicy().compacts();
     }
 
     /** The same topic with other settings and more partitions, at a new version. */

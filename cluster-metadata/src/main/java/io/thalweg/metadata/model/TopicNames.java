@@ -19,9 +19,19 @@ public final class TopicNames {
     private static final Set<String> RESERVED = Set.of(
             "__coordinator", "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
 
+    /** The topics in which mirrors keep their state. Clients with ALTER on the cluster manage them. */
+    public static final String MIRROR_PREFIX = RESERVED_PREFIX + "_mirror.";
+
+    /** While this topic exists, the brokers reject every change by a mirror. */
+    public static final String MIRROR_FENCE = MIRROR_PREFIX + "promoted";
+
     private TopicNames() {}
 
-    /** Whether no client can create a topic of this name. The names of all internal topics are reserved. */
+    public static boolean isMirrorState(String name) {
+        return name.startsWith(MIRROR_PREFIX);
+    }
+
+    /** Whether the name is unavailable to applications. The names of all internal topics are reserved. */
     public static boolean isReserved(String name) {
         return RESERVED.contains(name) || name.startsWith(RESERVED_PREFIX);
     }

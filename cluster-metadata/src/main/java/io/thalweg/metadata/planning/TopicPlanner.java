@@ -89,7 +89,7 @@ public final class TopicPlanner {
     }
 
     private TopicPlan plan(TopicRequest request, boolean internal) {
-        String problem = TopicNames.problem(request.name(), internal);
+        String problem = TopicNames.problem(request.name(), internal || TopicNames.isMirrorState(request.name()));
         if (problem != null) {
             return refused(RejectionReason.INVALID_NAME, problem, Map.of());
         }

@@ -119,7 +119,7 @@ final class BrokersApi {
         for (Partition partition : image.partitionsOf(parts.self())) {
             PartitionId id = partition.id();
             Topic topic = Objects.requireNonNull(image.topic(id.topic()));
-            if (!topic.internal() && asked.test(topic.name(), id.index()) && visible.test(topic.name())) {
+            if (!topic.hidden() && asked.test(topic.name(), id.index()) && visible.test(topic.name())) {
                 parts.partitions()
                         .sizeBytes(id)
                         .ifPresent(bytes -> topics.computeIfAbsent(

@@ -66,7 +66,7 @@ record ConfigResource(byte type, String name) implements Comparable<ConfigResour
     /** The brokers' own topics are not shown on this port. */
     Topic topic(ClusterImage image) throws RejectedException {
         Topic topic = image.topic(name);
-        if (topic == null || topic.internal()) {
+        if (topic == null || topic.hidden()) {
             throw new RejectedException(PartitionLookup.unknownTopic(name));
         }
         return topic;

@@ -74,7 +74,7 @@ final class DeleteTopicsApi implements ApiTable.Handler<DeleteTopicsRequestData>
 
     /** A refusal of the admin service would tell the name. */
     private static String name(@Nullable Topic topic, KafkaCall call) {
-        if (topic == null || topic.internal()) {
+        if (topic == null || topic.hidden()) {
             throw Errors.UNKNOWN_TOPIC_ID.exception("No topic has that id.");
         }
         if (!call.caller().admits(Right.topic(Operation.DESCRIBE, topic.name()))) {

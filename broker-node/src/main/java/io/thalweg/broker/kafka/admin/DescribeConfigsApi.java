@@ -126,7 +126,7 @@ final class DescribeConfigsApi implements ApiTable.Handler<DescribeConfigsReques
             return ShownConfigs.ofTopic(
                     topic.config().toMap(),
                     ConfigResource.fewestReplicas(image, topic),
-                    image.tiering() != null && !topic.internal());
+                    image.tiering() != null && !topic.hidden());
         }
         if (resource.isLogger()) {
             resource.requireBroker(parts.self());

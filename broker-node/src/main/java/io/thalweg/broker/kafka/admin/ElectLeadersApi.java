@@ -87,7 +87,7 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
         List<NamedPartition> named = new ArrayList<>();
         if (request.topicPartitions() == null) {
             image.topics().stream()
-                    .filter(topic -> !topic.internal())
+                    .filter(topic -> !topic.hidden())
                     .forEach(topic -> IntStream.range(0, topic.partitions().size())
                             .forEach(at -> named.add(new NamedPartition(topic.name(), at))));
         } else {
@@ -106,7 +106,7 @@ final class ElectLeadersApi implements ApiTable.Handler<ElectLeadersRequestData>
     static ItemError standing(ClusterImage image, NamedPartition wanted, boolean preferred) {
         Topic topic = image.topic(wanted.topic());
         if (topic == null
-                || topic.internal()
+                || topic.hidden()
                 || wanted.partition() < 0
                 || wanted.partition() >= topic.partitions().size()) {
             return UNKNOWN;

@@ -49,7 +49,7 @@ final class ListConfigResourcesApi implements ApiTable.Handler<ListConfigResourc
         var response = new ListConfigResourcesResponseData();
         if (types.contains(ConfigResource.TOPIC)) {
             Stream<String> names =
-                    image.topics().stream().filter(topic -> !topic.internal()).map(Topic::name);
+                    image.topics().stream().filter(topic -> !topic.hidden()).map(Topic::name);
             add(response, ConfigResource.TOPIC, names.filter(caller.visible(ResourceType.TOPIC)));
         }
         for (byte type : List.of(ConfigResource.BROKER, ConfigResource.BROKER_LOGGER)) {

@@ -80,7 +80,7 @@ final class MetadataAnswer {
         if (asked == null || version == 0 && asked.isEmpty()) {
             Predicate<String> visible = caller.visible(ResourceType.TOPIC);
             return image.topics().stream()
-                    .filter(topic -> !topic.internal() && visible.test(topic.name()))
+                    .filter(topic -> !topic.hidden() && visible.test(topic.name()))
                     .map(this::describe)
                     .toList();
         }
@@ -98,7 +98,7 @@ final class MetadataAnswer {
         Errors error;
         if (!caller.admits(Right.topic(Operation.DESCRIBE, name))) {
             error = Errors.TOPIC_AUTHORIZATION_FAILED;
-        } else if (topic != null && !topic.internal()) {
+        } else if (topic != null && !topic.hidden()) {
             return describe(topic);
         } else if (TopicNames.problem(name, TopicNames.isReserved(name)) != null) {
             error = Errors.INVALID_TOPIC_EXCEPTION;
@@ -119,7 +119,7 @@ final class MetadataAnswer {
 
     private MetadataResponseTopic byId(Uuid id) {
         Topic topic = image.topic(KafkaIds.topicId(id));
-        boolean known = topic != null && !topic.internal();
+        boolean known = topic != null && !topic.hidden();
         if (topic != null && known && caller.admits(Right.topic(Operation.DESCRIBE, topic.name()))) {
             return describe(topic);
         }

@@ -44,7 +44,7 @@ final class LedPartitions {
             throw new Refused(Errors.TOPIC_AUTHORIZATION_FAILED);
         }
         Topic topic = parts.view().image().topic(name);
-        if (topic == null || topic.internal()) {
+        if (topic == null || topic.hidden()) {
             throw new Refused(Errors.UNKNOWN_TOPIC_OR_PARTITION);
         }
         return topic;
@@ -52,7 +52,7 @@ final class LedPartitions {
 
     Topic topic(Caller caller, Operation operation, Uuid id) throws Refused {
         Topic topic = parts.view().image().topic(KafkaIds.topicId(id));
-        if (topic == null || topic.internal()) {
+        if (topic == null || topic.hidden()) {
             throw new Refused(Errors.UNKNOWN_TOPIC_ID);
         }
         if (!caller.admits(Right.topic(operation, topic.name()))) {

@@ -137,6 +137,6 @@ final class ChangeShareOffsets {
 
     private static @Nullable Topic visible(NamedTopic named) {
         Topic topic = named.topic();
-        return topic == null || topic.internal() ? null : topic;
+        return topic == null || topic.hidden() ? null : topic;
     }
 }

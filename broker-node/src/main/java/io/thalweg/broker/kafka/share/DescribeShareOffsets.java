@@ -126,7 +126,7 @@ final class DescribeShareOffsets implements ApiTable.Handler<DescribeShareGroupO
         boolean allowed = caller.admits(Right.topic(Operation.DESCRIBE, name));
         Topic topic = allowed ? image.topic(name) : null;
         var response = new DescribeShareGroupOffsetsResponseTopic().setTopicName(name);
-        if (topic != null && !topic.internal()) {
+        if (topic != null && !topic.hidden()) {
             response.setTopicId(KafkaIds.uuid(topic.id()));
         }
         for (int index : indexes) {

@@ -47,7 +47,7 @@ final class ReadablePartitions {
     PartitionError check(NamedPartition named) {
         ClusterImage current = image.get();
         Topic topic = current.topic(KafkaIds.topicId(named.topic()));
-        if (topic == null || topic.internal()) {
+        if (topic == null || topic.hidden()) {
             return PartitionError.of(Errors.UNKNOWN_TOPIC_ID);
         }
         if (denied.contains(topic.id())

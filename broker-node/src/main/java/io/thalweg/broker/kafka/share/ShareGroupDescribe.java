@@ -79,7 +79,7 @@ final class ShareGroupDescribe implements ApiTable.Handler<ShareGroupDescribeReq
             var assignment = new ShareGroupDescribeResponseData.Assignment();
             for (String name : topics) {
                 Topic topic = image.topic(name);
-                if (topic != null && !topic.internal()) {
+                if (topic != null && !topic.hidden()) {
                     assignment.topicPartitions().add(assignments.computeIfAbsent(name, first -> partitions(topic)));
                 }
             }

@@ -52,7 +52,7 @@ final class AddParticipants {
         for (AddPartitionsToTxnTopic wanted : request.v3AndBelowTopics()) {
             Topic topic = image.topic(wanted.name());
             boolean allowed = call.caller().admits(Right.topic(Operation.WRITE, wanted.name()))
-                    && (topic == null || !topic.internal());
+                    && (topic == null || !topic.hidden());
             var results = new AddPartitionsToTxnTopicResult().setName(wanted.name());
             response.resultsByTopicV3AndBelow().add(results);
             for (int index : new LinkedHashSet<>(wanted.partitions())) {

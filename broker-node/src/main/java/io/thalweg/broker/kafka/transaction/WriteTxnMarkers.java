@@ -77,7 +77,7 @@ final class WriteTxnMarkers implements ApiTable.Handler<WriteTxnMarkersRequestDa
         }
         Topic topic = parts.view().image().topic(topicName);
         if (topic == null
-                || topic.internal()
+                || topic.hidden()
                 || index < 0
                 || index >= topic.partitions().size()) {
             return CompletableFuture.completedFuture(Errors.UNKNOWN_TOPIC_OR_PARTITION);

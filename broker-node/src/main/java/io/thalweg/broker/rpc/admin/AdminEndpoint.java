@@ -15,6 +15,7 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.AdminServiceGrpc;
@@ -24,6 +25,8 @@ import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterGroupSettingsResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
+import io.thalweg.proto.v1.AwaitMirrorFenceRequest;
+import io.thalweg.proto.v1.AwaitMirrorFenceResponse;
 import io.thalweg.proto.v1.BrokerSecurityInfo;
 import io.thalweg.proto.v1.CancelReassignmentRequest;
 import io.thalweg.proto.v1.CancelReassignmentResponse;
@@ -320,6 +323,20 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     public void enableTiering(EnableTieringRequest request, StreamObserver<EnableTieringResponse> client) {
         Replies.send(
                 log.tell(fenced(marked -> tiering.enable(request, images, marked)), Deeds::tieringEnabled), client);
+    }
+
+    @Override
+    public void awaitMirrorFence(AwaitMirrorFenceRequest request, StreamObserver<AwaitMirrorFenceResponse> client) {
+        Caller caller = Caller.current();
+        Replies.send(
+                images.next().thenCompose(image -> {
+                    var response = AwaitMirrorFenceResponse.newBuilder();
+                    image.brokers().stream()
+                            .filter(Broker::active)
+                            .forEach(broker -> response.addBrokers(broker.id().value()));
+                    return caller.awaitMirrorWrites().thenApply(drained -> response.build());
+                }),
+                client);
     }
 
     @Override

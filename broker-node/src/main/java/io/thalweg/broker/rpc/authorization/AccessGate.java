@@ -39,12 +39,14 @@ public final class AccessGate implements ServerInterceptor {
     private final Authorizer authorizer;
     private final Quotas quotas;
     private final AuditLog audit;
+    private final MirrorWrites mirrors;
 
     public AccessGate(Authorizer authorizer, Quotas quotas, AuditLog audit) {
         this.table = new MethodTable(authorizer);
         this.authorizer = authorizer;
         this.quotas = quotas;
         this.audit = audit;
+        this.mirrors = new MirrorWrites(authorizer::fencesMirrors);
     }
 
     /** This broker's counts of client events. */
@@ -106,7 +108,7 @@ public final class AccessGate implements ServerInterceptor {
             audit.record(AuditEvent.refused(actor, method, "", "too many connections"));
             throw new RejectedException(Refusals.tooManyConnections(actor.user()));
         }
-        return new Caller(actor, method, authorizer, quota, activity());
+        return new Caller(actor, method, authorizer, quota, activity(), mirrors);
     }
 
     static void close(ServerCall<?, ?> call, Failure failure) {

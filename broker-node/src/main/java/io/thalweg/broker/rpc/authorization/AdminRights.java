@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.authorization;
 
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.AlterTopicRequest;
@@ -40,7 +41,11 @@ final class AdminRights {
     }
 
     static void createTopic(Caller caller, CreateTopicRequest request) throws RejectedException {
-        requireEither(caller, CREATE_ANY, Right.topic(Operation.CREATE, request.getName()));
+        if (TopicNames.isMirrorState(request.getName())) {
+            caller.require(ALTER_CLUSTER);
+        } else {
+            requireEither(caller, CREATE_ANY, Right.topic(Operation.CREATE, request.getName()));
+        }
     }
 
     static void describeReplicas(Caller caller, DescribeReplicasRequest request) throws RejectedException {

@@ -20,6 +20,7 @@ import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
 import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
@@ -41,18 +42,26 @@ public final class Caller {
     private final Authorizer authorizer;
     private final CallQuota quota;
     private final ClientActivity activity;
+    private final MirrorWrites mirrors;
     private final AtomicBoolean ended = new AtomicBoolean();
     private volatile String clientId = "";
     private volatile boolean checked;
     private volatile boolean refused;
     private volatile @Nullable Runnable unsubscribe;
 
-    Caller(Actor actor, String method, Authorizer authorizer, CallQuota quota, ClientActivity activity) {
+    Caller(
+            Actor actor,
+            String method,
+            Authorizer authorizer,
+            CallQuota quota,
+            ClientActivity activity,
+            MirrorWrites mirrors) {
         this.actor = actor;
         this.method = method;
         this.authorizer = authorizer;
         this.quota = quota;
         this.activity = activity;
+        this.mirrors = mirrors;
     }
 
     /** The caller of the call that this thread handles. There is no default: without the gate nothing is served. */
@@ -196,6 +205,17 @@ public final class Caller {
             authorizer.recordRefusal(AuditEvent.refused(actor, method, "cluster", "needs " + needed));
             throw new RejectedException(Refusals.reserved(actor.user(), method, needed));
         }
+    }
+
+    /** Returns the action that reports the end of a mirror's change, or null for any other request. */
+    @Nullable
+    Runnable passMirrorFence(boolean audited) throws RejectedException {
+        return MirrorWrites.covers(clientId, method, audited) ? mirrors.begin() : null;
+    }
+
+    /** Completes when this broker has responded to the changes of mirrors that it has admitted so far. */
+    public CompletableFuture<Void> awaitMirrorWrites() {
+        return mirrors.drained();
     }
 
     Grants grants() {

@@ -33,6 +33,7 @@ final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServe
     private final AtomicBoolean closed = new AtomicBoolean();
     private volatile boolean refused;
     private volatile @Nullable AdminChange change;
+    private volatile @Nullable Runnable endMirrorWrite;
 
     GuardedCall(ServerCall<Q, A> call, MethodRule<Q, A> rule, Caller caller, AuditLog audit) {
         super(call);
@@ -91,6 +92,10 @@ final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServe
 
     @Override
     public void close(Status status, Metadata trailers) {
+        Runnable end = endMirrorWrite;
+        if (end != null) {
+            end.run();
+        }
         if (!closed.compareAndSet(false, true)) {
             return;
         }
@@ -146,6 +151,7 @@ final class GuardedCall<Q, A> extends ForwardingServerCall.SimpleForwardingServe
                 }
                 rule.check().require(caller, request);
                 change = rule.change().describe(request);
+                endMirrorWrite = caller.passMirrorFence(change != null);
             } catch (RejectedException e) {
                 refuse(e.failure());
             }

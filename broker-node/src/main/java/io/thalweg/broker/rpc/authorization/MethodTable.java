@@ -295,6 +295,7 @@ final class MethodTable {
     private void brokers() {
         read(AdminServiceGrpc.getDescribeClusterMethod(), AdminRights::describeCluster);
         read(AdminServiceGrpc.getDescribeVotersMethod(), AdminRights::describeCluster);
+        read(AdminServiceGrpc.getAwaitMirrorFenceMethod(), AdminRights::alterCluster);
         change(
                 AdminServiceGrpc.getDrainBrokerMethod(),
                 AdminRights::alterCluster,

@@ -61,7 +61,7 @@ public final class ImageAnswers {
         TopicInfo.Builder info = TopicInfo.newBuilder()
                 .setName(topic.name())
                 .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
-                .setInternal(topic.internal())
+                .setInternal(topic.hidden())
                 .putAllConfig(settings(topic));
         for (PartitionUid uid : topic.partitions()) {
             Partition partition = image.partition(uid);

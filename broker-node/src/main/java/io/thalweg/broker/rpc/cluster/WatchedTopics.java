@@ -146,12 +146,12 @@ final class WatchedTopics {
         List<Topic> watched = new ArrayList<>();
         if (all) {
             image.topics().stream()
-                    .filter(topic -> internalToo || !topic.internal())
+                    .filter(topic -> internalToo || !topic.hidden())
                     .forEach(watched::add);
         }
         for (String name : names) {
             @Nullable Topic topic = image.topic(name);
-            if (topic != null && (!all || topic.internal() && !internalToo)) {
+            if (topic != null && (!all || topic.hidden() && !internalToo)) {
                 watched.add(topic);
             }
         }

@@ -61,7 +61,7 @@ public final class BatchIntake {
 
     /** Refuses the brokers' own topics. */
     public static void requireWritable(Topic topic) throws RejectedException {
-        if (topic.internal()) {
+        if (topic.hidden()) {
             throw new RejectedException(Failure.of(
                     ErrorReason.ERROR_REASON_INTERNAL_TOPIC,
                     "Topic " + topic.name() + " is internal; only brokers can write to it."));

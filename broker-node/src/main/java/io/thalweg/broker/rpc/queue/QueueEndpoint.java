@@ -132,7 +132,7 @@ public final class QueueEndpoint extends QueueServiceGrpc.QueueServiceImplBase {
     }
 
     static void requireReadable(Topic topic) throws RejectedException {
-        if (topic.internal()) {
+        if (topic.hidden()) {
             throw new RejectedException(Failure.of(
                     ErrorReason.ERROR_REASON_INTERNAL_TOPIC,
                     "Topic " + topic.name() + " is internal, and cannot be read as a queue."));

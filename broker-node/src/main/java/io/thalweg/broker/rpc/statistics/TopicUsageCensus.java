@@ -36,7 +36,7 @@ public final class TopicUsageCensus {
     /** Returns the topics that a request selects. */
     static Stream<Topic> topics(ClusterImage image, DescribeTopicUsageRequest request) {
         return request.getTopic().isEmpty()
-                ? image.topics().stream().filter(topic -> !topic.internal())
+                ? image.topics().stream().filter(topic -> !topic.hidden())
                 : Stream.ofNullable(image.topic(request.getTopic()));
     }
 

@@ -107,7 +107,7 @@ public final class HostedCoordinators<S extends Iterable<Shard>> {
 
     private static List<TopicShape> catalog(ClusterImage image) {
         return image.topics().stream()
-                .filter(topic -> !topic.internal())
+                .filter(topic -> !topic.hidden())
                 .map(topic -> new TopicShape(
                         topic.id(), topic.name(), topic.partitions().size(), topic.partitions()))
                 .toList();

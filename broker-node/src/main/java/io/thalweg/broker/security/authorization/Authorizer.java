@@ -6,6 +6,7 @@ import io.thalweg.broker.security.audit.AuditLog;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.AccessMode;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -47,6 +48,11 @@ public final class Authorizer {
     /** The finalized feature level of the newest image. */
     public int featureLevel() {
         return image.get().counters().featureLevel();
+    }
+
+    /** Whether the newest image says that the cluster is a promoted standby. */
+    public boolean fencesMirrors() {
+        return image.get().topic(TopicNames.MIRROR_FENCE) != null;
     }
 
     /** The image has become the newest. From one thread at a time. */

@@ -41,6 +41,13 @@ public final class Grants {
 
     /** Decides on the name alone; that of the cluster does not matter. */
     public Decision decide(Operation operation, ResourceType type, String name) {
+        if (type == ResourceType.TOPIC && TopicNames.isMirrorState(name)) {
+            // These topics hold records of any topic, and the fence, so no topic ACL applies to them.
+            return decide(
+                    Operation.ALTER,
+                    ResourceType.CLUSTER,
+                    Right.cluster(Operation.ALTER).name());
+        }
         List<AccessRule> matching = new ArrayList<>();
         rules.forEach(index -> index.collect(name, matching));
         matching.removeIf(rule -> rule.resourceType() != type);

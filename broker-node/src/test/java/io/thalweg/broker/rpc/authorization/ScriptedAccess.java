@@ -66,7 +66,8 @@ public final class ScriptedAccess {
                 "Call",
                 authorizer,
                 Objects.requireNonNull(quotas.begin(user, "connection", authorizer::featureLevel)),
-                quotas.activity());
+                quotas.activity(),
+                new MirrorWrites(authorizer::fencesMirrors));
     }
 
     /** Lets time pass, with a step of the test after each millisecond. */

@@ -266,7 +266,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                 }
                 PartitionLookup.partition(image, topic, offset.getPartition());
                 String name = topic.name() + "-" + offset.getPartition();
-                if (topic.internal()) {
+                if (topic.hidden()) {
                     throw new RejectedException(Failure.invalid("A queue cannot read the internal " + name + "."));
                 }
                 if (offset.getOffset() < 0) {
@@ -348,7 +348,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
         requireControlLevel("Listing and canceling scheduled jobs need");
         ClusterImage image = view.image();
         Topic topic = image.topic(name);
-        if (topic == null || topic.internal()) {
+        if (topic == null || topic.hidden()) {
             throw new RejectedException(PartitionLookup.unknownTopic(name));
         }
         if (offset < 0) {

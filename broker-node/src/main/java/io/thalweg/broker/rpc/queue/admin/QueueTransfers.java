@@ -73,9 +73,7 @@ record QueueTransfers(ImageView view, FreshImages images, ShareGroups groups, Qu
     private static CompletableFuture<PartitionId> find(ClusterImage image, String name, ByteString id, int index) {
         try {
             Topic topic = image.topic(name);
-            if (topic == null
-                    || topic.internal()
-                    || !(id.isEmpty() || topic.id().equals(PartitionLookup.id(id, name)))) {
+            if (topic == null || topic.hidden() || !(id.isEmpty() || topic.id().equals(PartitionLookup.id(id, name)))) {
                 throw new RejectedException(PartitionLookup.unknownTopic(name));
             }
             return CompletableFuture.completedFuture(

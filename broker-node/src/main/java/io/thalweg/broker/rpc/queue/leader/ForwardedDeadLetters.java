@@ -54,7 +54,7 @@ public final class ForwardedDeadLetters implements DeadLetterWriter {
 
     private static boolean accepts(@Nullable Topic topic) {
         return topic != null
-                && !topic.internal()
+                && !topic.hidden()
                 && topic.config().acceptsDeadLetters()
                 && !topic.config().cleanupPolicy().compacts();
     }

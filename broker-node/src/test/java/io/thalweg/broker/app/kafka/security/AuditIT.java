@@ -65,7 +65,7 @@ final class AuditIT {
             GetMetadata WatchMetadata Produce ProduceStream InitProducer Fetch FetchStream ListOffsets
             FindCoordinator Membership FetchOffsets ListGroups DescribeGroup DescribeStatistics DescribeLag
             DescribeTopic DescribeCluster DescribePartitions DescribeVoters DescribeReplicas ReportReplicas
-            PlanRebalance ListReassignments ListGroupSettings DescribeFeatures DescribeTopicUsage
+            PlanRebalance ListReassignments ListGroupSettings DescribeFeatures DescribeTopicUsage AwaitMirrorFence
             FindTransactionCoordinator InitTransactions EndTransaction ListTransactions DescribeTransaction
             Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs ExportQueueState
             GetSchema FindSchema CheckSchema ListSubjects ListSchemas GetSchemaConfig

@@ -49,6 +49,25 @@ public interface Copying extends StoredLogs {
      */
     List<String> importAccess(ExportedAccess access);
 
+    /**
+     * Makes the changes that turn {@code current}, an export of this cluster, into {@code wanted}, including deletions
+     * and changes of passwords. Entries that are in neither stay unchanged, and so does the access mode. At every step,
+     * a credential has at most its permissions in one of the two. After a failure, export again before a retry.
+     *
+     * @return the number of requests that were needed
+     */
+    default int replaceAccess(ExportedAccess current, ExportedAccess wanted) {
+        throw new UnsupportedOperationException("replaceAccess");
+    }
+
+    /**
+     * Waits until every active broker knows whether the cluster is promoted, and has responded to the changes of
+     * mirrors that it admitted earlier. Requires feature level 5.
+     */
+    default void awaitMirrorFence() {
+        throw new UnsupportedOperationException("awaitMirrorFence");
+    }
+
     /** Returns the ACLs that {@link #importAccess} skips because they can match no valid name. */
     default List<AccessRule> skippedRules(ExportedAccess access) {
         return List.of();

@@ -20,6 +20,9 @@ import io.thalweg.client.api.copy.StoredLogs;
 import io.thalweg.client.internal.runtime.port.CopyCalls;
 import io.thalweg.proto.v1.AccessChangeResponse;
 import io.thalweg.proto.v1.AccessServiceGrpc;
+import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.AwaitMirrorFenceRequest;
+import io.thalweg.proto.v1.AwaitMirrorFenceResponse;
 import io.thalweg.proto.v1.ChangeRulesRequest;
 import io.thalweg.proto.v1.ChangeRulesResponse;
 import io.thalweg.proto.v1.CopyBatchesRequest;
@@ -53,7 +56,7 @@ import java.util.function.Function;
 /** The calls of a copy on gRPC. */
 final class GrpcCopyCalls implements CopyCalls {
 
-    private static final int RULES_IN_A_CALL = 500;
+    static final int RULES_IN_A_CALL = 500;
 
     private final Channels channels;
     private final long attemptMillis;
@@ -296,6 +299,28 @@ final class GrpcCopyCalls implements CopyCalls {
     }
 
     @Override
+    public List<ImportStep> replaceSteps(ExportedAccess current, ExportedAccess wanted) {
+        return AccessDifference.between(decode(current), decode(wanted)).stream()
+                .map(change -> step(change))
+                .toList();
+    }
+
+    private <Q, A> ImportStep step(AccessDifference.Change<Q, A> change) {
+        long expiresMillis = change.request() instanceof CreateTokenRequest token ? token.getExpiresMillis() : 0;
+        return new ImportStep(
+                "", expiresMillis, broker -> call(broker, change.method(), change.request(), change.index()));
+    }
+
+    @Override
+    public CompletableFuture<List<Integer>> awaitMirrorFence(BrokerAddress broker) {
+        return call(
+                broker,
+                AdminServiceGrpc.getAwaitMirrorFenceMethod(),
+                AwaitMirrorFenceRequest.getDefaultInstance(),
+                AwaitMirrorFenceResponse::getBrokersList);
+    }
+
+    @Override
     public List<AccessRule> skippedRules(ExportedAccess access) {
         return decode(access).getRulesList().stream()
                 .map(AccessMapping::toRule)
@@ -303,7 +328,7 @@ final class GrpcCopyCalls implements CopyCalls {
                 .toList();
     }
 
-    private static boolean isMatchable(AccessRule rule) {
+    static boolean isMatchable(AccessRule rule) {
         return rule.resource().whyUnmatchable().isEmpty();
     }
 

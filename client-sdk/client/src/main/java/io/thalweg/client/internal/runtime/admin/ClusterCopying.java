@@ -228,6 +228,36 @@ public final class ClusterCopying implements Copying {
     }
 
     @Override
+    public int replaceAccess(ExportedAccess current, ExportedAccess wanted) {
+        int requests = 0;
+        for (CopyCalls.ImportStep step : calls.replaceSteps(current, wanted)) {
+            if (step.expiresMillis() == 0
+                    || step.expiresMillis() > core.clocks().nowMillis()) {
+                core.changedAt(await(core.changeOnAny(step.call())));
+                requests++;
+            }
+        }
+        return requests;
+    }
+
+    /** A retry asks for the brokers again, so a broker that has died is awaited only until it is fenced. */
+    @Override
+    public void awaitMirrorFence() {
+        await(core.onAny(any -> calls.awaitMirrorFence(any)
+                .thenCompose(active -> CompletableFuture.allOf(
+                        active.stream().map(this::awaitMirrorFence).toArray(CompletableFuture<?>[]::new)))
+                .thenApply(all -> true)));
+    }
+
+    private CompletableFuture<List<Integer>> awaitMirrorFence(int broker) {
+        BrokerAddress address = core.watch().view().liveAddress(broker);
+        return address == null
+                ? CompletableFuture.failedFuture(
+                        ThalwegException.of(ErrorReason.UNREACHABLE, "broker " + broker + " has no known address"))
+                : core.watch().unlessFenced(address, calls.awaitMirrorFence(address));
+    }
+
+    @Override
     public List<AccessRule> skippedRules(ExportedAccess access) {
         return calls.skippedRules(access);
     }

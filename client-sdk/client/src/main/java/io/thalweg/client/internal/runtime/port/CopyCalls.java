@@ -51,6 +51,12 @@ public interface CopyCalls {
     /** In an order in which nobody may ever do more than in the end. */
     List<ImportStep> importSteps(ExportedAccess access);
 
+    /** In an order in which no credential ever permits more than it does before or afterwards. */
+    List<ImportStep> replaceSteps(ExportedAccess current, ExportedAccess wanted);
+
+    /** Returns the ids of the active brokers. */
+    CompletableFuture<List<Integer>> awaitMirrorFence(BrokerAddress broker);
+
     /** The rules that {@link #importSteps} omits, because brokers reject them. */
     List<AccessRule> skippedRules(ExportedAccess access);
 
