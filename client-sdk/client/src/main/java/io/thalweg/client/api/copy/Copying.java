@@ -6,6 +6,7 @@ import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.UUID;
 
 /**
@@ -19,6 +20,16 @@ public interface Copying extends StoredLogs {
 
     /** Lists the non-internal topics, including every topic that was created before the call. */
     List<TopicSummary> topics();
+
+    /**
+     * Takes a cut of these topics, which are given as a map from name to id. Requires permission to read them, and a
+     * leader for each of their partitions and for each coordinator partition.
+     *
+     * @return empty if the cluster is below feature level 5
+     */
+    default Optional<ClusterCut> cut(Map<String, UUID> topics) {
+        return Optional.empty();
+    }
 
     /** Lists the names of all groups. Fails instead of returning an incomplete list if a coordinator is unavailable. */
     List<String> groups();

@@ -62,6 +62,18 @@ public interface StoredLogs {
         return read(log, offset, epochBefore);
     }
 
+    /**
+     * Like {@link #read(LogName, long, long, int)}, with what is needed to compare the batches with a cut. Brokers
+     * before 0.5.0 report no transactions and no compaction.
+     */
+    default SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
+        return new SourceRead(
+                read(log, offset, epochBefore, maxBytes).stream()
+                        .map(SourceBatch::plain)
+                        .toList(),
+                0);
+    }
+
     /** Blocks until this offset is committed or out of range, or until the leader has waited for {@code atMost}. */
     void awaitCommit(LogName log, long offset, Duration atMost);
 
