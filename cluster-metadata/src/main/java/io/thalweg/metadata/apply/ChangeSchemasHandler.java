@@ -68,6 +68,9 @@ final class ChangeSchemasHandler {
         boolean normalize = change instanceof SchemaChange.Configure configure
                 && configure.config().normalize() != null;
         if (change instanceof SchemaChange.Import all) {
+            if (all.releasedId() != null) {
+                return "the release of a schema id";
+            }
             if (all.undeletes()) {
                 return "the import of a soft-deleted version";
             }
@@ -199,6 +202,13 @@ final class ChangeSchemasHandler {
         if (change.versions().size() > SchemaLimits.MAX_IMPORT_ENTRIES) {
             return CommandReply.rejected(RejectionReason.INVALID_REQUEST, "the import has too many versions");
         }
+        Integer released = change.releasedId();
+        if (released != null) {
+            CommandReply reply = release(released);
+            if (!reply.accepted()) {
+                return reply;
+            }
+        }
         for (SubjectVersion version : change.versions()) {
             StoredSchema schema = change.schemas().get(version.id());
             CommandReply reply = schema == null
@@ -216,6 +226,20 @@ final class ChangeSchemasHandler {
             }
         }
         edit.reserveIds(change.highestId());
+        return CommandReply.done();
+    }
+
+    /** The highest id stays, so a registration never gets a released id. */
+    private CommandReply release(int id) {
+        if (base.schema(id) != null) {
+            return SchemaError.NOT_PERMITTED.rejection(
+                    "A schema has the id " + id + ". Permanently delete all its versions first.");
+        }
+        if (id < base.forgottenBelow() || id > base.highestId()) {
+            return SchemaError.NOT_PERMITTED.rejection(
+                    "The registry remembers no deleted schema with the id " + id + ".");
+        }
+        edit.removeTombstone(id);
         return CommandReply.done();
     }
 

@@ -55,6 +55,7 @@ final class SchemaCodec {
             StoredSchemas.Builder part = message.getImportSchemasBuilder()
                     .setHighestId(all.highestId())
                     .setUndeletes(all.undeletes());
+            Optional.ofNullable(all.releasedId()).ifPresent(part::setReleasedId);
             all.schemas().forEach((id, schema) -> part.addSchemas(write(id, schema)));
             all.versions().forEach(version -> part.addVersions(write(version)));
             all.subjects().forEach(subject -> part.addSubjects(write(subject)));
@@ -166,7 +167,13 @@ final class SchemaCodec {
                 .map(each -> new Subject(
                         each.getName(), config(each.getConfig()), each.getHighestVersion(), each.getRevision()))
                 .toList();
-        return new SchemaChange.Import(schemas, versions, subjects, message.getHighestId(), message.getUndeletes());
+        return new SchemaChange.Import(
+                schemas,
+                versions,
+                subjects,
+                message.getHighestId(),
+                message.getUndeletes(),
+                message.hasReleasedId() ? message.getReleasedId() : null);
     }
 
     private static StoredSchemas.Schema.Builder write(int id, StoredSchema schema) {

@@ -8,6 +8,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A change of the schema registry. A {@code revision} is that of the subject when the proposer checked the change. If
@@ -36,13 +37,15 @@ public sealed interface SchemaChange {
      *
      * @param schemas the schema of each version, by id
      * @param undeletes whether a version that is not deleted ends the soft deletion of an existing one
+     * @param releasedId the id of a permanently deleted schema, which imports may give to another schema from now on
      */
     record Import(
             Map<Integer, StoredSchema> schemas,
             List<SubjectVersion> versions,
             List<Subject> subjects,
             int highestId,
-            boolean undeletes)
+            boolean undeletes,
+            @Nullable Integer releasedId)
             implements SchemaChange {
         /** Copies the collections. */
         public Import {
@@ -57,6 +60,15 @@ public sealed interface SchemaChange {
                 List<Subject> subjects,
                 int highestId) {
             this(schemas, versions, subjects, highestId, false);
+        }
+
+        public Import(
+                Map<Integer, StoredSchema> schemas,
+                List<SubjectVersion> versions,
+                List<Subject> subjects,
+                int highestId,
+                boolean undeletes) {
+            this(schemas, versions, subjects, highestId, undeletes, null);
         }
     }
 }

@@ -153,7 +153,7 @@ public final class SchemaEdit {
         forgottenBelow = Math.max(forgottenBelow, id);
     }
 
-    private void removeTombstone(int id) {
+    public void removeTombstone(int id) {
         Long fingerprint = tombstones.get(id);
         if (fingerprint != null) {
             tombstones = tombstones.minus(id);

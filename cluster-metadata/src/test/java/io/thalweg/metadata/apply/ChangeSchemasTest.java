@@ -99,6 +99,23 @@ final class ChangeSchemasTest {
     }
 
     @Test
+    void shouldGiveAReleasedIdToAnImportButNeverToARegistration() throws Exception {
+        int id = register("test", schema(1)).id();
+        Command release = new SchemaChange.Import(Map.of(), List.of(), List.of(), 0, false, id).command();
+        assertThat(cluster.reject(release)).isEqualTo(RejectionReason.SCHEMA_CONFLICT);
+        erase("test");
+        assertThat(cluster.reject(importing("orders", id, schema(2)))).isEqualTo(RejectionReason.SCHEMA_CONFLICT);
+
+        cluster.accept(release);
+        cluster.accept(release);
+
+        assertThat(ImageCodec.decode(ImageCodec.encode(cluster.image())).schemas())
+                .isEqualTo(image());
+        assertThat(register("other", schema(3)).id()).isGreaterThan(id);
+        cluster.accept(importing("orders", id, schema(2)));
+    }
+
+    @Test
     void shouldNotImportADeletedIdWhoseReferenceNowNamesAnotherSchema() {
         StoredSchema old = schema(2, register("target", schema(1)));
         int id = register("a", old).id();

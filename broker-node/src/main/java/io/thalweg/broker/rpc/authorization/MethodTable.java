@@ -174,6 +174,7 @@ final class MethodTable {
                 AdminRights::alterCluster,
                 request -> CLUSTER.with("versions", request.getVersionsCount())
                         .with("highest-id", request.getHighestId())
+                        .withIf(request.hasReleaseId(), "release-id", request.getReleaseId())
                         .with(
                                 "ids",
                                 request.getVersionsList(),

@@ -142,7 +142,12 @@ final class ImportPlan {
                     0));
         }
         return new SchemaChange.Import(
-                schemas, versions, subjects, request.getHighestId(), extended && request.getUndelete());
+                schemas,
+                versions,
+                subjects,
+                request.getHighestId(),
+                extended && request.getUndelete(),
+                request.hasReleaseId() ? request.getReleaseId() : null);
     }
 
     ImportSchemasResponse response() {

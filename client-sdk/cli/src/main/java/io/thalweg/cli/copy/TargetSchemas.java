@@ -36,6 +36,9 @@ public final class TargetSchemas {
     /** Other data can start with a zero byte too. Hosted registries assign ids from 100,001 on. */
     private static final int MAX_ID_DISTANCE = 1 << 20;
 
+    /** As many ids as a registry holds versions. A source that is out of reach may have assigned them. */
+    private static final int UNSEEN_IDS = 100_000;
+
     private final SchemaAdmin target;
     private final TopicChoice choice;
     private final String prefix;
@@ -154,6 +157,27 @@ public final class TargetSchemas {
             }
             reservedId = id;
         }
+    }
+
+    /** Keeps the target from assigning the ids of schemas that the source may have and cannot show. */
+    public void reserveUnseen() {
+        reserve(afterUnseen(highestId));
+    }
+
+    /**
+     * Opens the registry of a standby whose mirrors are fenced. Running clients may have cached ids that were lost with
+     * the source, so the registry first skips those. A repetition only skips more ids.
+     */
+    public static void promote(SchemaAdmin target) {
+        int highest = Workers.await(target.exportSchemas("")).highestId();
+        Workers.await(target.importSchemas(List.of(), List.of(), afterUnseen(highest)));
+        if (Workers.await(target.config(GLOBAL)).effectiveMode() == SchemaMode.IMPORT) {
+            Workers.await(target.setMode(GLOBAL, null, false));
+        }
+    }
+
+    private static int afterUnseen(int id) {
+        return id + Math.min(UNSEEN_IDS, (Integer.MAX_VALUE - id) / 2);
     }
 
     private List<SchemaVersion> copiesOf(SchemaVersion version, Set<VersionKey> referenced) {
@@ -319,7 +343,9 @@ public final class TargetSchemas {
             case FEATURE_LEVEL_UNSUPPORTED ->
                 "upgrade the target's brokers, then run `thalweg cluster features --finalise 4` there";
             case SCHEMA_CONFLICT ->
-                "records contain schema ids, so the ids cannot change; use another target or, if only a version number conflicts, delete that version permanently in the target";
+                "records contain schema ids, so the ids cannot change; use another target, or delete"
+                        + " the conflicting version permanently in the target and, if its id conflicts and no"
+                        + " record there has it, run `thalweg schema release ID`";
             case SCHEMA_INVALID -> "skip the subject or its topic with --exclude";
             default -> null;
         };

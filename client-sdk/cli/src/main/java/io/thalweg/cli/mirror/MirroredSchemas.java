@@ -122,6 +122,7 @@ final class MirroredSchemas implements SchemaGate.Registry {
                 throw e;
             }
             long revision = source.revision(false);
+            target.reserveUnseen();
             quorumLost = true;
             status.accept("the source cannot confirm its schemas, so records are copied with the schemas that one of"
                     + " its brokers knows: " + e.getMessage());

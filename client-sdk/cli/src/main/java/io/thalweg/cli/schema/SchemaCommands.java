@@ -19,6 +19,7 @@ public final class SchemaCommands {
                 new SchemaRegister(terminal),
                 new SchemaCheck(terminal),
                 new SchemaConfigure(terminal),
-                new SchemaDelete(terminal));
+                new SchemaDelete(terminal),
+                new SchemaRelease(terminal));
     }
 }

@@ -11,6 +11,7 @@ import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.schema.ImportedSchemas;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import java.lang.reflect.Proxy;
 import java.util.ArrayList;
@@ -22,6 +23,7 @@ final class MirroredSchemasTest {
 
     private final List<String> status = new ArrayList<>();
     private boolean hasQuorum;
+    private int reservedId;
 
     @Test
     void shouldReportEachLossAndReturnOfTheQuorum() {
@@ -49,12 +51,28 @@ final class MirroredSchemasTest {
         assertThatThrownBy(() -> schemas.trySync(schemas.nextSync())).isInstanceOf(RetriableException.class);
     }
 
-    /** The registry stays empty, so only its revision is requested. */
+    @Test
+    void shouldReserveIdsBeforeRecordsPassWithoutConfirmedSchemas() {
+        MirroredSchemas schemas = mirror(true);
+
+        assertThat(schemas.trySync(schemas.nextSync())).isTrue();
+
+        assertThat(reservedId).isEqualTo(100_000);
+    }
+
+    private CompletableFuture<ImportedSchemas> reserve(int id) {
+        reservedId = id;
+        return CompletableFuture.completedFuture(new ImportedSchemas(0, List.of()));
+    }
+
+    /** The registry stays empty, so no schema is requested. */
     private MirroredSchemas mirror(boolean continuous) {
         var registry = (SchemaAdmin) Proxy.newProxyInstance(
                 getClass().getClassLoader(),
                 new Class<?>[] {SchemaAdmin.class},
-                (proxy, method, arguments) -> revision((boolean) arguments[0]));
+                (proxy, method, arguments) -> method.getName().equals("importSchemas")
+                        ? reserve((int) arguments[2])
+                        : revision((boolean) arguments[0]));
         var report = new CopyReport(status::add, continuous);
         var target = TargetSchemas.forMirror(registry, new TopicChoice(), report);
         return new MirroredSchemas(new ClusterSchemas(registry), target, continuous, report, status::add);

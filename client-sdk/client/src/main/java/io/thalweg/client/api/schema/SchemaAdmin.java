@@ -126,4 +126,12 @@ public interface SchemaAdmin extends SchemaRegistry {
     private static <T> CompletableFuture<T> unsupported(String action) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("this SchemaAdmin cannot " + action));
     }
+
+    /**
+     * Lets an import give the id of a permanently deleted schema to another schema. Records that have the id, and
+     * clients that have cached it, then use the wrong schema. Requires feature level 5 and ALTER on the cluster.
+     */
+    default CompletableFuture<Void> releaseId(int id) {
+        throw new UnsupportedOperationException("releaseId");
+    }
 }

@@ -27,6 +27,7 @@ import io.thalweg.proto.v1.FindSchemaRequest;
 import io.thalweg.proto.v1.GetSchemaConfigRequest;
 import io.thalweg.proto.v1.GetSchemaRequest;
 import io.thalweg.proto.v1.ImportSchemasRequest;
+import io.thalweg.proto.v1.ImportSchemasResponse;
 import io.thalweg.proto.v1.ListSchemasRequest;
 import io.thalweg.proto.v1.ListSchemasResponse;
 import io.thalweg.proto.v1.ListSubjectsRequest;
@@ -351,6 +352,19 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
             }
             return new ImportedSchemas(done.getAdded(), warnings);
         });
+    }
+
+    @Override
+    public CompletableFuture<Void> releaseId(int id) {
+        var request = ImportSchemasRequest.newBuilder().setReleaseId(id).build();
+        return change(SchemaServiceGrpc.getImportSchemasMethod(), request, ImportSchemasResponse::getKnowsExtras)
+                .thenAccept(supported -> {
+                    if (!supported) {
+                        throw ThalwegException.of(
+                                ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
+                                "the cluster cannot release schema ids: " + UPGRADE);
+                    }
+                });
     }
 
     @Override
