@@ -37,6 +37,7 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.config",
                         "io.thalweg.broker.net",
                         "io.thalweg.broker.net.certificate",
+                        "io.thalweg.broker.net.http",
                         "io.thalweg.broker.quarantine",
                         "io.thalweg.broker.record",
                         "io.thalweg.broker.share",

@@ -132,7 +132,7 @@ final class AccessGateTest {
         "CLUSTER, DESCRIBE, DescribeCluster DescribeVoters ListReassignments",
         "CLUSTER, ALTER, DescribeCluster DescribeVoters ListReassignments DescribeReplicas DrainBroker ChangeVoters"
                 + " RecoverPartition ReassignPartition CancelReassignment DecommissionBroker FinaliseFeatureLevel"
-                + " ReassignPartitions PlanRebalance DemoteBroker ImportSchemas"
+                + " ReassignPartitions PlanRebalance DemoteBroker ImportSchemas AwaitMirrorFence"
     })
     void shouldOpenExactlyTheseAdminMethods(ResourceType type, Operation operation, String methods) {
         allow(new Right(operation, type, "*"));

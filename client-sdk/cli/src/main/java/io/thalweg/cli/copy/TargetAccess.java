@@ -58,9 +58,13 @@ public final class TargetAccess {
     }
 
     private static boolean hasOnlyQuotas(ExportedAccess access) {
+        ExportAccessResponse entries = decode(access);
+        return access.mode() == AccessMode.OPEN && entries.getUsersCount() == 0 && entries.getRulesCount() == 0;
+    }
+
+    public static ExportAccessResponse decode(ExportedAccess access) {
         try {
-            var entries = ExportAccessResponse.parseFrom(Base64.getDecoder().decode(access.encoded()));
-            return access.mode() == AccessMode.OPEN && entries.getUsersCount() == 0 && entries.getRulesCount() == 0;
+            return ExportAccessResponse.parseFrom(Base64.getDecoder().decode(access.encoded()));
         } catch (InvalidProtocolBufferException e) {
             throw new IllegalArgumentException("the data is not a valid export of users and ACLs", e);
         }
@@ -83,6 +87,10 @@ public final class TargetAccess {
             notes.accept("user " + user
                     + " already exists in the target: its ACLs are copied, but it keeps its password and tokens");
         }
+        reportSkipped(target, access, notes);
+    }
+
+    public static void reportSkipped(ThalwegClient target, ExportedAccess access, Consumer<String> notes) {
         for (AccessRule rule : target.copying().skippedRules(access)) {
             notes.accept("not copied: " + RuleView.withoutEffect(rule));
         }

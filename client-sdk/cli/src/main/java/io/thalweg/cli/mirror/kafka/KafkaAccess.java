@@ -1,6 +1,7 @@
 package io.thalweg.cli.mirror.kafka;
 
 import io.thalweg.cli.acl.RuleView;
+import io.thalweg.cli.copy.AccessSync;
 import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
@@ -12,23 +13,31 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.Permission;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.stream.Collectors;
 import org.apache.kafka.common.acl.AclBinding;
+import org.jspecify.annotations.Nullable;
 
-/** Copies Kafka's ACLs into the target. It removes none there. */
-public final class KafkaAccess {
+/** Copies Kafka's ACLs into the target. Only a sync removes any there. */
+public final class KafkaAccess implements AccessSync {
     private static final int MAX_RULES_PER_CALL = 500;
 
     private final KafkaCluster source;
     private final ThalwegClient target;
     private final Consumer<String> notes;
+    private boolean started;
+
+    /** The ACLs that the target is known to have. */
+    private @Nullable Set<AclBinding> applied;
 
     public KafkaAccess(KafkaCluster source, ThalwegClient target, Consumer<String> notes) {
         this.source = source;
@@ -55,6 +64,56 @@ public final class KafkaAccess {
                         () -> notes.accept("Kafka has no ACLs to copy"));
     }
 
+    /** The target loses permissions before it gains any. */
+    @Override
+    public void sync(Set<String> keptUsers, boolean thorough) {
+        Set<AclBinding> bindings = Set.copyOf(source.acls()
+                .orElseThrow(() -> new CommandFailure(
+                        ExitCode.REFUSED,
+                        "SOURCE_ACCESS_EMPTY",
+                        "Kafka has no authorizer, and so no ACLs to follow",
+                        OTHERWISE)));
+        if (!thorough && bindings.equals(applied)) {
+            return;
+        }
+        applied = null;
+        TargetAccess.check(target, AccessMode.ENFORCE, OTHERWISE);
+        var acls = new KafkaAcls(bindings);
+        acls.notes().forEach(notes);
+        List<AccessRule> present = Workers.await(target.access().listRules());
+        List<AccessRule> wanted = new ArrayList<>(acls.rules(Permission.DENY));
+        wanted.addAll(acls.rules(Permission.ALLOW));
+        Map<Permission, List<AccessRule>> removed = difference(present, wanted, keptUsers);
+        Map<Permission, List<AccessRule>> added = difference(wanted, present, keptUsers);
+        if (!started && bindings.isEmpty() && !removed.isEmpty()) {
+            throw AccessSync.emptySource();
+        }
+        started = true;
+        remove(removed.getOrDefault(Permission.ALLOW, List.of()));
+        add(
+                target,
+                added.getOrDefault(Permission.DENY, List.of()),
+                added.getOrDefault(Permission.ALLOW, List.of()),
+                notes);
+        remove(removed.getOrDefault(Permission.DENY, List.of()));
+        applied = bindings;
+    }
+
+    private static Map<Permission, List<AccessRule>> difference(
+            List<AccessRule> rules, List<AccessRule> others, Set<String> keptUsers) {
+        Set<AccessRule> excluded = new HashSet<>(others);
+        return rules.stream()
+                .filter(rule -> !excluded.contains(rule) && !keptUsers.contains(rule.user()))
+                .collect(Collectors.groupingBy(AccessRule::permission));
+    }
+
+    private void remove(List<AccessRule> rules) {
+        for (int from = 0; from < rules.size(); from += MAX_RULES_PER_CALL) {
+            Workers.await(target.access()
+                    .removeRules(rules.subList(from, Math.min(rules.size(), from + MAX_RULES_PER_CALL))));
+        }
+    }
+
     /** An authorizer without ACLs denies by default, or has its rules elsewhere, so the target must be secured. */
     static void checkAndCopy(
             Collection<AclBinding> acls, ThalwegClient target, String otherwise, Consumer<String> notes) {
@@ -65,19 +124,10 @@ public final class KafkaAccess {
         copy(new KafkaAcls(acls), target, notes);
     }
 
-    /** Deny ACLs come first, so that an interrupted copy allows nothing that Kafka denies. */
     static void copy(KafkaAcls acls, ThalwegClient target, Consumer<String> notes) {
         acls.notes().forEach(notes);
-        add(target, acls.rules(Permission.DENY), (rule, why) -> {
-            throw new CommandFailure(
-                    ExitCode.REFUSED,
-                    "ACL_NOT_SUPPORTED",
-                    "no allow ACL was copied, because the target rejects " + text(rule) + ": " + why,
-                    "remove that ACL in Kafka, or create the ACLs with `thalweg acl` and omit --with-access");
-        });
         List<AccessRule> allowed = acls.rules(Permission.ALLOW);
-        add(target, allowed, (rule, why) -> notes.accept("not copied: " + text(rule) + ": " + why));
-
+        add(target, acls.rules(Permission.DENY), allowed, notes);
         Set<AccessRule> copied = new HashSet<>(allowed);
         SortedSet<String> users = new TreeSet<>();
         for (AccessRule rule : Workers.await(target.access().listRules())) {
@@ -93,6 +143,20 @@ public final class KafkaAccess {
             notes.accept("Kafka does not export credentials; create these users unless they log in with a certificate"
                     + " or a JWT: " + Words.printable(String.join(", ", users)));
         }
+    }
+
+    /** Deny ACLs come first, so that an interrupted copy allows nothing that Kafka denies. */
+    private static void add(
+            ThalwegClient target, List<AccessRule> denied, List<AccessRule> allowed, Consumer<String> notes) {
+        add(target, denied, (rule, why) -> {
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "ACL_NOT_SUPPORTED",
+                    "no allow ACL was copied, because the target rejects " + text(rule) + ": " + why,
+                    "remove that ACL in Kafka, or create the ACLs with `thalweg acl` and omit --with-access");
+        });
+
+        add(target, allowed, (rule, why) -> notes.accept("not copied: " + text(rule) + ": " + why));
     }
 
     private static void add(ThalwegClient target, List<AccessRule> rules, BiConsumer<AccessRule, String> rejected) {

@@ -6,6 +6,7 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
@@ -128,7 +129,8 @@ public final class KafkaCluster implements AutoCloseable {
                     position = chunk.next();
                     advancedNanos = System.nanoTime();
                 } else if (System.nanoTime() - advancedNanos > timeout().toNanos()) {
-                    throw ThalwegException.of(ErrorReason.TIMED_OUT, "Kafka does not send the records of " + log);
+                    throw RetryNotes.Side.SOURCE.failure(
+                            ErrorReason.TIMED_OUT, "Kafka does not send the records of " + log);
                 }
             }
         }
@@ -162,7 +164,7 @@ public final class KafkaCluster implements AutoCloseable {
             }
         }
         if (!all.isEmpty()) {
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, "Kafka does not send the records of " + topic);
+            throw RetryNotes.Side.SOURCE.failure(ErrorReason.TIMED_OUT, "Kafka does not send the records of " + topic);
         }
     }
 

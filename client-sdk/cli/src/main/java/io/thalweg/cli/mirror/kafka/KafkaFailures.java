@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror.kafka;
 
+import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.ErrorReason;
@@ -47,7 +48,7 @@ final class KafkaFailures {
                             + " for --with-access, Describe on the cluster");
         }
         if (failure instanceof RetriableException && !(failure instanceof CorruptRecordException)) {
-            return ThalwegException.of(ErrorReason.TIMED_OUT, message);
+            return RetryNotes.Side.SOURCE.failure(ErrorReason.TIMED_OUT, message);
         }
         return new CommandFailure(
                 ExitCode.FAILED,

@@ -2,12 +2,12 @@ package io.thalweg.cli.mirror.kafka;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.FileFailure;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.stream.deadline.BoundedCall;
 import java.io.IOException;
 import java.io.InputStream;
@@ -119,7 +119,7 @@ public final class RegistryConnection {
         }
         String problem = url + path + " returned HTTP status " + response.status();
         if (response.status() >= HttpURLConnection.HTTP_INTERNAL_ERROR || response.status() == HTTP_TOO_MANY_REQUESTS) {
-            throw ThalwegException.of(ErrorReason.REGISTRY_UNAVAILABLE, problem);
+            throw RetryNotes.Side.REGISTRY.failure(ErrorReason.REGISTRY_UNAVAILABLE, problem);
         }
         return switch (response.status()) {
             case HttpURLConnection.HTTP_OK -> parse(path, response.body());
@@ -188,7 +188,7 @@ public final class RegistryConnection {
                         problem,
                         "check the host name, and ssl.truststore.location in --registry-config");
             }
-            throw ThalwegException.of(ErrorReason.REGISTRY_UNAVAILABLE, problem);
+            throw RetryNotes.Side.REGISTRY.failure(ErrorReason.REGISTRY_UNAVAILABLE, problem);
         }
     }
 

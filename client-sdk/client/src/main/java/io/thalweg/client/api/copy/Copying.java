@@ -79,6 +79,9 @@ public interface Copying extends StoredLogs {
         throw new UnsupportedOperationException("awaitMirrorFence");
     }
 
+    /** Adds the detail {@code cluster} to the failures of this client's later requests, for a tool with two clients. */
+    default void labelFailures(String cluster) {}
+
     /** Returns the ACLs that {@link #importAccess} skips because they can match no valid name. */
     default List<AccessRule> skippedRules(ExportedAccess access) {
         return List.of();

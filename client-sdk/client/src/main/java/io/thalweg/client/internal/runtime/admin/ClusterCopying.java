@@ -258,6 +258,11 @@ public final class ClusterCopying implements Copying {
     }
 
     @Override
+    public void labelFailures(String cluster) {
+        core.labelFailures(cluster);
+    }
+
+    @Override
     public List<AccessRule> skippedRules(ExportedAccess access) {
         return calls.skippedRules(access);
     }

@@ -14,6 +14,7 @@ import io.thalweg.client.internal.runtime.observe.Meters;
 import io.thalweg.client.internal.runtime.port.Attempts;
 import io.thalweg.client.internal.runtime.port.Network;
 import io.thalweg.client.internal.runtime.port.ProducerIdentity;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -45,6 +46,7 @@ public final class ClientCore {
     private final Map<Long, RetriedCall<?>> calls = new ConcurrentHashMap<>();
     private final AtomicLong nextCall = new AtomicLong();
     private final CompletableFuture<Void> closed = new CompletableFuture<>();
+    private volatile @Nullable String failureLabel;
 
     public ClientCore(
             ClientSettings settings,
@@ -220,7 +222,26 @@ public final class ClientCore {
             started.close();
         }
         started.result().whenComplete((value, failure) -> calls.remove(number));
-        return started.result();
+        String label = failureLabel;
+        return label == null
+                ? started.result()
+                : started.result().exceptionally(failure -> {
+                    throw labeled(ThalwegException.from(failure), label);
+                });
+    }
+
+    /** Adds the detail {@code cluster} to the failures of later calls. */
+    public void labelFailures(String cluster) {
+        failureLabel = cluster;
+    }
+
+    private static ThalwegException labeled(ThalwegException failure, String cluster) {
+        Map<String, String> details = new HashMap<>(failure.details());
+        details.put("cluster", cluster);
+        String message = String.valueOf(failure.getMessage());
+        return failure.outcomeUnknown()
+                ? ThalwegException.withUnknownOutcome(failure.reason(), message, details, failure.getCause())
+                : ThalwegException.withoutEffect(failure.reason(), message, details, failure.getCause());
     }
 
     /** Completes when the client is closed; on its loop, so whoever waits must return at once. */

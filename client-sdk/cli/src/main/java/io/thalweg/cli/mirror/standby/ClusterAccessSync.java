@@ -1,0 +1,78 @@
+package io.thalweg.cli.mirror.standby;
+
+import io.thalweg.cli.copy.AccessSync;
+import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.TargetAccess;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.access.AccessMode;
+import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.proto.v1.ExportAccessResponse;
+import java.util.Base64;
+import java.util.HashSet;
+import java.util.Set;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** Follows the users, tokens, ACLs and quotas of a Thalweg cluster. */
+final class ClusterAccessSync implements AccessSync {
+    private final ThalwegClient source;
+    private final ThalwegClient target;
+    private final Consumer<String> notes;
+    private boolean started;
+    private Set<String> reportedAsKept = Set.of();
+
+    /** The export that the target is known to have. */
+    private @Nullable ExportedAccess applied;
+
+    ClusterAccessSync(ThalwegClient source, ThalwegClient target, Consumer<String> notes) {
+        this.source = source;
+        this.target = target;
+        this.notes = notes;
+    }
+
+    @Override
+    public void sync(Set<String> keptUsers, boolean thorough) {
+        ExportedAccess exported = new SourceCluster(source).access(OTHERWISE);
+        if (!thorough && exported.equals(applied)) {
+            return;
+        }
+        applied = null;
+        TargetAccess.check(target, exported, OTHERWISE);
+        ExportAccessResponse original = TargetAccess.decode(exported);
+        ExportAccessResponse present = TargetAccess.decode(target.copying().exportAccess());
+        Set<String> kept = new HashSet<>(keptUsers);
+        String self = Workers.await(target.access().whoAmI()).user();
+        if (present.getUsersList().stream().anyMatch(user -> user.getName().equals(self))) {
+            kept.add(self);
+        }
+        var plan = FollowedAccess.of(original, present, kept);
+        if (!started) {
+            if (isEmpty(original) && !isEmpty(plan.current())) {
+                throw AccessSync.emptySource();
+            }
+            TargetAccess.reportSkipped(target, exported, notes);
+            started = true;
+        }
+        if (!reportedAsKept.containsAll(plan.kept())) {
+            notes.accept("these users belong to the target, and do not follow the source: "
+                    + Words.printable(String.join(", ", plan.kept())));
+        }
+        reportedAsKept = plan.kept();
+        if (target.copying()
+                        .replaceAccess(encode(exported.mode(), plan.current()), encode(exported.mode(), plan.wanted()))
+                > 0) {
+            notes.accept("updated the target's access; its audit log has the changes");
+        }
+        applied = exported;
+    }
+
+    private static boolean isEmpty(ExportAccessResponse access) {
+        return access.getUsersCount() == 0 && access.getRulesCount() == 0;
+    }
+
+    private static ExportedAccess encode(AccessMode mode, ExportAccessResponse entries) {
+        return new ExportedAccess(mode, Base64.getEncoder().encodeToString(entries.toByteArray()));
+    }
+}
