@@ -26,6 +26,9 @@ final class GarbageCollector implements AutoCloseable {
     /** Batches are separated whenever so many tables have been written. */
     private static final int SEPARATED_TABLES = 2;
 
+    /** Each search costs index lookups for every log, so the interval grows up to this while nothing is found. */
+    private static final int MAX_SEPARATED_TABLES = 6;
+
     /** Separating the batches of the newest tables precedes all other jobs. */
     private static final int NEW_TABLES = 8;
 
@@ -69,6 +72,7 @@ final class GarbageCollector implements AutoCloseable {
     private long appendedAtListing;
     private long listedMillis;
     private long listingMillis;
+    private int separatedTables = SEPARATED_TABLES;
     private int oldJobsLeft;
     private boolean idle = true;
     private long reviewedMillis;
@@ -206,7 +210,7 @@ final class GarbageCollector implements AutoCloseable {
     }
 
     private boolean isSeparationDue(long nowMillis) {
-        return writer.appendedBytes() - appendedAtListing >= SEPARATED_TABLES * surroundings.tableBytes()
+        return writer.appendedBytes() - appendedAtListing >= separatedTables * surroundings.tableBytes()
                 && Math.abs(nowMillis - listedMillis) >= PARTS_OF_LISTING * listingMillis;
     }
 
@@ -219,6 +223,7 @@ final class GarbageCollector implements AutoCloseable {
         pass.hurryWhile(() -> true);
         catalog.refresh(pass);
         listingMillis = Math.min(REVIEW_MILLIS, pass.nowMillis() - listedMillis);
+        separatedTables = Math.min(MAX_SEPARATED_TABLES, separatedTables + 1);
         boolean more = true;
         for (int job = 0; job < NEW_TABLES && more; job++) {
             more = separate(NEW_TABLES, pass);
@@ -232,6 +237,7 @@ final class GarbageCollector implements AutoCloseable {
         if (job.sources().isEmpty()) {
             return false;
         }
+        separatedTables = SEPARATED_TABLES;
         boolean copied = copy(
                 new CollectionPolicy.Job(job.sources(), job.urgent() && newestTables == NEW_TABLES),
                 choice.pieces(),

@@ -15,6 +15,8 @@ import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -139,6 +141,37 @@ final class UncachedStoreTest {
             assertThat(copiedBefore + broker.usage().copiedBytes()).isEqualTo(400 * 301);
             broker.assertComplete();
         }
+    }
+
+    @Test
+    void shouldExamineNewTablesLessOftenWhileTheyHaveNothingToSeparate() {
+        try (VirtualBroker broker = broker(false)) {
+            fill(broker, 0, 1, 0, 0);
+
+            assertThat(examinations(broker, 30, false)).isBetween(5, 7);
+            assertThat(examinations(broker, 6, true)).isPositive();
+            assertThat(examinations(broker, 10, true)).isEqualTo(5);
+        }
+    }
+
+    /** Writes tables, and counts the calls between them that walk the logs. */
+    private static int examinations(VirtualBroker broker, int tables, boolean withQuietLog) {
+        Set<Integer> examined = new HashSet<>();
+        IntStream.range(0, tables).forEach(table -> {
+            for (int batch = 0; batch < 16; batch++) {
+                broker.append(BUSY, MEBIBYTE / 16);
+                IntStream.range(0, withQuietLog ? 4 : 0).forEach(unused -> broker.append(0, 200));
+            }
+            broker.opened().database().ingestFullFiles();
+            broker.opened().store().separate(new ReclaimControl() {
+                @Override
+                public boolean betweenSteps(boolean mayPause) {
+                    examined.add(table);
+                    return true;
+                }
+            });
+        });
+        return examined.size();
     }
 
     @Test
