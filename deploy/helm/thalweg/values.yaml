@@ -195,7 +195,28 @@ apply:
   extraVolumeMounts: []
   extraVolumes: []
 
-# The pods of backup, apply, tiering and `helm test`.
+# A Deployment that runs `thalweg mirror`, with this cluster as the standby. See docs/operations/kubernetes-helm.md#standby.
+mirror:
+  enabled: false
+  source:
+    # thalweg or kafka
+    type: thalweg
+    # HOST:PORT[,...]. Leave it empty for a Thalweg source with secretName, whose profile names the brokers.
+    bootstrap: ""
+    # A Secret that is mounted at /mirror. Its key client.properties is a profile, or the properties of Kafka's client.
+    secretName: ""
+  # Keeps users, tokens, ACLs and quotas like the source's, and deletes this cluster's others.
+  followAccess: false
+  # Further options of `thalweg mirror`, such as [--exclude, "tmp-*"].
+  extraArgs: []
+  extraEnv: []
+  extraEnvFrom: []
+  extraVolumeMounts: []
+  extraVolumes: []
+  # If empty, jobs.resources applies.
+  resources: {}
+
+# The pods of backup, mirror, apply, tiering and `helm test`.
 jobs:
   javaOptions: -Xmx512m -XX:MaxDirectMemorySize=256m
   resources:

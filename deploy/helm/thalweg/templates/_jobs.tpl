@@ -14,13 +14,14 @@ The spec of a pod that runs a script as the user admin. Takes a dictionary with 
   root     the chart's context
   job      the name of the container
   script   the shell script, which receives `extraArgs` as its arguments
-  options  extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts and extraVolumes; each is optional
+  options  extraArgs, extraEnv, extraEnvFrom, extraVolumeMounts, extraVolumes and resources; each is optional
   volume   optionally, a volume source to mount at /JOB
+  port     for a pod that keeps running, the port of its metrics
 */}}
 {{- define "thalweg.jobPodSpec" -}}
 {{- $values := .root.Values }}
 {{- $tlsSecret := include "thalweg.tlsSecret" .root -}}
-restartPolicy: Never
+restartPolicy: {{ empty .port | ternary "Never" "Always" }}
 {{ include "thalweg.podFields" .root }}
 {{- range $field, $value := pick $values.jobs "nodeSelector" "tolerations" }}
 {{- if $value }}
@@ -53,7 +54,14 @@ containers:
     {{- with .options.extraEnvFrom }}
     envFrom: {{- toYaml . | nindent 6 }}
     {{- end }}
-    resources: {{- toYaml $values.jobs.resources | nindent 6 }}
+    {{- with .port }}
+    ports: [{name: metrics, containerPort: {{ . }}}]
+    livenessProbe:
+      httpGet: {path: /health/live, port: metrics}
+      timeoutSeconds: 5
+      failureThreshold: 12
+    {{- end }}
+    resources: {{- .options.resources | default $values.jobs.resources | toYaml | nindent 6 }}
     volumeMounts:
       - {name: tmp, mountPath: /tmp}
       {{- if .volume }}

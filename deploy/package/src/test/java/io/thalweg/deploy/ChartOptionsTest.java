@@ -7,6 +7,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.fabric8.kubernetes.api.model.Container;
 import io.fabric8.kubernetes.api.model.PodSpec;
 import io.fabric8.kubernetes.api.model.PodTemplateSpec;
+import io.fabric8.kubernetes.api.model.apps.Deployment;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -186,6 +187,73 @@ final class ChartOptionsTest {
                     .extracting("key")
                     .containsExactly("ca.crt");
         }
+    }
+
+    @Test
+    void shouldRunAndScrapeAMirrorBetweenSecuredClusters() throws Exception {
+        RenderedOverlay release = render(
+                Overlays.onPage(PAGE, "mirror:"),
+                "--set=certManager.enabled=true,networkPolicy.enabled=true,monitoring.podMonitor=true");
+        PodTemplateSpec pod = mirrorPod(release);
+        Container mirror = pod.getSpec().getContainers().get(0);
+        JsonNode policy = release.object("NetworkPolicy", "thalweg-mirror");
+        JsonNode monitor = release.object("PodMonitor", "thalweg-mirror");
+        JsonNode selector = release.object("Deployment", "thalweg-mirror").at("/spec/selector");
+
+        Schemas.check(List.of(policy, monitor));
+        assertThat(mirror.getArgs())
+                .containsExactly(
+                        "--to=/run/thalweg/target/client.properties",
+                        "--metrics-address=*:7490",
+                        "--from=/mirror/client.properties",
+                        "--follow-access");
+        assertThat(text(release.object("ConfigMap", "thalweg-mirror"), "/data/client.properties")
+                        .lines())
+                .containsExactly(
+                        "bootstrap = thalweg.default.svc:7400",
+                        "tls.ca = /run/thalweg/tls/ca.crt",
+                        "token.file = /run/thalweg/admin/secret");
+        assertThat(mirror.getVolumeMounts())
+                .extracting("mountPath")
+                .contains("/mirror", "/run/thalweg/target", "/run/thalweg/tls", "/run/thalweg/admin");
+        assertThat(pod.getSpec().getVolumes())
+                .filteredOn("name", "mirror")
+                .extracting("secret.secretName")
+                .containsExactly("primary");
+        assertThat(pod.getSpec().getRestartPolicy()).isEqualTo("Always");
+        assertThat(pod.getMetadata().getLabels())
+                .containsEntry("thalweg-client", "true")
+                .containsEntry("app.kubernetes.io/name", "thalweg-mirror");
+        assertThat(List.of(policy.at("/spec/podSelector"), monitor.at("/spec/selector")))
+                .containsOnly(selector);
+        assertThat(mirror.getPorts().get(0).getContainerPort())
+                .isEqualTo(policy.at("/spec/ingress/0/ports/0/port").asInt());
+        assertThat(mirror.getPorts().get(0).getName()).isEqualTo(text(monitor, "/spec/podMetricsEndpoints/0/port"));
+    }
+
+    @Test
+    void shouldMirrorKafka() throws Exception {
+        RenderedOverlay release = render("""
+                mirror:
+                  enabled: true
+                  source: {type: kafka, bootstrap: "a:9092,b:9092", secretName: login}
+                  extraArgs: [--topic=shop.*]
+                """);
+
+        assertThat(mirrorPod(release).getSpec().getContainers().get(0).getArgs())
+                .endsWith("--from-kafka=a:9092,b:9092", "--kafka-config=/mirror/client.properties", "--topic=shop.*");
+    }
+
+    @Test
+    void shouldRenderTheValuesOfAChartWithoutAMirror() throws Exception {
+        assertThat(render("mirror: null").objects("Deployment")).isEmpty();
+    }
+
+    private static PodTemplateSpec mirrorPod(RenderedOverlay release) throws Exception {
+        return new StrictYaml()
+                .model(release.object("Deployment", "thalweg-mirror"), Deployment.class)
+                .getSpec()
+                .getTemplate();
     }
 
     @Test

@@ -211,6 +211,9 @@ final class HelmChartTest {
             console.service.enabled=true,console.service.type=NodePort | expose the records of an unsecured cluster
             console.ingress.enabled=true,tls.secretName=own | requires HTTPS
             backup.enabled=true | exactly one store
+            mirror.enabled=true | exactly one source
+            mirror.enabled=true,mirror.source.type=kafka | bootstrap is required
+            mirror.enabled=true,mirror.source.bootstrap=a:1,mirror.followAccess=true | requires TLS
             """)
     void shouldRefuseValuesThatCannotWork(String values, String words) {
         assertThatThrownBy(() -> render("thalweg", "--set", values)).hasMessageContaining(words);
