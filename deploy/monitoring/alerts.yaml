@@ -1,24 +1,25 @@
 # Alerting rules for Prometheus. Use one job per cluster, with "thalweg" in the job name.
+# Give the target of a mirror the label component="mirror".
 # docs/operations/alerts.md is the runbook. Test: promtool test rules tests/*.yaml
 groups:
   - name: thalweg-availability
     rules:
       - alert: ThalwegNotScraped
-        expr: absent(up{job=~".*thalweg.*"})
+        expr: absent(up{job=~".*thalweg.*", component!="mirror"})
         for: 5m
         labels: {severity: critical}
         annotations:
           summary: "Prometheus has no Thalweg targets."
           runbook: docs/operations/alerts.md#thalwegnotscraped
       - alert: ThalwegClusterDown
-        expr: max by (job) (up{job=~".*thalweg.*"}) == 0
+        expr: max by (job) (up{job=~".*thalweg.*", component!="mirror"}) == 0
         for: 1m
         labels: {severity: critical}
         annotations:
           summary: "No broker of {{ $labels.job }} responds to scrapes."
           runbook: docs/operations/alerts.md#thalwegclusterdown
       - alert: ThalwegBrokerDown
-        expr: up{job=~".*thalweg.*"} == 0
+        expr: up{job=~".*thalweg.*", component!="mirror"} == 0
         for: 2m
         labels: {severity: warning}
         annotations:
@@ -312,3 +313,29 @@ groups:
         annotations:
           summary: "The audit log of {{ $labels.instance }} has dropped events."
           runbook: docs/operations/alerts.md#thalwegauditlineslost
+  - name: thalweg-mirror
+    rules:
+      - alert: ThalwegMirrorDown
+        expr: >-
+          max by (job, instance) (up{job=~".*thalweg.*", component="mirror"}
+          or last_over_time(thalweg_mirror_records_total[1d]))
+          unless on (job, instance) thalweg_mirror_records_total
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The mirror {{ $labels.instance }} is not running."
+          runbook: docs/operations/alerts.md#thalwegmirrordown
+      - alert: ThalwegMirrorBehind
+        expr: max by (job, instance) (last_over_time(thalweg_mirror_cut_age_seconds[5m])) > 60
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The mirror {{ $labels.instance }} has no complete cut of the last minute."
+          runbook: docs/operations/alerts.md#thalwegmirrorbehind
+      - alert: ThalwegMirrorAccessStale
+        expr: max by (job, instance) (thalweg_mirror_access_age_seconds) > 60
+        for: 5m
+        labels: {severity: warning}
+        annotations:
+          summary: "The mirror {{ $labels.instance }} cannot follow users and ACLs."
+          runbook: docs/operations/alerts.md#thalwegmirroraccessstale

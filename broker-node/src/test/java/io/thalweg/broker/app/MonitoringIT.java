@@ -250,8 +250,9 @@ final class MonitoringIT {
                 "../../docs/operations/troubleshooting.md"
             })
     void shouldHaveEveryMetricThatAFileNames(String file) throws IOException {
-        List<String> named =
-                AlertRulesTest.find("\\b((?:thalweg|process|jvm|system)_\\w+)", Promtool.MONITORING.resolve(file));
+        // MirrorMetricsTest checks the metrics of the mirror.
+        List<String> named = AlertRulesTest.find(
+                "\\b((?:thalweg(?!_mirror_)|process|jvm|system)_\\w+)", Promtool.MONITORING.resolve(file));
         if (named.contains("thalweg_client_top_events")) {
             // This metric exists only while a client misbehaves.
             var producers = ProduceServiceGrpc.newBlockingStub(cluster.channel(1));
