@@ -202,7 +202,7 @@ final class AccessGateTest {
                 .map(AuditEvent::action)
                 .containsExactlyElementsOf(all.stream()
                         .map(AccessGateTest::name)
-                        .filter(name -> !name.matches("(Describe|Plan|List|Report).*"))
+                        .filter(name -> !name.matches("(Describe|Plan|List|Report|Await).*"))
                         .toList());
     }
 
