@@ -3,7 +3,8 @@ package io.thalweg.cli.backup;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.ClusterSchemas;
-import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.CopyRunner;
+import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.SchemaIndex;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicChoice;
@@ -16,9 +17,7 @@ import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
@@ -28,19 +27,14 @@ import java.util.Collections;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.LongConsumer;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/**
- * Makes one backup. Groups are read before logs. So no position is ahead of the records, and whatever a consumer wrote
- * before it committed is in the backup too. Schemas are read after logs, so they cover every record.
- */
+/** Makes one backup: a cluster is the source of the copy, and the manifest commits its cut. Runs once. */
 public final class ClusterBackup {
-
     private final TransferSizes sizes = new TransferSizes(System::nanoTime);
     private final SourceCluster source;
     private final ClusterSchemas schemas;
@@ -95,7 +89,7 @@ public final class ClusterBackup {
     }
 
     /** @param full take nothing over from the last backup */
-    public Manifest run(TopicChoice choice, boolean withAccess, boolean full) {
+    public Manifest run(TopicChoice choice, boolean withAccess, boolean full) throws InterruptedException {
         Instant began = Instant.now();
         List<String> before = backups.ids();
         String id = Backups.nextId(before, began);
@@ -109,36 +103,34 @@ public final class ClusterBackup {
         if (previous != null) {
             noteOmissions(previous, shapes, withAccess);
         }
-        shapes.forEach(this::limitToOwnUploads);
-        var groups = source.groups(shapes);
-        var settings = source.groupSettings(groups.keySet(), choice);
-        var queues = source.withStates(source.queues(shapes, choice), shapes, terminal::note);
-        Set<TopicPartition> withJobs = queues.values().stream()
-                .filter(QueueCopy::isScheduled)
-                .flatMap(queue -> queue.startOffsets().keySet().stream())
-                .collect(Collectors.toSet());
-        Map<LogName, Manifest.Log> logs = copy(shapes, id, full ? Map.of() : earlier, withJobs);
-        List<Manifest.Topic> topics = new ArrayList<>();
-        for (TopicShape shape : shapes) {
-            if (logs.keySet().containsAll(shape.logs())) {
-                topics.add(new Manifest.Topic(
-                        shape,
-                        shape.logs().stream()
-                                .map(log -> requireNonNull(logs.get(log)))
-                                .toList()));
-            } else {
-                terminal.note("topic " + shape.name() + " was deleted during the backup and is skipped");
-            }
-        }
         // A concurrent pruning spares only the files of the newest backup.
-        List<Manifest.SchemaFile> files = copySchemas(
-                id,
+        List<Manifest.SchemaFile> reusable =
                 previous != null && !full && previous.id().equals(Collections.max(before))
                         ? previous.schemas()
-                        : List.of());
-        var manifest = new Manifest(id, clusterId, began, topics, groups, queues, access, settings, files);
-        backups.finish(manifest, before);
-        return manifest;
+                        : List.of();
+        Backups.Inventory inventory = backups.inventory();
+        var bytes = new AtomicLong();
+        var made = new AtomicReference<Manifest>();
+        List<Manifest.SchemaFile> files = new ArrayList<>();
+        try (Progress progress = terminal.progress("backup", -1)) {
+            LongConsumer stored = more -> progress.to(bytes.addAndGet(more));
+            var cluster = new BackupSource(
+                    source,
+                    choice,
+                    shapes,
+                    topic -> logsOf(topic, id, stored, full ? Map.of() : earlier, inventory),
+                    () -> files.addAll(copySchemas(id, reusable)),
+                    terminal::note);
+            CopyRunner.once(cluster, cut -> {
+                ReaderPositions at = cut.positions();
+                var manifest = new Manifest(
+                        id, clusterId, began, cluster.topics(), at.groups(), at.queues(), access, at.settings(), files);
+                backups.finish(manifest, before);
+                made.set(manifest);
+                return true;
+            });
+        }
+        return requireNonNull(made.get());
     }
 
     private List<Manifest.SchemaFile> copySchemas(String id, List<Manifest.SchemaFile> earlier) {
@@ -226,31 +218,22 @@ public final class ClusterBackup {
         }
     }
 
-    private Map<LogName, Manifest.Log> copy(
-            List<TopicShape> topics, String id, Map<LogName, Manifest.Log> earlier, Set<TopicPartition> withJobs) {
-        Backups.Inventory inventory = backups.inventory();
-        Map<LogName, Manifest.Log> logs = new ConcurrentHashMap<>();
-        Map<LogName, Manifest.Log> continued = new HashMap<>(earlier);
-        // Earlier segments would keep what was compacted since, and a key whose tombstone has come and gone.
-        topics.stream()
-                .filter(TopicShape::isCompacted)
-                .forEach(topic -> topic.logs().forEach(continued::remove));
-        var bytes = new AtomicLong();
-        try (Progress progress = terminal.progress("backup", -1)) {
-            LongConsumer stored = more -> progress.to(bytes.addAndGet(more));
-            Workers.each(topics.stream().flatMap(topic -> topic.logs().stream()).toList(), log -> {
-                try {
-                    var backup = new LogBackup(source.logs(), log, backups.store(), id, stored, terminal::note, sizes)
-                            .above(tierEnds.getOrDefault(log, 0L))
-                            .withJobs(withJobs.contains(log.partition()));
-                    logs.put(log, backup.run(continued.get(log), inventory));
-                } catch (ThalwegException e) {
-                    if (e instanceof RetriableException || !source.isDeleted(log)) {
-                        String message = "cannot read " + log + ", so no backup was created: " + e.getMessage();
-                        throw ThalwegException.of(e.reason(), message, e.details(), e);
-                    }
-                }
-            });
+    private List<LogBackup> logsOf(
+            TopicShape topic,
+            String id,
+            LongConsumer stored,
+            Map<LogName, Manifest.Log> earlier,
+            Backups.Inventory inventory) {
+        limitToOwnUploads(topic);
+        List<LogBackup> logs = new ArrayList<>();
+        for (LogName name : topic.logs()) {
+            LogBackup log = new LogBackup(source.logs(), name, backups.store(), id, stored, terminal::note, sizes)
+                    .above(tierEnds.getOrDefault(name, 0L));
+            // Earlier segments would keep what was compacted since, and a key whose tombstone has come and gone.
+            logs.add(
+                    topic.isCompacted()
+                            ? log.watchingTombstones(topic.deleteRetentionMillis(), System::currentTimeMillis)
+                            : log.after(earlier.get(name), inventory));
         }
         return logs;
     }

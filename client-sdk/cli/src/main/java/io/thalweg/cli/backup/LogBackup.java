@@ -1,32 +1,49 @@
 package io.thalweg.cli.backup;
 
+import io.thalweg.cli.copy.CopyLane;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.CutScan;
+import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TransferSizes;
+import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.SourceBatch;
+import io.thalweg.client.api.copy.SourceRead;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import io.thalweg.objectstore.ObjectStore;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Stores what one log has beyond an earlier backup of it. Runs once. */
-final class LogBackup {
-
+/**
+ * Stores what one log has beyond an earlier backup of it. Each further cut of the same run continues at the end.
+ *
+ * <p>A key returns in a restore if its value is stored, and its tombstone expires before it is read. That takes a
+ * cleaning during the backup, and leaves a hole that is read {@code delete.retention.ms} or more after the value. The
+ * log is then read again from its start.
+ */
+final class LogBackup implements CopyLane {
     static final int SEGMENT_BYTES = 8 << 20;
 
     /** So many small segments at the end are written again as one: else each backup would make the manifest longer. */
     static final int MOST_SMALL_SEGMENTS = 16;
 
     private static final int MOST_RESTARTS = 100;
+    private static final int MAX_REREADS = 3;
 
     private final StoredLogs source;
     private final LogName name;
@@ -45,6 +62,23 @@ final class LogBackup {
     private long lastEpoch = -1;
     private boolean compacted;
     private boolean hasJobs;
+    private Manifest.@Nullable Log previous;
+    private Backups.Inventory present = new Backups.Inventory(Map.of());
+    private NavigableMap<Long, Long> excluded = new TreeMap<>();
+    private int cuts;
+    private int outdatedCuts;
+    private int restarts;
+    private long deleteRetentionMillis = Long.MAX_VALUE;
+    private LongSupplier wallMillis = () -> 0;
+
+    /** The time and the high watermark before the first read. A later cleaning uses offsets above that. */
+    private long beganMillis;
+
+    private long beganEnd;
+    private boolean hasRecords;
+    private boolean cleaned;
+    private boolean hasLateHole;
+    private int rereads;
 
     /** @param stored hears the size of each new segment */
     LogBackup(
@@ -76,44 +110,87 @@ final class LogBackup {
         return this;
     }
 
-    Manifest.Log run(Manifest.@Nullable Log earlier, Backups.Inventory inventory) {
-        ListedOffset ends = SourceCluster.acknowledged(source, name, notes);
-        startAt(ends.logStart());
-        if (earlier != null && continues(earlier, ends)) {
-            takeOver(earlier, inventory, earlier.end() < ends.offset());
+    /** Reuses the segments of an earlier backup, as far as they are present and still valid. */
+    LogBackup after(Manifest.@Nullable Log earlier, Backups.Inventory inventory) {
+        previous = earlier;
+        present = inventory;
+        return this;
+    }
+
+    /** For a compacted topic. */
+    LogBackup watchingTombstones(long retentionMillis, LongSupplier clock) {
+        deleteRetentionMillis = retentionMillis;
+        wallMillis = clock;
+        return this;
+    }
+
+    /** Reads as far as the cut in one step, so that only the running logs have a segment in memory. */
+    @Override
+    public StepResult copy(Cut cut) {
+        ListedOffset ends = source.ends(name);
+        CutScan scan = CutScan.of(cut, name, () -> ends);
+        if (cuts++ == 0) {
+            startAt(ends);
+            if (previous != null && continues(previous, ends)) {
+                takeOver(previous, present, previous.end() < scan.end());
+            }
         }
-        readTo(ends);
-        for (int rounds = 1; compacted; rounds++) {
-            SourceCluster.requireAheadOfCompaction(name, rounds);
-            compacted = false;
-            readTo(SourceCluster.acknowledged(source, name, notes));
+        compacted = false;
+        while (next < scan.end() && !scan.isOutdated()) {
+            if (!isInRange(() -> reads.run(maxBytes -> addNext(scan, maxBytes)))) {
+                // Retention has passed the reader, or a recovery has truncated the log.
+                requireAheadOfRetention();
+                startAt(source.ends(name));
+                scan.abandon();
+            } else if (cleaned && hasLateHole) {
+                requireAheadOfTombstones();
+                startAt(source.ends(name));
+                scan.abandon();
+            }
         }
         closeSegment();
-        return log();
+        // Without the source's help, any removed record may have its successor beyond the end.
+        if (scan.isOutdated() || (compacted && cut.transactions() == null)) {
+            SourceCluster.requireAheadOfCompaction(name, ++outdatedCuts - restarts);
+            return StepResult.OUTDATED;
+        }
+        LogCut content = scan.result();
+        excluded = new TreeMap<>(content.excluded());
+        if (content.end() < scan.end()) {
+            excluded.put(content.end(), next);
+        }
+        return StepResult.DONE;
     }
 
-    private void readTo(ListedOffset wanted) {
-        ListedOffset ends = wanted;
-        int restarts = 0;
-        while (next < ends.offset()) {
-            if (isInRange(() -> reads.run(this::addNext))) {
-                continue;
-            }
-            if (restarts++ < MOST_RESTARTS) {
-                // Retention has passed the reader, or a recovery has cut the log.
-                ends = SourceCluster.acknowledged(source, name, notes);
-                startAt(ends.logStart());
-            } else {
-                throw new CommandFailure(
-                        ExitCode.FAILED,
-                        "RECORDS_EXPIRED",
-                        name + " deletes its records faster than the backup reads them",
-                        "increase its retention, or skip the topic with --exclude");
-            }
+    private void requireAheadOfRetention() {
+        if (restarts++ == MOST_RESTARTS) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "RECORDS_EXPIRED",
+                    name + " deletes its records faster than the backup reads them",
+                    "increase its retention, or skip the topic with --exclude");
         }
     }
 
-    private void startAt(long offset) {
+    private void requireAheadOfTombstones() {
+        String cause =
+                "the backup of " + name + " took longer than delete.retention.ms, and may have missed tombstones";
+        if (rereads++ == MAX_REREADS) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "TOMBSTONES_EXPIRED",
+                    cause + ", so no backup was created",
+                    "increase delete.retention.ms, or skip the topic with --exclude");
+        }
+        notes.accept(cause + "; reading it again");
+    }
+
+    private void startAt(ListedOffset ends) {
+        long offset = ends.logStart();
+        beganEnd = ends.highWatermark();
+        hasRecords = false;
+        cleaned = false;
+        hasLateHole = false;
         segments.clear();
         open.clear();
         openBytes = 0;
@@ -172,9 +249,28 @@ final class LogBackup {
         }
     }
 
-    private List<StoredBatch> addNext(int maxBytes) {
-        List<StoredBatch> batches = SourceCluster.readSameHistory(source, name, next, lastEpoch, maxBytes);
-        batches.forEach(this::add);
+    private List<StoredBatch> addNext(CutScan scan, int maxBytes) {
+        beganMillis = hasRecords ? beganMillis : wallMillis.getAsLong();
+        SourceRead read = SourceCluster.readSameHistory(source, name, next, lastEpoch, maxBytes);
+        // One read sees one state of the log.
+        boolean late = hasRecords && wallMillis.getAsLong() - beganMillis >= deleteRetentionMillis;
+        if (read.batches().isEmpty()
+                && SourceCluster.acknowledged(source, name, notes).logEnd() < scan.end()) {
+            scan.abandon();
+        }
+        List<StoredBatch> batches = new ArrayList<>();
+        for (SourceBatch each : scan.accepts(read) ? read.batches() : List.<SourceBatch>of()) {
+            StoredBatch batch = each.batch();
+            if (next < scan.end()) {
+                boolean hole = batch.isCompactedFrom(next);
+                hasLateHole |= late && hole;
+                cleaned |= batch.nextOffset() > beganEnd && (hole || (batch.control() && batch.sourceOffset() >= 0));
+                hasRecords |= !batch.control();
+                add(batch);
+                scan.add(each);
+                batches.add(batch);
+            }
+        }
         return batches;
     }
 
@@ -225,7 +321,8 @@ final class LogBackup {
         stored.accept(content.length);
     }
 
-    private Manifest.Log log() {
-        return new Manifest.Log(name, tieredFrom, start, next, lastEpoch, segments);
+    /** What the backup has of the last cut. */
+    Manifest.Log log() {
+        return new Manifest.Log(name, tieredFrom, start, next, lastEpoch, segments, excluded);
     }
 }

@@ -8,8 +8,10 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import java.time.Instant;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -56,8 +58,19 @@ public record Manifest(
      * @param tieredFrom the records from here to the start are in the cluster's tier, and not in the segments
      * @param lastEpoch leader epoch of its last batch, or -1
      * @param segments without a gap up to the end; the first may begin below the start
+     * @param excluded as {@link LogCut#excluded}. The segments have these batches, so that later backups can reuse them
      */
-    public record Log(LogName name, long tieredFrom, long start, long end, long lastEpoch, List<Segment> segments) {
+    public record Log(
+            LogName name,
+            long tieredFrom,
+            long start,
+            long end,
+            long lastEpoch,
+            List<Segment> segments,
+            NavigableMap<Long, Long> excluded) {
+        public Log(LogName name, long tieredFrom, long start, long end, long lastEpoch, List<Segment> segments) {
+            this(name, tieredFrom, start, end, lastEpoch, segments, Collections.emptyNavigableMap());
+        }
 
         boolean needsTier() {
             return tieredFrom < start;

@@ -23,6 +23,7 @@ import java.util.HashMap;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.stream.IntStream;
@@ -36,7 +37,7 @@ final class ManifestJson {
     /** For a backup that has schemas or omits tiered records, which earlier releases would restore incompletely. */
     private static final long EXTENDED_FORMAT = 2;
 
-    /** For a backup with registry state of feature level 5. */
+    /** For a backup with excluded transactions, or with registry state of feature level 5. */
     private static final long EXTRAS_FORMAT = 3;
 
     private static final int SEAL_BYTES = seal(new byte[0]).length;
@@ -44,7 +45,8 @@ final class ManifestJson {
     private ManifestJson() {}
 
     private static long format(Manifest manifest) {
-        if (manifest.schemas().stream().anyMatch(Manifest.SchemaFile::hasExtras)) {
+        if (manifest.schemas().stream().anyMatch(Manifest.SchemaFile::hasExtras)
+                || manifest.logs().stream().anyMatch(log -> !log.excluded().isEmpty())) {
             return EXTRAS_FORMAT;
         }
         return manifest.needsTier() || !manifest.schemas().isEmpty() ? EXTENDED_FORMAT : FORMAT;
@@ -183,6 +185,10 @@ final class ManifestJson {
                 log.end(),
                 "lastEpoch",
                 log.lastEpoch(),
+                "excluded",
+                log.excluded().entrySet().stream()
+                        .map(range -> Json.object("from", range.getKey(), "to", range.getValue()))
+                        .toList(),
                 "segments",
                 log.segments().stream().map(ManifestJson::segmentJson).toList());
     }
@@ -332,7 +338,21 @@ final class ManifestJson {
         // The backups of 0.3.0 have no such field.
         long tieredFrom = json.at("tieredFrom").value() == null ? start : json.number("tieredFrom");
         require(tieredFrom <= start, "the tiered records of a log begin after its start");
-        return new Manifest.Log(name, tieredFrom, start, reached, json.number("lastEpoch"), segments);
+        return new Manifest.Log(
+                name, tieredFrom, start, reached, json.number("lastEpoch"), segments, excluded(json.at("excluded")));
+    }
+
+    private static NavigableMap<Long, Long> excluded(Node json) {
+        NavigableMap<Long, Long> ranges = new TreeMap<>();
+        // The backups of 0.4.0 have no such field.
+        for (Node range : json.value() == null ? List.<Node>of() : json.elements()) {
+            long reached = ranges.isEmpty() ? 0 : ranges.lastEntry().getValue();
+            require(
+                    reached <= range.number("from") && range.number("from") < range.number("to"),
+                    "the excluded ranges of a log are not in order");
+            ranges.put(range.number("from"), range.number("to"));
+        }
+        return ranges;
     }
 
     private static void require(boolean met, String otherwise) {

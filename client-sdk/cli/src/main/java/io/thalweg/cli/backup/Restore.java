@@ -3,8 +3,15 @@ package io.thalweg.cli.backup;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.CopyFailures;
+import io.thalweg.cli.copy.CopyLane;
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.CopyRunner;
+import io.thalweg.cli.copy.CopySource;
+import io.thalweg.cli.copy.CopyTarget;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetLog;
@@ -12,6 +19,7 @@ import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
@@ -19,19 +27,19 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.StoredBatch;
 import java.util.ArrayList;
+import java.util.Collection;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
-import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.Optional;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import org.jspecify.annotations.Nullable;
 
 /** Writes the schemas, logs, groups and queues of a backup into a cluster, as far as it lacks them. Runs once. */
-public final class Restore {
+public final class Restore implements CopySource, CopyTarget {
 
     /** A resumed restore reads the target from its last checkpoint. */
     private static final long CHECKPOINT_BYTES = 256L << 20;
@@ -49,11 +57,26 @@ public final class Restore {
     private final AtomicLong bytes = new AtomicLong();
     private final Consumer<String> notes;
     private final boolean skipDamaged;
-    private final AtomicBoolean saving = new AtomicBoolean();
+    private final Selection selection;
+    private final Manifest manifest;
+    private final List<TopicShape> shapes;
+    private final TargetQueues queues;
+    private final List<CopyLane> lanes = new ArrayList<>();
+
+    /** The lane that has taken this permit may use {@link #target} and {@link #prepared}. */
+    private final Semaphore turn = new Semaphore(1);
+
+    /** How many of the topics exist in the target, counted from the first. */
+    private int prepared;
+
+    /** What is restored. */
+    public record Selection(
+            Manifest manifest, boolean withGroups, @Nullable TargetSchemas schemas) {}
 
     /** @param progress hears how many bytes of the backup are dealt with */
     public Restore(
             RestoreSource source,
+            Selection selection,
             ThalwegClient client,
             TargetCluster target,
             CopyReport report,
@@ -69,55 +92,102 @@ public final class Restore {
         this.progress = progress;
         this.notes = notes;
         this.skipDamaged = skipDamaged;
+        this.selection = selection;
+        this.manifest = selection.manifest();
+        this.shapes = manifest.topics().stream().map(Manifest.Topic::shape).toList();
+        this.queues = new TargetQueues(client, target.logs(), false, report);
     }
 
     /** Returns whether all records were restored. */
-    public boolean run(Manifest manifest, boolean withGroups, @Nullable TargetSchemas schemas) {
-        backups.inventory().requireSegments(manifest);
-        List<TopicShape> shapes =
-                manifest.topics().stream().map(Manifest.Topic::shape).toList();
-        target.check(shapes);
-        var queues = new TargetQueues(client, target.logs(), false, report);
-        if (withGroups) {
-            requireNoMembers(manifest, queues);
-        }
-        if (schemas != null) {
-            schemas.copy(source.schemas());
-        }
-        progress.accept(bytes.addAndGet(manifest.schemaBytes()));
-        boolean holds = withGroups && !manifest.queues().isEmpty() && queues.acceptsStates();
-        if (holds) {
-            target.prepare(shapes);
-            queues.hold(manifest.queues());
-        }
-        Set<String> failed = ConcurrentHashMap.newKeySet();
-        // Below feature level 3 an election takes an offset, so a topic is created only when its turn has come.
-        for (int from = 0; from < shapes.size(); from += Workers.THREADS) {
-            int to = Math.min(shapes.size(), from + Workers.THREADS);
-            if (!holds) {
-                target.prepare(shapes.subList(from, to));
-            }
-            Workers.each(
-                    manifest.topics().subList(from, to).stream()
-                            .flatMap(topic -> topic.logs().stream())
-                            .toList(),
-                    log -> {
-                        String topic = log.name().partition().topic();
-                        if (!report.tryTopic(topic, () -> write(log))) {
-                            failed.add(topic);
-                        }
-                    });
-            awaitSpace(target::saveCheckpoints);
-        }
-        shapes.stream().filter(shape -> failed.contains(shape.name())).forEach(target::forget);
-        if (withGroups) {
-            placeGroups(manifest, queues);
-        }
-        target.retrySettings(report);
-        return failed.isEmpty();
+    public boolean run() throws InterruptedException {
+        CopyRunner.once(this, this);
+        return manifest.topicNames().stream().noneMatch(report::isIncomplete);
     }
 
-    private void requireNoMembers(Manifest manifest, TargetQueues queues) {
+    @Override
+    public void open() {
+        backups.inventory().requireSegments(manifest);
+        target.check(shapes);
+        if (selection.withGroups()) {
+            requireNoMembers();
+        }
+        for (int index = 0; index < shapes.size(); index++) {
+            int topic = index;
+            manifest.topics().get(index).logs().forEach(log -> lanes.add(cut -> restore(topic, log)));
+        }
+    }
+
+    @Override
+    public void copySchemas() {
+        if (selection.schemas() != null) {
+            selection.schemas().copy(source.schemas());
+        }
+        progress.accept(bytes.addAndGet(manifest.schemaBytes()));
+    }
+
+    @Override
+    public Map<String, QueueCopy> queuesToHold() {
+        return selection.withGroups() ? manifest.queues() : Map.of();
+    }
+
+    @Override
+    public void hold(Map<String, QueueCopy> held) {
+        if (!held.isEmpty() && queues.acceptsStates()) {
+            prepareTo(shapes.size());
+            queues.hold(held);
+        }
+    }
+
+    /** The manifest is the only cut. */
+    @Override
+    public Optional<Cut> take(Cut request) {
+        var positions = new ReaderPositions(manifest.groups(), manifest.queues(), manifest.groupSettings());
+        return Optional.of(selection.withGroups() ? request.with(positions, null) : request);
+    }
+
+    @Override
+    public Collection<? extends CopyLane> lanes() {
+        return lanes;
+    }
+
+    @Override
+    public Cut cover(Cut cut) {
+        return cut;
+    }
+
+    @Override
+    public boolean commit(Cut cut) {
+        awaitSpace(target::saveCheckpoints);
+        shapes.stream().filter(shape -> report.isIncomplete(shape.name())).forEach(target::forget);
+        return true;
+    }
+
+    @Override
+    public void end(Cut cut) {
+        target.retrySettings(report);
+    }
+
+    private StepResult restore(int topic, Manifest.Log log) {
+        // Below feature level 3 an election takes an offset, so a topic is created only when its turn has come.
+        turn.acquireUninterruptibly();
+        try {
+            if (topic >= prepared) {
+                awaitSpace(target::saveCheckpoints);
+                prepareTo(Math.min(shapes.size(), topic + Workers.THREADS));
+            }
+        } finally {
+            turn.release();
+        }
+        report.tryTopic(log.name().partition().topic(), () -> write(log));
+        return StepResult.DONE;
+    }
+
+    private void prepareTo(int count) {
+        target.prepare(shapes.subList(prepared, count));
+        prepared = count;
+    }
+
+    private void requireNoMembers() {
         List<String> running = new ArrayList<>();
         if (!manifest.groups().isEmpty()) {
             Workers.await(client.admin().listGroups()).stream()
@@ -132,16 +202,19 @@ public final class Restore {
         }
     }
 
-    private void placeGroups(Manifest manifest, TargetQueues queues) {
+    @Override
+    public void place(Cut cut) {
+        ReaderPositions positions = cut.positions();
         Map<TopicPartition, Manifest.Log> logs = new HashMap<>();
         manifest.logs().forEach(log -> logs.put(log.name().partition(), log));
         TargetGroups.History history =
                 (partition, offset, epoch) -> isNoNewer(requireNonNull(logs.get(partition)), offset, epoch);
-        new TargetGroups(copying, target.logs(), history, report).place(manifest.groups());
-        manifest.groupSettings().copyTo(client.admin(), report);
-        queues.place(manifest.queues());
-        target.checkRetention(manifest.queues(), report);
-        manifest.queues()
+        new TargetGroups(copying, target.logs(), history, report).place(positions.groups());
+        positions.settings().copyTo(client.admin(), report);
+        queues.place(positions.queues());
+        target.checkRetention(positions.queues(), report);
+        positions
+                .queues()
                 .forEach((name, queue) -> queue.startOffsets().forEach((partition, start) -> {
                     Manifest.Log log = logs.get(partition);
                     if (log != null && start < log.end() && !queue.states().containsKey(partition)) {
@@ -179,7 +252,7 @@ public final class Restore {
                 List<StoredBatch> batches = copying.split(log.name(), backups.read(log, segment)).stream()
                         .filter(batch -> batch.nextOffset() > log.start())
                         .toList();
-                awaitSpace(() -> copy.write(batches));
+                awaitSpace(() -> copy.write(new LogCut(log.end(), log.excluded()).mask(batches)));
             }
             advance(segment.bytes());
         }
@@ -222,11 +295,11 @@ public final class Restore {
     private void advance(long more) {
         long total = bytes.addAndGet(more);
         progress.accept(total);
-        if (total % CHECKPOINT_BYTES < more && saving.compareAndSet(false, true)) {
+        if (total % CHECKPOINT_BYTES < more && turn.tryAcquire()) {
             try {
                 awaitSpace(target::saveCheckpoints);
             } finally {
-                saving.set(false);
+                turn.release();
             }
         }
     }

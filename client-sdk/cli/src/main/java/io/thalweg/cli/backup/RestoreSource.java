@@ -8,6 +8,7 @@ import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.client.api.copy.LogName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -19,6 +20,7 @@ import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** What a restore reads from a store: a backup, the tier of a cluster, or both. Thread-safe. */
@@ -108,7 +110,21 @@ public final class RestoreSource {
                     "select a tier with --tier, or a backup with --id");
         }
         notes.accept("reading " + tier + (matching == null ? "" : " and backup " + matching.id()));
-        return new RestoreSource(backups, matching, tier, id == null);
+        var source = new RestoreSource(backups, matching, tier, id == null);
+        if (id == null && (matching == null || source.exceeds(matching))) {
+            notes.accept(
+                    "each partition of the tier ends at its last upload, so the restore can contain parts of transactions"
+                            + (matching == null
+                                    ? ""
+                                    : "; to restore only the state of the backup, add --id " + matching.id()));
+        }
+        return source;
+    }
+
+    private boolean exceeds(Manifest backup) {
+        Map<LogName, Long> ends =
+                backup.logs().stream().collect(Collectors.toMap(Manifest.Log::name, Manifest.Log::end));
+        return manifest.logs().stream().anyMatch(log -> log.end() > ends.getOrDefault(log.name(), 0L));
     }
 
     /** The selected topics of a tier, with the records that were deleted since a time. Backups are not used. */

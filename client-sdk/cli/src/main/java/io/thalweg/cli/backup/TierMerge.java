@@ -132,7 +132,8 @@ final class TierMerge {
                     "topic " + topic
                             + " lacks tiered records that retention, a trim or its deletion removed after the backup");
         }
-        return new Manifest.Log(log.name(), from, log.start(), log.end(), log.lastEpoch(), log.segments());
+        return new Manifest.Log(
+                log.name(), from, log.start(), log.end(), log.lastEpoch(), log.segments(), log.excluded());
     }
 
     static String onlyUploaded(String topic) {

@@ -1,5 +1,6 @@
 package io.thalweg.cli.broker;
 
+import io.thalweg.cli.mirror.staging.ClusterPromote;
 import io.thalweg.cli.option.CommandGroup;
 import io.thalweg.cli.partition.ClusterRebalance;
 import io.thalweg.cli.terminal.Terminal;
@@ -44,6 +45,7 @@ public final class BrokerCommands {
                 new ClusterRebalance(terminal),
                 voters(terminal),
                 tiering(terminal),
-                new ClusterFeatures(terminal));
+                new ClusterFeatures(terminal),
+                new ClusterPromote(terminal));
     }
 }

@@ -39,7 +39,7 @@ public record Checkpoint(
     }
 
     /** Null if the position is none. */
-    static @Nullable Checkpoint of(@Nullable CommittedOffset position) {
+    public static @Nullable Checkpoint of(@Nullable CommittedOffset position) {
         if (position == null) {
             return null;
         }
@@ -56,7 +56,7 @@ public record Checkpoint(
                 : null;
     }
 
-    CommittedOffset position() {
+    public CommittedOffset position() {
         return new CommittedOffset(
                 targetEnd,
                 -1,

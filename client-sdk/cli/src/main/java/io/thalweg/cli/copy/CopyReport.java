@@ -28,6 +28,7 @@ public final class CopyReport implements AutoCloseable {
     private final boolean continuous;
     private final Set<String> entries = new ConcurrentSkipListSet<>();
     private final Set<String> inUse = new ConcurrentSkipListSet<>();
+    private final Set<String> incomplete = new ConcurrentSkipListSet<>();
     private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
 
     public CopyReport(Consumer<String> notes, boolean continuous) {
@@ -58,12 +59,18 @@ public final class CopyReport implements AutoCloseable {
             work.run();
             return true;
         } catch (CommandFailure | ObjectStoreException | ThalwegException e) {
-            if (continuous || e instanceof RetriableException) {
+            if (continuous || e instanceof RetriableException || isFenced(e)) {
                 throw e;
             }
+            incomplete.add(topic);
             fail("topic " + topic + " is incomplete, and the progress of its groups and queues is not copied", e);
             return false;
         }
+    }
+
+    /** Whether {@link #tryTopic} has given up on this topic. */
+    public boolean isIncomplete(String topic) {
+        return incomplete.contains(topic);
     }
 
     /** Copies groups or queues, and continues past those that the target rejects. */
@@ -96,17 +103,27 @@ public final class CopyReport implements AutoCloseable {
 
     /** Throws a failure that concerns the cluster rather than one item. */
     static void rethrowOutage(ThalwegException failure) {
-        if (failure.reason() == ErrorReason.CLOSED
+        if (isFenced(failure)
+                || failure.reason() == ErrorReason.CLOSED
                 || failure.reason() == ErrorReason.UNAUTHENTICATED
                 || (failure instanceof RetriableException && failure.reason() != ErrorReason.OVERLOADED)) {
             throw failure;
         }
     }
 
+    private static boolean isFenced(RuntimeException failure) {
+        return failure instanceof ThalwegException rejection
+                && rejection.details().containsKey("promoted");
+    }
+
     /** Adds an omission with which the command fails after it has copied everything else. */
     public void fail(String omission, RuntimeException cause) {
         firstFailure.compareAndSet(null, cause);
         note(omission + ": " + cause.getMessage());
+    }
+
+    public boolean isComplete() {
+        return firstFailure.get() == null && inUse.isEmpty();
     }
 
     /** Throws the first failure that the run has continued past. */

@@ -10,10 +10,12 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
+import io.thalweg.client.api.copy.SourceRead;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Duration;
@@ -28,6 +30,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
+import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** The cluster that a backup or a mirror reads. Thread-safe. */
 public final class SourceCluster {
@@ -85,6 +90,44 @@ public final class SourceCluster {
         return find(log.partition().topic())
                 .filter(topic -> topic.id().equals(log.topicId()))
                 .isEmpty();
+    }
+
+    /** Whether the cluster can tell which transactions belong to a cut. */
+    public boolean hasCuts() {
+        return Workers.await(client.admin().describeFeatures()).finalised() >= Cut.FEATURE_LEVEL;
+    }
+
+    /**
+     * Takes a cut with the offsets of the groups.
+     *
+     * @param queues read before this call; null to leave out groups and queues
+     * @param whole whether to keep transactions whole, which needs {@link #hasCuts}
+     */
+    public Cut cut(Cut request, Collection<TopicShape> topics, @Nullable Map<String, QueueCopy> queues, boolean whole) {
+        ClusterCut decided = whole
+                ? logs().cut(TopicShape.ids(topics))
+                        .orElseThrow(() -> RetryNotes.Side.SOURCE.failure(
+                                ErrorReason.TIMED_OUT, "a broker of the source has not reached feature level 5 yet"))
+                : null;
+        if (queues == null) {
+            return request.with(ReaderPositions.NONE, decided);
+        }
+        var groups = new TreeMap<>(decided == null ? groups(topics) : decided.positions());
+        groups.keySet().removeIf(group -> group.startsWith(CHECKPOINT_GROUPS));
+        return request.with(new ReaderPositions(groups, queues, GroupSettings.NONE), decided);
+    }
+
+    /** Whether these are exactly the chosen topics of a cut. A transaction may have written to a new partition. */
+    public static boolean matches(Cut cut, Collection<TopicShape> topics, Predicate<String> chosen) {
+        ClusterCut decided = cut.transactions();
+        Set<String> names = TopicShape.ids(topics).keySet();
+        return decided == null
+                || (decided.topics().keySet().stream().allMatch(name -> names.contains(name) || !chosen.test(name))
+                        && decided.logs()
+                                .keySet()
+                                .equals(topics.stream()
+                                        .flatMap(topic -> topic.logs().stream())
+                                        .collect(Collectors.toSet())));
     }
 
     /** The positions in these topics, by group. */
@@ -182,14 +225,16 @@ public final class SourceCluster {
     }
 
     /**
-     * As {@link StoredLogs#read}, and also detects a recovery at the first offset on disk, which brokers do
+     * As {@link StoredLogs#readSource}, and also detects a recovery at the first offset on disk, which brokers do
      * not validate. That takes a second read wherever the leader epoch changes.
      */
-    public static List<StoredBatch> readSameHistory(
+    public static SourceRead readSameHistory(
             StoredLogs logs, LogName log, long offset, long epochBefore, int maxBytes) {
-        List<StoredBatch> batches = logs.read(log, offset, epochBefore, maxBytes);
-        if (epochBefore < 0 || batches.isEmpty() || batches.get(0).leaderEpoch() == epochBefore) {
-            return batches;
+        SourceRead read = logs.readSource(log, offset, epochBefore, maxBytes);
+        if (epochBefore < 0
+                || read.batches().isEmpty()
+                || read.batches().get(0).batch().leaderEpoch() == epochBefore) {
+            return read;
         }
         // A gap that continues beyond the offset can span several epochs.
         boolean replaced = readBefore(logs, log, offset).stream()
@@ -200,7 +245,7 @@ public final class SourceCluster {
                     ErrorReason.OFFSET_OUT_OF_RANGE,
                     "a recovery has replaced the records of " + log + " below offset " + offset);
         }
-        return batches;
+        return read;
     }
 
     /** Returns nothing at the log start. Only there does it need the metadata quorum. */

@@ -96,6 +96,11 @@ public final class TargetCluster {
         storedLogs = copying.withoutRetries();
     }
 
+    /** The access that the logs use. */
+    public StoredLogs storedLogs() {
+        return storedLogs;
+    }
+
     /** Fails as {@link #prepare} would, and changes nothing. */
     public void check(List<TopicShape> sources) {
         inspect(supported(sources));

@@ -10,6 +10,7 @@ import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.listener.FinishedOffsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 
@@ -28,6 +29,9 @@ public final class TargetGroups {
     public interface History {
         /** For a source whose epochs are unknown. */
         History UNKNOWN = (partition, offset, epoch) -> false;
+
+        /** For positions that have passed {@link TargetGroups#confirm}. */
+        History CONFIRMED = (partition, offset, epoch) -> true;
 
         /** Returns true only if no record up to the offset has a newer leader epoch than this one. */
         boolean isNoNewer(TopicPartition partition, long offset, long epoch);
@@ -141,8 +145,7 @@ public final class TargetGroups {
         }
         FinishedOffsets finished = FinishedOffsets.of(position);
         if (!history.isNoNewer(partition, end - 1, finished.leaderEpoch())) {
-            report.note("group " + Words.printable(group) + " repeats the records of " + partition
-                    + " that it finished out of order, because their leader epoch cannot be confirmed");
+            report.note(unconfirmed(group, partition));
             return CommittedOffset.of(offset);
         }
         long epoch = log.readKept(log.translate(end - 1)).stream()
@@ -157,6 +160,28 @@ public final class TargetGroups {
                             Math.max(from, run.start()) + run.shift(), Math.min(to, limit) + run.shift(), epoch));
         }
         return copied.commitAt(offset, -1);
+    }
+
+    /** Drops the finished ranges that the history does not confirm, so that placing the rest needs no source. */
+    public static ReaderPositions confirm(ReaderPositions positions, History history, CopyReport report) {
+        Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
+        positions.groups().forEach((group, offsets) -> groups.put(group, new HashMap<>(offsets)));
+        groups.forEach((group, offsets) -> offsets.replaceAll((partition, position) -> {
+            long end = endOf(position);
+            if (end <= position.offset()
+                    || history.isNoNewer(
+                            partition, end - 1, FinishedOffsets.of(position).leaderEpoch())) {
+                return position;
+            }
+            report.note(unconfirmed(group, partition));
+            return CommittedOffset.of(position.offset());
+        }));
+        return new ReaderPositions(groups, positions.queues(), positions.settings());
+    }
+
+    private static String unconfirmed(String group, TopicPartition partition) {
+        return "group " + Words.printable(group) + " repeats the records of " + partition
+                + " that it finished out of order, because their leader epoch cannot be confirmed";
     }
 
     /** The offset after the last finished record. */

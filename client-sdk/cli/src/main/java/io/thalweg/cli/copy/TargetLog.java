@@ -30,7 +30,6 @@ public final class TargetLog {
     private static final int MOST_WAITS = 80;
 
     private static final Duration FIRST_WAIT = Duration.ofMillis(10);
-    private static final Duration GROWTH_WAIT = Duration.ofMillis(50);
 
     private final StoredLogs logs;
     private final LogName name;
@@ -41,6 +40,9 @@ public final class TargetLog {
     private int appendBatches = MAX_APPEND_BATCHES;
     private volatile Checkpoint state;
     private long sourceStart;
+
+    /** The topic for which the batches that are being written have their checksums. */
+    private UUID checksumTopicId;
 
     /**
      * @param mayShift whether a record whose offset is taken may get a higher one
@@ -58,6 +60,7 @@ public final class TargetLog {
         this.logs = logs;
         this.name = name;
         this.sourceTopicId = sourceTopicId;
+        this.checksumTopicId = sourceTopicId;
         this.state = from;
         this.mayShift = mayShift;
         this.timedGaps = timedGaps;
@@ -83,11 +86,6 @@ public final class TargetLog {
     /** Asks for a cleaning, and returns whether it has yet to end. {@link #catchUp} must follow the last call. */
     public boolean compact() {
         return logs.compact(name, state.targetEnd());
-    }
-
-    /** Waits until the log has grown, or for a moment. */
-    public void awaitGrowth() {
-        logs.awaitCommit(name, logs.ends(name).highWatermark(), GROWTH_WAIT);
     }
 
     /** Learns what the log has got since the checkpoint. */
@@ -184,6 +182,16 @@ public final class TargetLog {
         }
     }
 
+    /** As {@link #write}, for batches that were read from a staging topic. */
+    public void writeStaged(List<StoredBatch> batches, UUID stagingTopicId) {
+        checksumTopicId = stagingTopicId;
+        try {
+            write(batches);
+        } finally {
+            checksumTopicId = sourceTopicId;
+        }
+    }
+
     private static boolean isTimedGap(StoredBatch batch) {
         return batch.control() && batch.sourceOffset() >= 0 && batch.appendTime() > 0;
     }
@@ -229,7 +237,11 @@ public final class TargetLog {
         for (StoredBatch batch : batches) {
             // Behind a job, retention replaces tiered records with a gap.
             boolean removed = batch.control() && batch.appendTime() == 0 && batch.sourceOffset() >= 0;
-            boolean holdsLast = !removed && batch.offset() < now.recordsEnd() && batch.nextOffset() >= now.recordsEnd();
+            // A gap that the copy itself has made up says nothing about the source's history.
+            boolean holdsLast = !removed
+                    && batch.length() > 0
+                    && batch.offset() < now.recordsEnd()
+                    && batch.nextOffset() >= now.recordsEnd();
             if (holdsLast && (batch.nextOffset() != now.recordsEnd() || batch.appendTime() != now.appendTime())) {
                 throw CopyFailures.otherHistory(name);
             }
@@ -267,7 +279,7 @@ public final class TargetLog {
             throw CopyFailures.offsetTaken(name, batches.get(0).offset());
         }
         StoredLogs.Appended appended =
-                logs.append(name, next.targetEnd(), sourceTopicId, batches, fillTo, fillTimeMillis);
+                logs.append(name, next.targetEnd(), checksumTopicId, batches, fillTo, fillTimeMillis);
         for (StoredBatch batch : batches.subList(0, appended.batches())) {
             next = next.copied(batch, batch.offset(), Math.max(batch.offset(), next.targetEnd()));
         }
@@ -294,7 +306,8 @@ public final class TargetLog {
     /** What an earlier attempt has stored can be read only when it is committed. */
     private void awaitLeader(int fruitless) {
         if (fruitless > MOST_WAITS) {
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, name + " of the target has not committed its records");
+            throw RetryNotes.Side.TARGET.failure(
+                    ErrorReason.TIMED_OUT, name + " of the target has not committed its records");
         }
         if (fruitless > 0) {
             logs.awaitCommit(name, state.targetEnd(), FIRST_WAIT.multipliedBy(fruitless));

@@ -4,19 +4,27 @@ import io.thalweg.cli.connection.Connection;
 import io.thalweg.cli.connection.Invocation;
 import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.CopyRunner;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.TargetCluster;
-import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetOptions;
-import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TransferSizes;
+import io.thalweg.cli.copy.schedule.CopyMode;
 import io.thalweg.cli.mirror.kafka.KafkaAccess;
 import io.thalweg.cli.mirror.kafka.KafkaCluster;
 import io.thalweg.cli.mirror.kafka.KafkaMirror;
 import io.thalweg.cli.mirror.kafka.KafkaOptions;
+import io.thalweg.cli.mirror.staging.MirrorTarget;
+import io.thalweg.cli.mirror.standby.AccessFollower;
+import io.thalweg.cli.mirror.standby.MirrorFence;
+import io.thalweg.cli.mirror.standby.MirrorMetrics;
+import io.thalweg.cli.mirror.standby.MirrorTally;
+import io.thalweg.cli.mirror.standby.StandbyOptions;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
@@ -24,13 +32,11 @@ import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.ThalwegClientBuilder;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.copy.ExportedAccess;
-import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.security.Profile;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
@@ -97,6 +103,9 @@ public final class MirrorCommand implements Callable<Integer> {
     private final TargetOptions options = new TargetOptions();
 
     @Mixin
+    private final StandbyOptions standby = new StandbyOptions();
+
+    @Mixin
     private final OutputOptions output = new OutputOptions();
 
     private MirrorCommand(Terminal terminal) {
@@ -112,69 +121,95 @@ public final class MirrorCommand implements Callable<Integer> {
         if (kafka.isSource() == (from != null)) {
             throw new IllegalArgumentException("specify the source with either --from or --from-kafka");
         }
-        try (var report = new CopyReport(terminal::note, !untilEnd)) {
-            if (from == null) {
-                mirrorKafka(report);
-            } else {
-                kafka.requireUnused();
-                mirrorThalweg(from, report);
+        try (MirrorMetrics metrics = standby.metrics(untilEnd);
+                var report = new CopyReport(terminal::note, !untilEnd)) {
+            RetryNotes retries = metrics.retryNotes(terminal::note);
+            Outcome outcome;
+            try (var tally = new MirrorTally(terminal, metrics, !untilEnd)) {
+                outcome = from == null
+                        ? mirrorKafka(report, tally, retries)
+                        : mirrorThalweg(from, report, tally, retries);
             }
+            print(outcome, report);
+        } catch (ThalwegException e) {
+            throw MirrorFence.explain(e);
         }
         return 0;
     }
 
-    private void mirrorKafka(CopyReport report) throws InterruptedException {
+    /** What a run with {@code --until-end} has done. */
+    private record Outcome(long topics, long records, int groups, long shifted) {
+        static Outcome of(Cut cut, MirrorTally tally, MirrorTarget target) {
+            long topics = cut.logs().keySet().stream()
+                    .map(log -> log.partition().topic())
+                    .distinct()
+                    .count();
+            return new Outcome(
+                    topics,
+                    tally.records(),
+                    cut.positions().size(),
+                    target.cluster().shifted());
+        }
+    }
+
+    private MirrorTarget target(ThalwegClient writer, CopyReport report, MirrorTally tally) {
+        var job = new TargetCluster.Job(MirrorTarget.JOB, "", !kafka.isSource());
+        var cluster = new TargetCluster(writer, options, job, report::note);
+        if (!untilEnd) {
+            cluster.disableLogRetries();
+        }
+        return new MirrorTarget(writer, cluster, topics, report, tally::completed);
+    }
+
+    private Outcome mirrorKafka(CopyReport report, MirrorTally tally, RetryNotes retries) throws InterruptedException {
         var rules = new KafkaMirror.Rules(
                 topics,
                 options,
                 losses(report),
                 kafka.compression(),
                 kafka.registry(options, timeout),
-                kafka.withoutRules());
+                kafka.withoutRules(),
+                !untilEnd,
+                output.json());
         try (KafkaCluster source = kafka.connect(timeout);
-                ThalwegClient writer = connect(to);
-                var mirror = new KafkaMirror(source, writer, rules, report, terminal)) {
-            var access = new KafkaAccess(source, writer, report::note);
-            if (withAccess) {
-                access.copy(WITHOUT_ACCESS);
-            } else {
-                access.reportOmitted();
-            }
-            if (untilEnd) {
-                KafkaMirror.Outcome outcome = mirror.copyToEnd();
-                print(new Mirror.Outcome(outcome.topics(), outcome.records(), outcome.groups()), 0, report);
-            } else {
-                mirror.follow(output.json());
+                ThalwegClient writer = retries.watch(RetryNotes.Side.TARGET, connect(to))) {
+            MirrorTarget target = target(writer, report, tally);
+            try (var mirror = new KafkaMirror(source, writer, target.cluster(), rules, report, tally, terminal)) {
+                var access = new KafkaAccess(source, writer, report::note);
+                if (withAccess) {
+                    access.copy(WITHOUT_ACCESS);
+                } else if (!standby.followsAccess()) {
+                    access.reportOmitted();
+                }
+                AccessFollower follower = standby.followAccess(access, untilEnd, retries, terminal::note);
+                try (follower) {
+                    return Outcome.of(
+                            CopyRunner.run(new CopyMode(!untilEnd, 1), mirror, target, retries), tally, target);
+                }
             }
         }
     }
 
-    private void mirrorThalweg(String cluster, CopyReport report) throws InterruptedException {
-        try (ThalwegClient reader = connect(cluster);
-                ThalwegClient writer = connect(to)) {
+    private Outcome mirrorThalweg(String cluster, CopyReport report, MirrorTally tally, RetryNotes retries)
+            throws InterruptedException {
+        kafka.requireUnused();
+        try (ThalwegClient reader = retries.watch(RetryNotes.Side.SOURCE, connect(cluster));
+                ThalwegClient writer = retries.watch(RetryNotes.Side.TARGET, connect(to))) {
             var source = new SourceCluster(reader);
+            MirrorTarget target = target(writer, report, tally);
             if (withAccess) {
                 ExportedAccess access = source.access(WITHOUT_ACCESS);
                 TargetAccess.check(writer, access, WITHOUT_ACCESS);
                 TargetAccess.copy(writer, access, report::note);
             }
-            var target = new TargetCluster(writer, options, new TargetCluster.Job("mirror", "", true), report::note);
-            TargetGroups.History history = (partition, offset, epoch) -> {
-                UUID id = Objects.requireNonNull(target.logs().get(partition)).sourceTopicId();
-                return source.isNoNewer(new LogName(partition, id), offset, epoch);
-            };
-            Mirror.Readers readers = options.withGroups()
-                    ? new Mirror.Readers(
-                            new TargetGroups(writer.copying(), target.logs(), history, report),
-                            new TargetQueues(writer, target.logs(), true, report),
-                            writer.admin())
-                    : null;
             var rules = new MirroredLog.Rules(
                     losses(report),
                     !noCompaction,
                     System::currentTimeMillis,
                     terminal::note,
-                    new TransferSizes(System::nanoTime));
+                    new TransferSizes(System::nanoTime),
+                    !untilEnd,
+                    tally::copied);
             MirroredSchemas schemas = options.withSchemas()
                     ? new MirroredSchemas(
                             new ClusterSchemas(reader.schemas()),
@@ -183,11 +218,11 @@ public final class MirrorCommand implements Callable<Integer> {
                             report,
                             terminal::note)
                     : null;
-            var mirror = new Mirror(source, target, readers, schemas, topics, rules, report, terminal);
-            if (untilEnd) {
-                print(mirror.copyToEnd(), target.shifted(), report);
-            } else {
-                mirror.follow();
+            var mirror = new Mirror(source, target, options.withGroups(), schemas, topics, rules, report, tally);
+            CopyMode mode = untilEnd ? CopyMode.ONCE : CopyMode.CONTINUOUS;
+            AccessFollower follower = standby.followAccess(reader, writer, untilEnd, retries, terminal::note);
+            try (follower) {
+                return Outcome.of(CopyRunner.run(mode, mirror, target, retries), tally, target);
             }
         }
     }
@@ -218,7 +253,7 @@ public final class MirrorCommand implements Callable<Integer> {
         return builder.connect();
     }
 
-    private void print(Mirror.Outcome outcome, long shifted, CopyReport report) {
+    private void print(Outcome outcome, CopyReport report) {
         output.print(
                 terminal,
                 () -> Json.object(
@@ -229,11 +264,11 @@ public final class MirrorCommand implements Callable<Integer> {
                         "groups",
                         outcome.groups(),
                         "shiftedPartitions",
-                        shifted,
+                        outcome.shifted(),
                         "notCopied",
                         report.entries()),
                 () -> Table.of("TOPICS", "NEW RECORDS", "GROUPS", "SHIFTED PARTITIONS")
-                        .row(outcome.topics(), outcome.records(), outcome.groups(), shifted)
+                        .row(outcome.topics(), outcome.records(), outcome.groups(), outcome.shifted())
                         .text());
     }
 }

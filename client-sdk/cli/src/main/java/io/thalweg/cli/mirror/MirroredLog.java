@@ -1,27 +1,46 @@
 package io.thalweg.cli.mirror;
 
+import static java.util.Objects.requireNonNull;
+
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.CopyFailures;
+import io.thalweg.cli.copy.CopyLane;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.CutScan;
+import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.Losses;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.TransferSizes;
+import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.cli.mirror.staging.StagedLog;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.SourceBatch;
+import io.thalweg.client.api.copy.SourceRead;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Instant;
 import java.util.List;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.Consumer;
 import java.util.function.LongConsumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
-/** Reads one log of the source from where its copy ends. For one thread at a time. */
-final class MirroredLog {
+/**
+ * Reads one log of the source from where its copy ends. A batch that may belong to a transaction is read only for a
+ * cut, and is staged with everything after it until that cut is committed. A new run reads the staged batches from the
+ * source again, because only the source knows their transactions. For one thread at a time.
+ */
+final class MirroredLog implements CopyLane {
+    /** Further cleanings in one backlog are not repeated in the target. */
+    private static final int MAX_STAGED_GAPS = 1_000;
 
     private static final long UNKNOWN = -1;
 
@@ -29,13 +48,17 @@ final class MirroredLog {
      * What all logs of a mirror share.
      *
      * @param compactsTarget whether the target of a compacted topic is cleaned too
+     * @param continuous whether a log that has to wait gives its thread back
+     * @param copied receives the number of new records in each write
      */
     record Rules(
             Losses losses,
             boolean compactsTarget,
             LongSupplier wallMillis,
             Consumer<String> notes,
-            TransferSizes reads) {}
+            TransferSizes reads,
+            boolean continuous,
+            LongConsumer copied) {}
 
     private final StoredLogs source;
     private final LogName name;
@@ -44,24 +67,52 @@ final class MirroredLog {
     private final TombstoneWatch tombstones;
     private final TargetCleaning cleaning;
     private final TransferSizes.OfLog reads;
+    private final @Nullable StagedLog staging;
+
+    /** The source's own gaps among the staged batches, by end offset. In the staging, all gaps look alike. */
+    private final NavigableMap<Long, StoredBatch> stagedGaps = new TreeMap<>();
+
     private volatile TopicShape topic;
     private @Nullable SchemaGate schemas;
     private long next = UNKNOWN;
     private long epochBefore = UNKNOWN;
     private boolean compacted;
-    private long copiedRecords;
+    private int outdatedCuts;
+
+    /** The source offset after the last batch that this run has staged. */
+    private long stagedEnd;
+
+    /** Whether a read without a cut would probably be in vain. */
+    private boolean needsCut;
+
+    private @Nullable Goal goal;
+    private volatile @Nullable Reached reached;
+    private volatile long sourceEnd;
+
+    private record Goal(Cut cut, CutScan scan) {}
+
+    /** @param epoch no batch of the content has a higher leader epoch; -1 if unknown */
+    record Reached(long cutNumber, LogCut content, long epoch) {}
 
     /** Whether the target may have more than its checkpoint says, because a write has failed. */
     private boolean writeInDoubt;
 
-    MirroredLog(StoredLogs source, TopicShape topic, int partition, TargetLog target, Rules rules) {
+    /** @param staging null if transactions are not kept whole */
+    MirroredLog(
+            StoredLogs source,
+            TopicShape topic,
+            int partition,
+            TargetLog target,
+            @Nullable StagedLog staging,
+            Rules rules) {
+        this.staging = staging;
         this.source = source;
         this.topic = topic;
         this.name = topic.log(partition);
         this.target = target;
         this.rules = rules;
         this.reads = rules.reads().forLog();
-        this.tombstones = new TombstoneWatch(source, name, target, rules.wallMillis());
+        this.tombstones = new TombstoneWatch(source, name, target, () -> stagedEnd > 0, rules.wallMillis());
         this.cleaning = new TargetCleaning(target, rules.wallMillis());
         if (topic.isCompacted()
                 && target.checkpoint().recordsEnd() == 0
@@ -84,33 +135,98 @@ final class MirroredLog {
         return name;
     }
 
-    /** The source offset that is read next; it also advances over aborted records. */
-    long position() {
-        return next;
+    /** What the log has of this cut; empty unless it has reached the cut. From any thread. */
+    Optional<Reached> reached(Cut cut) {
+        return Optional.ofNullable(reached).filter(last -> last.cutNumber() == cut.number());
     }
 
-    /** Copies all that was acknowledged before this call, or the newer records for which compaction has removed it. */
-    void copyToEnd(LongConsumer records) {
-        int rounds = 0;
-        do {
-            SourceCluster.requireAheadOfCompaction(name, rounds++);
+    /** The offsets of the latest cut that are not readable in the target. From any thread. */
+    long lag() {
+        return Math.max(
+                0,
+                sourceEnd
+                        - Math.max(
+                                target.checkpoint().done(), target.checkpoint().targetEnd()));
+    }
+
+    @Override
+    public boolean follow() {
+        long before = next;
+        if (isReady() && !needsCut && !hasStaged()) {
+            reads.run(maxBytes -> transfer(null, maxBytes));
+        }
+        return next > before;
+    }
+
+    @Override
+    public StepResult copy(Cut cut) {
+        if (goal == null || goal.cut().number() != cut.number()) {
+            // Only a cleaning that was seen before this end was read is harmless.
             compacted = false;
-            long began = rules.wallMillis().getAsLong();
-            long end = SourceCluster.acknowledged(source, name, rules.notes()).offset();
-            while (next < end) {
-                records.accept(step());
-                if (cleaning.isWaiting()) {
-                    target.awaitGrowth();
-                }
-            }
-            if (topic.isCompacted()) {
-                target.syncedAt(began);
-            }
-        } while (compacted);
+            goal = new Goal(cut, CutScan.of(cut, name, () -> source.ends(name)));
+            sourceEnd = goal.scan().end();
+            needsCut = false;
+        }
+        Goal current = goal;
+        CutScan scan = current.scan();
+        if (!isReady()) {
+            return StepResult.IDLE;
+        }
+        long before = next;
+        if (next < scan.end()) {
+            reads.run(maxBytes -> transfer(current, maxBytes));
+        }
+        if (next < scan.end() && !scan.isOutdated()) {
+            return next > before ? StepResult.ADVANCED : StepResult.IDLE;
+        }
+        // Without the source's help, any removed record may have its successor beyond the end.
+        if (scan.isOutdated() || (compacted && staging == null)) {
+            SourceCluster.requireAheadOfCompaction(name, rules.continuous() ? 0 : ++outdatedCuts);
+            return StepResult.OUTDATED;
+        }
+        LogCut content = hasStaged()
+                ? scan.result()
+                : LogCut.upTo(Math.min(scan.end(), target.checkpoint().done()));
+        reached = new Reached(cut.number(), content, epochBefore);
+        return hasStaged() ? StepResult.STAGED : published(current);
     }
 
-    /** Copies some batches, and returns how many new records they have. After a failure it may be called again. */
-    long step() {
+    @Override
+    public StepResult publish() {
+        if (!isReady()) {
+            return StepResult.IDLE;
+        }
+        long end = Math.min(stagedEnd, requireNonNull(reached).content().prefixEnd());
+        long from = target.checkpoint().done();
+        if (from < end) {
+            StagedLog staged = requireNonNull(staging);
+            reads.run(maxBytes -> write(withGaps(staged.read(from, end, maxBytes), from), staged::publish));
+        }
+        stagedGaps.headMap(target.checkpoint().done(), true).clear();
+        return target.checkpoint().done() < end ? StepResult.ADVANCED : published(requireNonNull(goal));
+    }
+
+    private List<StoredBatch> withGaps(List<StoredBatch> batches, long from) {
+        NavigableMap<Long, StoredBatch> all = new TreeMap<>(
+                stagedGaps.subMap(from, false, batches.get(batches.size() - 1).nextOffset(), true));
+        batches.forEach(
+                batch -> all.merge(batch.nextOffset(), batch, (gap, staged) -> staged.control() ? gap : staged));
+        return List.copyOf(all.values());
+    }
+
+    private StepResult published(Goal done) {
+        if (topic.isCompacted() && !hasStaged()) {
+            target.syncedAt(done.cut().requestedMillis());
+        }
+        return StepResult.DONE;
+    }
+
+    private boolean hasStaged() {
+        return stagedEnd > target.checkpoint().done();
+    }
+
+    /** Recovers from a failure. Returns false while the target is being cleaned. */
+    private boolean isReady() {
         if (writeInDoubt) {
             target.catchUp();
             writeInDoubt = false;
@@ -118,85 +234,163 @@ final class MirroredLog {
         if (next == UNKNOWN) {
             locate();
         }
-        if (cleaning.poll()) {
-            return 0;
-        }
-        long before = copiedRecords;
-        reads.run(this::copy);
-        return copiedRecords - before;
+        return !cleaning.poll();
     }
 
     /** Returns the batches that the target now has. */
-    private List<StoredBatch> copy(int maxBytes) {
-        List<StoredBatch> batches;
+    private List<StoredBatch> transfer(@Nullable Goal toward, int maxBytes) {
+        SourceRead read;
         try {
-            batches = read(maxBytes);
+            read = read(maxBytes);
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;
             }
             next = UNKNOWN;
+            if (toward != null && staging != null) {
+                toward.scan().abandon();
+            }
             return List.of();
         }
+        if (toward != null && read.batches().isEmpty()) {
+            ListedOffset ends =
+                    rules.continuous() ? source.ends(name) : SourceCluster.acknowledged(source, name, rules.notes());
+            if (ends.logEnd() < toward.scan().end()) {
+                toward.scan().abandon();
+            }
+        }
+        return toward == null || toward.scan().accepts(read) ? store(read, toward) : List.of();
+    }
+
+    private List<StoredBatch> store(SourceRead read, @Nullable Goal toward) {
+        List<StoredBatch> batches =
+                read.batches().stream().map(SourceBatch::batch).toList();
         if (schemas != null) {
             batches = schemas.admit(batches);
         }
-        int pause = rules.compactsTarget() && topic.isCompacted() ? cleaning.pauseIndex(batches) : batches.size();
-        copiedRecords += write(batches.subList(0, pause));
-        if (pause < batches.size()) {
-            cleaning.pauseAt(batches.get(pause));
-            cleaning.poll();
+        int direct = (int) read.batches().stream()
+                .limit(batches.size())
+                .takeWhile(batch -> isDirect(batch, read, toward))
+                .count();
+        int stored = write(batches.subList(0, direct), target::write).size();
+        advance(read.batches().subList(0, stored), toward);
+        needsCut |= direct < batches.size();
+        if (toward != null && stored == direct) {
+            List<StoredBatch> rest = batches.stream()
+                    .skip(direct)
+                    .takeWhile(batch -> batch.offset() < toward.scan().end())
+                    .map(batch -> batch.from(next))
+                    .toList();
+            if (rest.isEmpty() || stage(rest)) {
+                stored += rest.size();
+                advance(read.batches().subList(direct, stored), toward);
+            } else {
+                toward.scan().abandon();
+            }
         }
-        return batches.subList(0, pause);
+        return batches.subList(0, stored);
     }
 
-    private List<StoredBatch> read(int maxBytes) {
+    /** Whether every cut at which the target can end allows this batch. A cleaning hides transactions. */
+    private boolean isDirect(SourceBatch batch, SourceRead read, @Nullable Goal toward) {
+        if (staging == null || batch.batch().offset() < target.checkpoint().recordsEnd()) {
+            return true;
+        }
+        boolean plain = !batch.isTransactional() && read.compactedEnd() == 0;
+        return !hasStaged()
+                && (plain
+                        || (toward != null
+                                && toward.cut().direct()
+                                && toward.scan().contains(batch)));
+    }
+
+    private boolean stage(List<StoredBatch> batches) {
+        if (!requireNonNull(staging).write(batches, topic.partitions())) {
+            return false;
+        }
+        for (StoredBatch batch : batches) {
+            if (batch.control() && batch.sourceOffset() >= 0) {
+                stagedGaps.put(batch.nextOffset(), batch);
+            }
+            if (stagedGaps.size() > MAX_STAGED_GAPS) {
+                stagedGaps.pollFirstEntry();
+            }
+            stagedEnd = batch.nextOffset();
+        }
+        return true;
+    }
+
+    private void advance(List<SourceBatch> stored, @Nullable Goal toward) {
+        for (SourceBatch each : stored) {
+            compacted |= each.batch().isCompactedFrom(next);
+            next = each.batch().nextOffset();
+            epochBefore = each.batch().leaderEpoch();
+            if (toward != null) {
+                toward.scan().add(each);
+            }
+        }
+    }
+
+    private SourceRead read(int maxBytes) {
         TopicShape settings = topic;
         if (!settings.isCompacted()) {
             return SourceCluster.readSameHistory(source, name, next, epochBefore, maxBytes);
         }
         tombstones.beforeRead(settings.deleteRetentionMillis());
-        List<StoredBatch> batches = source.read(name, next, epochBefore, maxBytes);
+        SourceRead read = source.readSource(name, next, epochBefore, maxBytes);
+        List<StoredBatch> batches =
+                read.batches().stream().map(SourceBatch::batch).toList();
         if (tombstones.mayHaveMissed(batches, next, settings.deleteRetentionMillis())) {
             rules.losses().missedTombstones(name, Instant.ofEpochMilli(tombstones.syncedMillis()));
             tombstones.accept();
         }
-        return batches;
+        return read;
     }
 
-    private long write(List<StoredBatch> batches) {
+    /** Writes batches into the copy as far as the next cleaning, and returns those. */
+    private List<StoredBatch> write(List<StoredBatch> batches, Consumer<List<StoredBatch>> writer) {
+        int pause = rules.compactsTarget() && topic.isCompacted() ? cleaning.pauseIndex(batches) : batches.size();
+        List<StoredBatch> written = batches.subList(0, pause);
         long copied = target.checkpoint().recordsEnd();
         writeInDoubt = true;
-        target.write(batches);
+        writer.accept(written);
         writeInDoubt = false;
-        long records = 0;
-        for (StoredBatch batch : batches) {
-            records += batch.control() || batch.offset() < copied
-                    ? 0
-                    : batch.from(next).records();
-            compacted |= batch.isCompactedFrom(next);
-            next = batch.nextOffset();
-            epochBefore = batch.leaderEpoch();
+        rules.copied()
+                .accept(written.stream()
+                        .filter(batch -> !batch.control() && batch.offset() >= copied)
+                        .mapToLong(batch -> batch.from(next).records())
+                        .sum());
+        if (pause < batches.size()) {
+            cleaning.pauseAt(batches.get(pause));
         }
-        return records;
+        return written;
     }
 
     /** Begins with the last record that was copied, so that the target sees whether the source still has it. */
     private void locate() {
         target.catchUp();
-        Checkpoint reached = target.checkpoint();
+        Checkpoint copied = target.checkpoint();
         ListedOffset ends = source.ends(name);
-        if (ends.highWatermark() < reached.recordsEnd()) {
+        if (ends.highWatermark() < Math.max(stagedEnd, copied.recordsEnd())) {
             throw CopyFailures.otherHistory(name);
         }
-        if (reached.done() > 0 && ends.logStart() > reached.done()) {
-            rules.losses().lost(name, reached.done(), ends.logStart());
+        // What the source has deleted may be staged.
+        long kept = staging != null && ends.logStart() > copied.done() ? staging.findEnd() : 0;
+        long done = Math.max(kept, copied.done());
+        if (done > 0 && ends.logStart() > done) {
+            rules.losses().lost(name, done, ends.logStart());
         }
-        if (reached.recordsEnd() == 0) {
+        if (copied.recordsEnd() == 0) {
             cleaning.skipTo(ends.highWatermark());
         }
-        target.startAt(ends.logStart());
-        next = Math.max(ends.logStart(), reached.recordsEnd() - 1);
+        if (kept > copied.done()) {
+            requireNonNull(staging).write(List.of(LogCut.gap(ends.logStart(), ends.logStart())), topic.partitions());
+            stagedEnd = ends.logStart();
+        } else {
+            target.startAt(ends.logStart());
+            stagedEnd = 0;
+        }
+        next = Math.max(ends.logStart(), copied.recordsEnd() - 1);
         epochBefore = UNKNOWN;
     }
 }

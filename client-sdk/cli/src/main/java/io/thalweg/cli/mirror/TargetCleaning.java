@@ -63,10 +63,6 @@ final class TargetCleaning {
         beganMillis = wallMillis.getAsLong();
     }
 
-    boolean isWaiting() {
-        return waiting;
-    }
-
     /** Asks the target, if the mirror is pausing. Returns whether the pause continues. */
     boolean poll() {
         if (waiting && (!target.compact() || Math.abs(wallMillis.getAsLong() - beganMillis) >= MAX_PAUSE_MILLIS)) {

@@ -8,6 +8,7 @@ import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.util.List;
+import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
@@ -29,6 +30,7 @@ final class TombstoneWatch {
     private final StoredLogs source;
     private final LogName name;
     private final TargetLog target;
+    private final BooleanSupplier hasStaged;
     private final LongSupplier wallMillis;
 
     /** The source's high watermark at {@link #markMillis}, until the copy has reached it. */
@@ -40,7 +42,9 @@ final class TombstoneWatch {
     /** The source's high watermark at the start of the copy. While it stays there, no cleaning has happened since. */
     private long unchangedAt = NONE;
 
-    TombstoneWatch(StoredLogs source, LogName name, TargetLog target, LongSupplier wallMillis) {
+    TombstoneWatch(
+            StoredLogs source, LogName name, TargetLog target, BooleanSupplier hasStaged, LongSupplier wallMillis) {
+        this.hasStaged = hasStaged;
         this.source = source;
         this.name = name;
         this.target = target;
@@ -55,7 +59,7 @@ final class TombstoneWatch {
             mark = NONE;
         }
         long now = wallMillis.getAsLong();
-        if (reached.recordsEnd() == 0) {
+        if (isEmpty()) {
             target.syncedAt(now);
         }
         long interval = Math.min(maxIntervalMillis, retentionMillis / MARKS_PER_RETENTION);
@@ -63,7 +67,7 @@ final class TombstoneWatch {
             try {
                 mark = source.ends(name).highWatermark();
             } catch (RetriableException e) {
-                if (reached.recordsEnd() == 0) {
+                if (isEmpty()) {
                     throw e;
                 }
                 // Without a metadata quorum, a leader serves records but not its end. The sync time stands still.
@@ -73,14 +77,14 @@ final class TombstoneWatch {
             }
             markMillis = now;
             maxIntervalMillis = MAX_MARK_INTERVAL_MILLIS;
-            unchangedAt = reached.recordsEnd() == 0 ? mark : NONE;
+            unchangedAt = isEmpty() ? mark : NONE;
         }
     }
 
     /** Whether a tombstone may be missing before or in these batches, which were read from an offset. */
     boolean mayHaveMissed(List<StoredBatch> batches, long offset, long retentionMillis) {
         Checkpoint reached = target.checkpoint();
-        if (reached.recordsEnd() == 0 || wallMillis.getAsLong() - syncedMillis() < retentionMillis) {
+        if (isEmpty() || wallMillis.getAsLong() - syncedMillis() < retentionMillis) {
             return false;
         }
         long expected = Math.max(offset, reached.done());
@@ -114,5 +118,9 @@ final class TombstoneWatch {
             batches = source.read(name, batches.get(batches.size() - 1).nextOffset(), NONE);
         }
         return !batches.isEmpty();
+    }
+
+    private boolean isEmpty() {
+        return target.checkpoint().recordsEnd() == 0 && !hasStaged.getAsBoolean();
     }
 }

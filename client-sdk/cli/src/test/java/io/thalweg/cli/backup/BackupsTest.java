@@ -5,10 +5,12 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.MemoryLog;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.TransferSizes;
+import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.objectstore.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -35,6 +37,47 @@ final class BackupsTest {
     private final Backups backups = new Backups(store);
     private long tierEnd;
     private boolean hasJobs;
+    private long now;
+
+    @Test
+    void shouldNotKeepAValueWhoseTombstoneExpiredDuringTheBackup() {
+        IntStream.range(0, 9).forEach(i -> source.produce(1));
+        var calls = new AtomicInteger();
+        source.trouble(() -> {
+            // Offset 1 has been read, and offset 7 is its tombstone.
+            if (calls.incrementAndGet() == 3) {
+                source.compactAway(1);
+                now += 1_000;
+                source.compactAway(7);
+                source.clean(2);
+            }
+        });
+
+        assertThat(text(backUp())).isEqualTo(source.text());
+    }
+
+    @Test
+    void shouldFailIfTombstonesAlwaysExpireBeforeTheyAreRead() {
+        IntStream.range(0, 9).forEach(i -> source.produce(1));
+        source.compactAway(7);
+        source.trouble(() -> {
+            now += 1_000;
+            source.clean(1);
+        });
+
+        assertThatThrownBy(this::backUp).hasMessageContaining("may have missed tombstones");
+        assertThat(backups.ids()).isEmpty();
+    }
+
+    @Test
+    void shouldAcceptOldHolesHoweverLongTheBackupTakes() {
+        IntStream.range(0, 9).forEach(i -> source.produce(1));
+        source.compactAway(7);
+        source.clean(2);
+        source.trouble(() -> now += 1_000);
+
+        assertThat(text(backUp())).isEqualTo(source.text());
+    }
 
     @Test
     void shouldAskFor8MibOfABacklogAtOnce() {
@@ -257,11 +300,17 @@ final class BackupsTest {
         String id = Backups.nextId(backups.ids(), Instant.EPOCH);
         Manifest.Log earlier =
                 backups.ids().isEmpty() ? null : backups.manifest(null).logs().get(0);
-        Manifest.Log log = new LogBackup(
+        LogBackup lane = new LogBackup(
                         source, MemoryLog.NAME, store, id, bytes -> {}, note -> {}, new TransferSizes(() -> 0))
                 .above(tierEnd)
                 .withJobs(hasJobs)
-                .run(earlier, backups.inventory());
+                .watchingTombstones(1_000, () -> now)
+                .after(earlier, backups.inventory());
+        int cuts = 1;
+        while (lane.copy(Cut.request(cuts, now)) == StepResult.OUTDATED) {
+            cuts++;
+        }
+        Manifest.Log log = lane.log();
         var shape = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of());
         return new Manifest(
                 id,

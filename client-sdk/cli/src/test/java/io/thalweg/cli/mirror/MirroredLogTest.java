@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.cli.copy.Checkpoint;
+import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.MemoryLog;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.TransferSizes;
+import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
@@ -18,6 +20,7 @@ import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Random;
 import java.util.concurrent.atomic.AtomicInteger;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -32,13 +35,18 @@ final class MirroredLogTest {
     private final List<String> losses = new ArrayList<>();
 
     private Map<String, String> settings = Map.of();
+    private boolean skipLost = true;
+    private long cuts;
     private long now = 1_000_000;
 
     /** One life of a mirror. */
-    private record Life(TargetLog copy, MirroredLog log) {
+    private record Life(TargetLog copy, MirroredLog log, Supplier<Cut> cuts) {
 
         Checkpoint finish() {
-            log.copyToEnd(records -> {});
+            Cut cut = cuts.get();
+            for (StepResult result = log.copy(cut); result != StepResult.DONE; result = log.copy(cut)) {
+                cut = result == StepResult.OUTDATED ? cuts.get() : cut;
+            }
             return copy.checkpoint();
         }
     }
@@ -48,8 +56,14 @@ final class MirroredLogTest {
                 target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true, false, new TransferSizes(() -> 0));
         var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
         var rules = new MirroredLog.Rules(
-                new LossReport(true, losses::add), true, () -> now, note -> {}, new TransferSizes(() -> 0));
-        return new Life(copy, new MirroredLog(source, topic, 0, copy, rules));
+                new LossReport(skipLost, losses::add),
+                true,
+                () -> now,
+                note -> {},
+                new TransferSizes(() -> 0),
+                false,
+                count -> {});
+        return new Life(copy, new MirroredLog(source, topic, 0, copy, null, rules), () -> Cut.request(++cuts, now));
     }
 
     private Life start() {
@@ -97,7 +111,7 @@ final class MirroredLogTest {
             }
             int which = random.nextInt(lives.length);
             try {
-                lives[which].log().step();
+                lives[which].log().follow();
             } catch (RetriableException e) {
                 lives[which] = random.nextBoolean() ? start(saved) : lives[which];
             }
@@ -277,7 +291,7 @@ final class MirroredLogTest {
 
         for (int step = 0; step < 3; step++) {
             now += 60_000;
-            life.log().step();
+            life.log().follow();
         }
 
         assertThat(target.records()).isEqualTo(source.records());
@@ -300,7 +314,7 @@ final class MirroredLogTest {
         stepWithALostResponse(life);
         now += 5_000;
 
-        life.log().step();
+        life.log().follow();
 
         assertThat(target.cleanings()).isEqualTo(1);
         assertThat(target.records()).isEqualTo(source.records());
@@ -329,7 +343,7 @@ final class MirroredLogTest {
                 throw ThalwegException.of(ErrorReason.CONNECTION_LOST, "no response");
             }
         });
-        assertThatThrownBy(life.log()::step).isInstanceOf(RetriableException.class);
+        assertThatThrownBy(life.log()::follow).isInstanceOf(RetriableException.class);
         target.trouble(() -> {});
     }
 
@@ -370,22 +384,14 @@ final class MirroredLogTest {
         source.produce(1);
         source.compactAway(2);
         now += 1_000;
-        var copy = new TargetLog(
-                target, MemoryLog.NAME, MemoryLog.NAME.topicId(), saved, true, false, new TransferSizes(() -> 0));
-        var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
-        var strict = new MirroredLog(
-                source,
-                topic,
-                0,
-                copy,
-                new MirroredLog.Rules(
-                        new LossReport(false, losses::add), true, () -> now, note -> {}, new TransferSizes(() -> 0)));
+        skipLost = false;
+        Life strict = start(saved);
 
-        assertThatThrownBy(strict::step).hasMessageContaining("tombstones");
-        assertThatThrownBy(strict::step).hasMessageContaining("tombstones");
+        assertThatThrownBy(strict.log()::follow).hasMessageContaining("tombstones");
+        assertThatThrownBy(strict.log()::follow).hasMessageContaining("tombstones");
 
         assertThat(target.records()).containsOnlyKeys(1L);
-        assertThat(copy.checkpoint().syncedMillis()).isEqualTo(saved.syncedMillis());
+        assertThat(strict.copy().checkpoint().syncedMillis()).isEqualTo(saved.syncedMillis());
     }
 
     @Test
@@ -395,7 +401,7 @@ final class MirroredLogTest {
         Life life = start();
         for (int step = 0; step < 50; step++) {
             now += 200;
-            life.log().step();
+            life.log().follow();
         }
         source.produce(1);
         source.produce(1);
@@ -433,7 +439,7 @@ final class MirroredLogTest {
         source.compactAway(2);
         now += 9_000;
 
-        start(saved).log().step();
+        start(saved).log().follow();
 
         assertThat(losses).singleElement().asString().contains("tombstones");
     }

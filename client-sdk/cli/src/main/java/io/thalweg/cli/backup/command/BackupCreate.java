@@ -47,7 +47,7 @@ final class BackupCreate implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         var backups = new Backups(store.open());
         try (var client = cluster.connect("backup")) {
             var backup = new ClusterBackup(client, backups, terminal);

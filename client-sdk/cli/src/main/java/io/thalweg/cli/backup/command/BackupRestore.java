@@ -105,7 +105,7 @@ final class BackupRestore implements Callable<Integer> {
     }
 
     @Override
-    public Integer call() {
+    public Integer call() throws InterruptedException {
         if (id != null && deletedSince != null) {
             throw new CommandLine.ParameterException(spec.commandLine(), "Specify either --id or --deleted-since.");
         }
@@ -136,10 +136,12 @@ final class BackupRestore implements Callable<Integer> {
             source.omissions(manifest).forEach(report::note);
             TargetSchemas schemas =
                     options.withSchemas() ? TargetSchemas.forRestore(client.schemas(), topics, prefix, report) : null;
+            var selection = new Restore.Selection(manifest, options.withGroups() && deletedSince == null, schemas);
             boolean complete;
             try (Progress progress = terminal.progress("restore", source.bytes(manifest))) {
-                complete = new Restore(source, client, target, report, progress::to, terminal::note, skipDamaged)
-                        .run(manifest, options.withGroups() && deletedSince == null, schemas);
+                complete = new Restore(
+                                source, selection, client, target, report, progress::to, terminal::note, skipDamaged)
+                        .run();
             }
             // Last, so that applications get in only when all is there.
             if (access != null && complete) {

@@ -2,22 +2,28 @@ package io.thalweg.cli.mirror.kafka;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.cli.copy.CopyLane;
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.CopySource;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.Losses;
 import io.thalweg.cli.copy.QueueCopy;
-import io.thalweg.cli.copy.RetryNotes;
+import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetOptions;
-import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicChoice;
+import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.cli.mirror.kafka.KafkaCluster.Bounds;
+import io.thalweg.cli.mirror.standby.MirrorTally;
 import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
@@ -25,80 +31,101 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.producer.Compression;
 import java.time.Duration;
+import java.util.Collection;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Keeps the target's topics, records and groups like those of a Kafka cluster. Runs once, on one thread, which
- * alternates between copying records and a <i>round</i> that reads Kafka's topics, offsets and groups.
+ * A Kafka cluster as the source of a mirror, and its only lane, because one consumer reads all partitions. A cut is the
+ * positions, and the ends that are read after them. Runs once, on one thread.
  */
-public final class KafkaMirror implements AutoCloseable {
-
+public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
     /** Below this level, elections and trims use offsets of the target. */
     private static final int FEATURE_LEVEL = 3;
 
     private static final Duration ROUND_INTERVAL = Duration.ofSeconds(2);
-    private static final Duration IDLE_WAIT = Duration.ofMillis(200);
+
     private static final int ROUNDS_PER_REPORT = 3;
 
-    /** Settings and checkpoints are due less often, because they cost more. */
+    /** Checkpoints are due less often, because they cost more. */
     private static final int ROUNDS_PER_CHECKPOINT = 15;
 
-    /** The options of the command. */
+    /**
+     * The options of the command.
+     *
+     * @param json whether to print the status as lines of JSON on standard output
+     */
     public record Rules(
             TopicChoice topics,
             TargetOptions target,
             Losses losses,
             Compression compression,
             @Nullable RegistryConnection registry,
-            boolean withoutSchemaRules) {}
-
-    /** What a run has done. */
-    public record Outcome(int topics, long records, int groups) {}
+            boolean withoutSchemaRules,
+            boolean continuous,
+            boolean json) {}
 
     private final KafkaCluster source;
     private final Terminal terminal;
     private final TargetCluster target;
     private final MirroredTopics topics;
-    private final Admin targetAdmin;
+    private final Rules rules;
     private final @Nullable RegistryMirror schemas;
     private final KafkaPump pump;
     private final TrimFollower trims;
     private final KafkaGroups kafkaGroups;
-    private final @Nullable TargetGroups groups;
-    private final TargetQueues queues;
+    private final MirrorTally tally;
     private final KafkaQueues kafkaQueues;
     private final CopyReport report;
     private final AtomicReference<@Nullable RetriableException> trouble = new AtomicReference<>();
 
+    /** The first bounds of each partition after the positions of the present cut. */
+    private final Map<TopicPartition, Bounds> goal = new HashMap<>();
+
+    /** The bounds of the partitions that were available at the last survey. */
+    private final Map<TopicPartition, Bounds> latest = new HashMap<>();
+
+    private ReaderPositions readers = ReaderPositions.NONE;
+    private @Nullable MirrorStatus best;
+    private @Nullable MirrorStatus printed;
+    private long advancedNanos;
+    private long surveyNanos = System.nanoTime();
+    private long rounds;
+
     /** Fails if the target cannot keep Kafka's offsets. */
-    public KafkaMirror(KafkaCluster source, ThalwegClient writer, Rules rules, CopyReport report, Terminal terminal) {
+    public KafkaMirror(
+            KafkaCluster source,
+            ThalwegClient writer,
+            TargetCluster target,
+            Rules rules,
+            CopyReport report,
+            MirrorTally tally,
+            Terminal terminal) {
         this.report = report;
         this.source = source;
         this.terminal = terminal;
-        target = new TargetCluster(writer, rules.target(), new TargetCluster.Job("mirror", "", false), report::note);
+        this.target = target;
+        this.rules = rules;
+        this.tally = tally;
         target.requireFeatureLevel(FEATURE_LEVEL, "to keep Kafka's offsets");
         var logRules = new KafkaLog.Rules(
                 rules.losses(), Words.of(rules.compression()), source::countRecords, System::currentTimeMillis);
         var settings = new TargetSettings(writer.admin(), rules.target(), report::note);
         topics = new MirroredTopics(source, target, settings, rules.topics(), logRules, terminal::note);
-        targetAdmin = writer.admin();
         trims = new TrimFollower(writer.admin(), rules.target());
         kafkaGroups = new KafkaGroups(report::note);
         kafkaQueues = new KafkaQueues(source, rules.topics().named().isEmpty(), report);
-        queues = new TargetQueues(writer, target.logs(), true, report);
-        groups = rules.target().withGroups()
-                ? new TargetGroups(writer.copying(), target.logs(), TargetGroups.History.UNKNOWN, report)
-                : null;
         RegistryConnection registry = rules.registry();
         schemas = registry == null
                 ? null
@@ -121,69 +148,113 @@ public final class KafkaMirror implements AutoCloseable {
         }
     }
 
-    /** Copies all records and group offsets that Kafka had committed before this call. */
-    public Outcome copyToEnd() throws InterruptedException {
+    @Override
+    public void open() {
         topics.start();
+    }
+
+    @Override
+    public void copySchemas() {
         withSchemas(RegistryMirror::copy);
-        // Before the ends, so that no group is ahead of the copy.
-        Readers readers = readers(true);
-        queues.hold(readers.queues());
-        Map<String, Map<TopicPartition, CommittedOffset>> positions = readers.groups();
-        if (!positions.isEmpty()) {
-            kafkaGroups.reportPending(positions, source.groups(true));
-            source.consumerSettings(positions.keySet(), report).copyTo(targetAdmin, report);
+        tally.started(topics.topics().size());
+    }
+
+    @Override
+    public Map<String, QueueCopy> queuesToHold() {
+        return rules.continuous() ? Map.of() : readPositions(false).queues();
+    }
+
+    @Override
+    public Optional<Cut> take(Cut request) {
+        ReaderPositions found = readPositions(!rules.continuous());
+        if (!rules.continuous() && !found.groups().isEmpty()) {
+            kafkaGroups.reportPending(found.groups(), source.groups(true));
+            found = found.withSettings(source.consumerSettings(found.groups().keySet(), report));
         }
-        Map<TopicPartition, Bounds> kafka = copyToCurrentEnds();
-        // Fails if a topic was recreated meanwhile.
-        topics.refresh(false);
-        trims.follow(topics, kafka);
-        target.saveCheckpoints();
-        withSchemas(RegistryMirror::copy);
-        place(readers);
-        target.retrySettings(report);
-        reportDifferences(positions, kafka);
+        readers = found;
+        // The positions may cover records in a new topic.
+        refreshTopics(false);
+        goal.clear();
+        best = null;
+        surveyNanos = System.nanoTime();
+        return Optional.of(request.with(readers, null));
+    }
+
+    @Override
+    public Collection<? extends CopyLane> lanes() {
+        return List.of(this);
+    }
+
+    @Override
+    public StepResult copy(Cut cut) {
+        boolean reading = follow();
+        if (status(goal, Map.of()).isCurrent()) {
+            return StepResult.DONE;
+        }
+        return reading ? StepResult.ADVANCED : StepResult.IDLE;
+    }
+
+    @Override
+    public boolean follow() {
+        if (System.nanoTime() - surveyNanos >= 0) {
+            latest.clear();
+            patiently(this::survey);
+            if (!rules.continuous()) {
+                requireProgress();
+            }
+            surveyNanos = System.nanoTime() + ROUND_INTERVAL.toNanos();
+        }
+        long before = pump.records();
+        patiently(pump::step);
+        tally.copied(pump.records() - before);
+        return !pump.isIdle();
+    }
+
+    /** Fails if a single run does not advance within the timeout. */
+    private void requireProgress() {
+        MirrorStatus status = status(goal, Map.of());
+        if (best == null || status.isCloserThan(best) || status.isCurrent()) {
+            best = status;
+            advancedNanos = System.nanoTime();
+            trouble.set(null);
+        } else if (System.nanoTime() - advancedNanos > source.timeout().toNanos()) {
+            throw stalled();
+        }
+        if (rounds % ROUNDS_PER_CHECKPOINT == 0) {
+            patiently(target::saveCheckpoints);
+        }
+        if (rounds++ % ROUNDS_PER_REPORT == 1 && !status.isCurrent()) {
+            tally.phase(terminal.errIsTerminal() ? "lag " + Amount.count(status.lag()) : status.text());
+        }
+    }
+
+    @Override
+    public Cut cover(Cut cut) {
+        // A continuous mirror relies on the pump, which copies schemas before their records.
+        if (!rules.continuous()) {
+            // Fails if a topic was recreated meanwhile.
+            refreshTopics(false);
+            trims.follow(topics, latest);
+            target.saveCheckpoints();
+            withSchemas(RegistryMirror::copy);
+        }
+        Map<LogName, LogCut> logs = new HashMap<>();
+        topics.logs()
+                .values()
+                .forEach(log -> logs.put(
+                        log.name(), LogCut.upTo(log.target().checkpoint().done())));
+        return cut.with(TargetGroups.confirm(readers, TargetGroups.History.UNKNOWN, report), null)
+                .reached(logs);
+    }
+
+    @Override
+    public void finish(Cut cut) {
+        reportDifferences(cut.positions().groups(), latest);
         report.requireComplete();
         withSchemas(RegistryMirror::endImport);
-        return new Outcome(
-                topics.topics().size(),
-                pump.records(),
-                positions.size() + readers.queues().size());
     }
 
-    /** Returns the latest bounds. Fails if the copy does not advance within the timeout. */
-    private Map<TopicPartition, Bounds> copyToCurrentEnds() throws InterruptedException {
-        Map<TopicPartition, Bounds> goal = new HashMap<>();
-        Map<TopicPartition, Bounds> latest = new HashMap<>();
-        MirrorStatus best = status(goal, Map.of());
-        long advancedNanos = System.nanoTime();
-        try (Progress progress = terminal.progress("mirror", -1)) {
-            for (long round = 0; !best.isCurrent(); round++) {
-                patiently(() -> latest.putAll(survey()));
-                latest.forEach(goal::putIfAbsent);
-                if (round % ROUNDS_PER_CHECKPOINT == 0) {
-                    patiently(target::saveCheckpoints);
-                }
-                copyForARound(() -> {
-                    progress.to(pump.records());
-                    return status(goal, Map.of()).isCurrent();
-                });
-                MirrorStatus status = status(goal, Map.of());
-                if (status.isCloserThan(best)) {
-                    best = status;
-                    advancedNanos = System.nanoTime();
-                    trouble.set(null);
-                } else if (System.nanoTime() - advancedNanos > source.timeout().toNanos()) {
-                    throw stalled(goal, latest);
-                }
-                if (round % ROUNDS_PER_REPORT == 0 && !status.isCurrent()) {
-                    progress.phase(terminal.errIsTerminal() ? "lag " + Amount.count(status.lag()) : status.text());
-                }
-            }
-        }
-        return latest;
-    }
-
-    private RuntimeException stalled(Map<TopicPartition, Bounds> goal, Map<TopicPartition, Bounds> latest) {
+    private RuntimeException stalled() {
         RetriableException failure = trouble.get();
         if (failure != null) {
             return failure;
@@ -223,72 +294,55 @@ public final class KafkaMirror implements AutoCloseable {
         });
     }
 
-    /**
-     * Continues until the thread is interrupted, or until a failure that waiting cannot fix.
-     *
-     * @param json whether to print the status as lines of JSON on standard output
-     */
-    public void follow(boolean json) throws InterruptedException {
-        target.disableLogRetries();
-        topics.start();
-        withSchemas(RegistryMirror::copy);
-        var retryNotes = new RetryNotes(terminal::note, System::nanoTime);
-        terminal.note("mirroring " + topics.topics().size()
-                + " topics; if stopped, the next run resumes from the same position");
-        MirrorStatus printed = null;
-        for (long round = 1; ; round++) {
-            boolean checkpoint = round % ROUNDS_PER_CHECKPOINT == 0;
-            Map<TopicPartition, Bounds> kafka = new HashMap<>();
-            Map<String, Map<TopicPartition, CommittedOffset>> positions = new HashMap<>();
-            patiently(() -> withSchemas(RegistryMirror::poll));
-            patiently(() -> topics.refresh(checkpoint));
-            patiently(() -> kafka.putAll(survey()));
-            if (checkpoint || round == 1) {
-                patiently(target::saveCheckpoints);
-            }
-            if (checkpoint) {
-                patiently(() -> target.retrySettings(report));
-            }
-            patiently(() -> trims.follow(topics, kafka));
-            patiently(() -> positions.putAll(followGroups()));
+    @Override
+    public Map<String, Runnable> maintenance(boolean thorough) {
+        reportStatus();
+        return Map.of(
+                "records", () -> Workers.rethrow(trouble.getAndSet(null)),
+                "schemas", () -> withSchemas(RegistryMirror::poll),
+                "topics", () -> refreshTopics(thorough),
+                "trims", () -> trims.follow(topics, latest));
+    }
 
-            RetriableException failure = trouble.getAndSet(null);
-            if (failure != null) {
-                retryNotes.report(failure);
-            }
-            MirrorStatus status = status(kafka, positions);
-            if (!status.equals(printed) && round % ROUNDS_PER_REPORT == 1) {
-                printed = status;
-                print(status, json);
-            }
-            copyForARound(() -> false);
+    /** Offsets that were read earlier do not apply to a topic that has been replaced. */
+    private void refreshTopics(boolean withSettings) {
+        Map<String, UUID> before = TopicShape.ids(topics.topics().values());
+        try {
+            topics.refresh(withSettings);
+        } finally {
+            Map<String, UUID> kept =
+                    new HashMap<>(TopicShape.ids(topics.topics().values()));
+            kept.entrySet().retainAll(before.entrySet());
+            readers = readers.only(kept::containsKey);
+            goal.keySet().removeIf(partition -> !kept.containsKey(partition.topic()));
+            latest.keySet().removeIf(partition -> !kept.containsKey(partition.topic()));
         }
     }
 
-    private void print(MirrorStatus status, boolean json) {
-        if (json) {
-            terminal.json(status.json());
-        } else {
-            terminal.note(status.text());
+    private void reportStatus() {
+        Map<String, Long> lag = new HashMap<>();
+        topics.logs().forEach((partition, log) -> {
+            Bounds bounds = latest.get(partition);
+            lag.merge(partition.topic(), bounds == null ? 0 : log.remaining(bounds.end()), Long::sum);
+        });
+        tally.lag(lag);
+        MirrorStatus status = status(latest, readers.groups());
+        if (rounds++ % ROUNDS_PER_REPORT == 0 && !status.equals(printed)) {
+            printed = status;
+            if (rules.json()) {
+                terminal.json(status.json());
+            } else {
+                terminal.note(status.text());
+            }
         }
     }
 
-    private Map<TopicPartition, Bounds> survey() {
+    private void survey() {
         long now = System.currentTimeMillis();
-        Map<TopicPartition, Bounds> kafka = pump.survey();
-        kafka.forEach((partition, bounds) ->
+        latest.putAll(pump.survey());
+        latest.forEach(goal::putIfAbsent);
+        latest.forEach((partition, bounds) ->
                 requireNonNull(topics.logs().get(partition)).mark(bounds.stableEnd(), now));
-        return kafka;
-    }
-
-    private void copyForARound(BooleanSupplier done) throws InterruptedException {
-        long began = System.nanoTime();
-        while (System.nanoTime() - began < ROUND_INTERVAL.toNanos() && !done.getAsBoolean()) {
-            patiently(pump::step);
-            if (pump.isIdle()) {
-                Thread.sleep(IDLE_WAIT.toMillis());
-            }
-        }
     }
 
     private MirrorStatus status(
@@ -296,31 +350,15 @@ public final class KafkaMirror implements AutoCloseable {
         return MirrorStatus.of(pump.records(), topics.logs(), kafka, positions);
     }
 
-    private record Readers(Map<String, Map<TopicPartition, CommittedOffset>> groups, Map<String, QueueCopy> queues) {}
-
-    private Readers readers(boolean last) {
-        if (groups == null) {
-            return new Readers(Map.of(), Map.of());
+    private ReaderPositions readPositions(boolean last) {
+        if (!rules.target().withGroups()) {
+            return ReaderPositions.NONE;
         }
         KafkaCluster.Groups all = source.groups(false);
         Map<String, QueueCopy> shared =
                 kafkaQueues.read(all.shareGroups(), topics.logs().keySet(), last);
         topics.confirm(Set.copyOf(topics.logs().keySet()));
-        return new Readers(kafkaGroups.select(all, topics.logs().keySet()), shared);
-    }
-
-    private void place(Readers readers) {
-        if (groups != null) {
-            groups.place(readers.groups());
-            queues.place(readers.queues());
-            target.checkRetention(readers.queues(), report);
-        }
-    }
-
-    private Map<String, Map<TopicPartition, CommittedOffset>> followGroups() {
-        Readers readers = readers(false);
-        place(readers);
-        return readers.groups();
+        return new ReaderPositions(kafkaGroups.select(all, topics.logs().keySet()), shared, GroupSettings.NONE);
     }
 
     private void patiently(Runnable work) {

@@ -57,7 +57,7 @@ public final class MirrorFence {
                 : failure;
     }
 
-    private static CommandFailure promoted() {
+    public static CommandFailure promoted() {
         return new CommandFailure(
                 ExitCode.REFUSED,
                 "TARGET_PROMOTED",

@@ -1,0 +1,35 @@
+package io.thalweg.cli.copy;
+
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.CommittedOffset;
+import java.util.HashMap;
+import java.util.Map;
+import java.util.TreeMap;
+import java.util.function.Predicate;
+
+/** The groups and queues of a source at one time. */
+public record ReaderPositions(
+        Map<String, Map<TopicPartition, CommittedOffset>> groups,
+        Map<String, QueueCopy> queues,
+        GroupSettings settings) {
+    public static final ReaderPositions NONE = new ReaderPositions(Map.of(), Map.of(), GroupSettings.NONE);
+
+    public int size() {
+        return groups.size() + queues.size();
+    }
+
+    /** Returns the positions in the chosen topics. */
+    public ReaderPositions only(Predicate<String> chosen) {
+        Map<String, Map<TopicPartition, CommittedOffset>> kept = new TreeMap<>();
+        groups.forEach((group, offsets) -> offsets.forEach((partition, offset) -> {
+            if (chosen.test(partition.topic())) {
+                kept.computeIfAbsent(group, unused -> new HashMap<>()).put(partition, offset);
+            }
+        }));
+        return new ReaderPositions(kept, QueueCopy.select(queues, chosen, true), settings);
+    }
+
+    public ReaderPositions withSettings(GroupSettings value) {
+        return new ReaderPositions(groups, queues, value);
+    }
+}

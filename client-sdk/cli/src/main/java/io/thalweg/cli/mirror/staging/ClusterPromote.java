@@ -1,0 +1,144 @@
+package io.thalweg.cli.mirror.staging;
+
+import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.TransferSizes;
+import io.thalweg.cli.mirror.standby.MirrorFence;
+import io.thalweg.cli.option.ClusterOptions;
+import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.Amount;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.terminal.Json;
+import io.thalweg.cli.terminal.Table;
+import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.cli.terminal.Words;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Comparator;
+import java.util.List;
+import java.util.Optional;
+import java.util.concurrent.Callable;
+import java.util.function.Predicate;
+import picocli.CommandLine.Command;
+import picocli.CommandLine.Mixin;
+import picocli.CommandLine.Option;
+
+/** {@code thalweg cluster promote}. */
+@Command(name = "promote", description = "End a standby at its last complete cut, and lock out its mirrors.")
+public final class ClusterPromote implements Callable<Integer> {
+    private final Terminal terminal;
+
+    @Option(
+            names = "--force",
+            description = "promote even if topics have no complete cut, or a part of the cut cannot be applied")
+    private boolean force;
+
+    @Option(names = "--undo", description = "let mirrors write again; the topics that they copy must be deleted first")
+    private boolean undo;
+
+    @Mixin
+    private final ClusterOptions cluster = new ClusterOptions();
+
+    @Mixin
+    private final OutputOptions output = new OutputOptions();
+
+    public ClusterPromote(Terminal terminal) {
+        this.terminal = terminal;
+    }
+
+    @Override
+    public Integer call() {
+        if (undo && force) {
+            throw new IllegalArgumentException("specify either --undo or --force");
+        }
+        try (var client = cluster.connect("promote");
+                var report = new CopyReport(terminal::note, false)) {
+            if (!new SourceCluster(client).hasCuts()) {
+                throw new CommandFailure(
+                        ExitCode.REFUSED,
+                        "FEATURE_LEVEL_UNSUPPORTED",
+                        "this cluster is below feature level 5, so it stores no cuts and cannot lock out mirrors",
+                        "stop the mirror, and run `thalweg schema config --mode READWRITE` if it has copied schemas");
+            }
+            var topics = new ClusterHiddenTopics(client);
+            var register = new CutRegister(client.copying(), topics, System::currentTimeMillis);
+            var standby = new ClusterStandby(client, report, force);
+            if (undo) {
+                undo(standby, register, topics);
+                return 0;
+            }
+            List<StoredCut> cuts = new Promotion(
+                            client.copying(), topics, register, standby, new TransferSizes(System::nanoTime))
+                    .run(force);
+            standby.open();
+            topics.deleteStaging();
+            print(cuts, report);
+        }
+        return 0;
+    }
+
+    private void undo(ClusterStandby standby, CutRegister register, ClusterHiddenTopics topics) {
+        StandbyState state = register.known();
+        if (state.sealed()) {
+            if (state.cuts().stream().anyMatch(cut -> cut.state() == StoredCut.State.COMMITTED)) {
+                throw new CommandFailure(
+                        ExitCode.REFUSED,
+                        "TARGET_PROMOTED",
+                        "a promotion of this cluster has begun, but is not complete",
+                        "complete it with `thalweg cluster promote` first");
+            }
+            standby.open();
+            topics.deleteStaging();
+            topics.delete(CutRegister.TOPIC);
+        }
+        new MirrorFence(standby.client()).lower();
+        output.print(
+                terminal,
+                () -> Json.object("promoted", false),
+                () -> Table.of("PROMOTED").row("no").text());
+    }
+
+    private void print(List<StoredCut> all, CopyReport report) {
+        Optional<String> incomplete = Promotion.incompleteness(all);
+        incomplete.ifPresent(
+                cause -> report.note(cause + ", so records, offsets and parts of transactions may be missing"));
+        List<StoredCut> cuts = all.stream()
+                .filter(cut -> cut.state() != StoredCut.State.ANNOUNCED)
+                .sorted(Comparator.comparingLong(StoredCut::timeMillis))
+                .toList();
+        if (cuts.size() > 1) {
+            terminal.note("the topics are from " + cuts.size()
+                    + " mirrors, so a transaction is whole only within the topics of each");
+        }
+        long now = System.currentTimeMillis();
+        Predicate<StoredCut> whole = cut -> cut.whole() && cut.topics().stream().noneMatch(report::isIncomplete);
+        var table = Table.of("PROMOTED AT CUT", "AGE", "TOPICS", "GROUPS", "WHOLE TRANSACTIONS");
+        cuts.forEach(cut -> table.row(
+                Words.time(Instant.ofEpochMilli(cut.timeMillis())),
+                Amount.duration(Duration.ofMillis(Math.max(0, now - cut.timeMillis()))),
+                cut.topics().size(),
+                cut.positions().size(),
+                Words.yesOrNo(whole.test(cut))));
+        Instant oldest =
+                cuts.isEmpty() ? null : Instant.ofEpochMilli(cuts.get(0).timeMillis());
+        output.print(
+                terminal,
+                () -> Json.object(
+                        "promoted", true,
+                        "cutTime", Words.time(oldest),
+                        "cutAgeMillis", oldest == null ? null : Math.max(0, now - oldest.toEpochMilli()),
+                        "wholeTransactions",
+                                incomplete.isEmpty() && cuts.stream().allMatch(whole),
+                        "topics",
+                                cuts.stream()
+                                        .mapToInt(cut -> cut.topics().size())
+                                        .sum(),
+                        "groups",
+                                cuts.stream()
+                                        .mapToInt(cut -> cut.positions().size())
+                                        .sum(),
+                        "notCopied", report.entries()),
+                table::text);
+    }
+}

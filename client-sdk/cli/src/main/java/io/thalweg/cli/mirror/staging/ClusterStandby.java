@@ -1,0 +1,107 @@
+package io.thalweg.cli.mirror.staging;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.ReaderPositions;
+import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.StoredQueues;
+import io.thalweg.cli.copy.TargetGroups;
+import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TargetQueues;
+import io.thalweg.cli.copy.TargetSchemas;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.mirror.standby.MirrorFence;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RejectedException;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.QueueState;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.UUID;
+import java.util.function.Consumer;
+
+/** The operations of a promotion on a running cluster. */
+record ClusterStandby(ThalwegClient client, CopyReport report, boolean force) implements Promotion.Standby {
+    /** A topic that the list lacks is described, which fails if it is only hidden from this user. */
+    @Override
+    public Set<UUID> existing(Set<String> topics) {
+        Map<String, UUID> ids = topicIds();
+        ids.putAll(TopicShape.ids(new SourceCluster(client)
+                .describe(topics.stream().filter(name -> !ids.containsKey(name)).toList())));
+        return Set.copyOf(ids.values());
+    }
+
+    private Map<String, UUID> topicIds() {
+        Map<String, UUID> ids = new HashMap<>();
+        client.copying().topics().forEach(topic -> ids.put(topic.name(), topic.topicId()));
+        return ids;
+    }
+
+    @Override
+    public void fence() {
+        new MirrorFence(client).raise();
+    }
+
+    @Override
+    public void forEach(List<StoredCut.Log> logs, Consumer<StoredCut.Log> work) {
+        Workers.each(logs, log -> report.tryTopic(log.topic(), () -> work.accept(log)));
+        requireComplete();
+    }
+
+    @Override
+    public void place(ReaderPositions positions, Map<TopicPartition, TargetLog> logs) {
+        new TargetGroups(client.copying(), logs, TargetGroups.History.CONFIRMED, report).place(positions.groups());
+
+        new TargetQueues(client, logs, true, report).place(positions.queues());
+        requireComplete();
+    }
+
+    private void requireComplete() {
+        try {
+            if (!force) {
+                report.requireComplete();
+            }
+        } catch (CommandFailure e) {
+            throw new CommandFailure(
+                    e.exitCode(),
+                    e.reason(),
+                    "mirrors are locked out, but the promotion is not complete: " + e.getMessage(),
+                    "stop the applications that use this cluster and run the command again, or add --force to continue without that part of the cut");
+        }
+    }
+
+    /** Ends what mirrors have imposed on applications, and deletes the mirrors' progress. */
+    void open() {
+        Map<String, UUID> ids = topicIds();
+        Workers.each(
+                StoredQueues.read(client.admin().queues()).entrySet(),
+                queue -> queue.getValue().startOffsets().keySet().stream()
+                        .filter(partition -> ids.containsKey(partition.topic()))
+                        .forEach(partition -> release(
+                                queue.getKey(), new LogName(partition, requireNonNull(ids.get(partition.topic()))))));
+        TargetSchemas.promote(client.schemas());
+        // A mirror that resumed would skip the transactions that the cut has excluded.
+        ClusterHiddenTopics.tolerate(
+                client.admin().deleteGroup(SourceCluster.CHECKPOINT_GROUPS + MirrorTarget.JOB),
+                ErrorReason.GROUP_NOT_FOUND);
+    }
+
+    /** A held state has read nothing, and any import ends its hold. */
+    private void release(String queue, LogName log) {
+        try {
+            if (client.copying().exportQueue(queue, log).readPosition() == 0) {
+                client.copying().importQueue(queue, log, QueueState.at(0), List.of(), 0, false);
+            }
+        } catch (RejectedException e) {
+            report.note("queue " + Words.printable(queue) + " may still be held in " + log + ": " + e.getMessage());
+        }
+    }
+}
