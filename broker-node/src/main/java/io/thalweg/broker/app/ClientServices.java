@@ -182,6 +182,7 @@ final class ClientServices {
                 NodeQueueAdmin.service(sources, queues, clock.wallMillis()),
                 schemas,
                 access(),
+                statistics.cuts().forClients(),
                 statistics.forClients());
     }
 
@@ -223,8 +224,8 @@ final class ClientServices {
         return sources.tierEnabler().probes();
     }
 
-    BindableService statisticsForPeers() {
-        return statistics.forPeers();
+    List<BindableService> reportsForPeers() {
+        return List.of(statistics.forPeers(), statistics.cuts().forPeers());
     }
 
     private BindableService cluster(String listenerName) {

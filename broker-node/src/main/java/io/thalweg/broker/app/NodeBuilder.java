@@ -435,7 +435,7 @@ final class NodeBuilder {
         all.add(transactions.forPeers());
         all.addAll(services.queues().forPeers());
         all.add(services.adminForPeers());
-        all.add(services.statisticsForPeers());
+        all.addAll(services.reportsForPeers());
         all.add(services.tierForPeers());
         all.addAll(voter.peerServices());
         return all;

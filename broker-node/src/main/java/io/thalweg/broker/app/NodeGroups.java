@@ -9,7 +9,6 @@ import io.thalweg.broker.rpc.group.CoordinatorTopic;
 import io.thalweg.broker.rpc.group.GroupEndpoint;
 import io.thalweg.broker.rpc.transaction.TransactionEndpoint;
 import io.thalweg.broker.runtime.access.PartitionAccess;
-import io.thalweg.broker.runtime.group.GroupAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.TransactionPorts;
 import io.thalweg.broker.runtime.group.memory.StateKind;
@@ -74,7 +73,7 @@ final class NodeGroups {
         return new TransactionEndpoint(view, coordinators.transactions(), self, topic, listener);
     }
 
-    GroupAccess access() {
+    GroupCoordinators access() {
         return coordinators;
     }
 }

@@ -29,7 +29,7 @@ import io.thalweg.broker.rpc.statistics.StatisticsEndpoint;
 import io.thalweg.broker.rpc.statistics.TopicCounters;
 import io.thalweg.broker.rpc.statistics.TopicUsageCensus;
 import io.thalweg.broker.runtime.access.PartitionAccess;
-import io.thalweg.broker.runtime.group.GroupAccess;
+import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.storage.folder.FreeSpace;
 import io.thalweg.metadata.image.ClusterImage;
@@ -58,7 +58,7 @@ final class NodeStatistics {
     /** Where the figures come from. */
     record Sources(
             ImageView view,
-            GroupAccess groups,
+            GroupCoordinators groups,
             PartitionAccess partitions,
             PeerDialler dialler,
             Supplier<StorageUsage> store,
@@ -78,6 +78,7 @@ final class NodeStatistics {
     private final Function<Broker, BrokerReports> reports;
     private final BindableService forClients;
     private final BindableService forPeers;
+    private final NodeCuts cuts;
 
     NodeStatistics(
             ServerSettings settings,
@@ -127,6 +128,7 @@ final class NodeStatistics {
         LagCensus census = new LagCensus(view, reports, gatherer);
         this.forClients = new StatisticsEndpoint(view, reports, census, new TopicUsageCensus(view, reports, gatherer));
         this.forPeers = new PeerStatisticsEndpoint(own);
+        this.cuts = new NodeCuts(self, sources, clock, threads, assembly);
 
         if (!monitoring.deprecated()) {
             metrics.removeDeprecated();
@@ -136,6 +138,10 @@ final class NodeStatistics {
         StoreMeters.register(metrics, store);
         RoomMeters.diskSize(metrics, fileSystem::totalBytes);
         view.subscribe(new ClusterMeters(metrics, view::image, clock.nanos())::onImage);
+    }
+
+    NodeCuts cuts() {
+        return cuts;
     }
 
     TierReports tier() {

@@ -106,12 +106,17 @@ final class ConsumerGroup {
     /** A snapshot of the offsets, without the negative ones. Copy-on-write keeps a list of all groups small. */
     SortedMap<PartitionId, CommittedOffset> positions() {
         if (offsets.values().stream().allMatch(CommittedOffset::isPosition)) {
-            offsetsShared = true;
-            return offsets();
+            return snapshot();
         }
         SortedMap<PartitionId, CommittedOffset> positions = new TreeMap<>(offsets);
         positions.values().removeIf(offset -> !offset.isPosition());
         return positions;
+    }
+
+    /** All offsets, in constant time. Later changes do not affect the result. */
+    SortedMap<PartitionId, CommittedOffset> snapshot() {
+        offsetsShared = true;
+        return offsets();
     }
 
     private SortedMap<PartitionId, CommittedOffset> writableOffsets() {

@@ -344,6 +344,10 @@ public final class GroupShard {
         return pending;
     }
 
+    public OffsetSnapshot snapshotOffsets() {
+        return new OffsetSnapshot(groups, pending);
+    }
+
     /** A transaction has ended: its pending offsets are committed or dropped. The decision always has a row. */
     public GroupDecision onMarker(TransactionMarker marker) {
         var decision = new DecisionBuilder();

@@ -124,7 +124,11 @@ public final class PendingOffsets {
     }
 
     void discard(Predicate<PendingOffset> which, DecisionBuilder decision) {
-        remove(byOwner.values().stream().flatMap(Set::stream).toList(), which, decision);
+        remove(all(), which, decision);
+    }
+
+    List<PendingOffset> all() {
+        return byOwner.values().stream().flatMap(Set::stream).toList();
     }
 
     void restoreEnded(long producerId, long number) {

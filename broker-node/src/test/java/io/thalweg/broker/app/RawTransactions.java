@@ -8,11 +8,14 @@ import io.grpc.StatusRuntimeException;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.proto.v1.Acks;
+import io.thalweg.proto.v1.CutServiceGrpc;
 import io.thalweg.proto.v1.EndTransactionRequest;
 import io.thalweg.proto.v1.FindTransactionCoordinatorRequest;
 import io.thalweg.proto.v1.InitTransactionsRequest;
 import io.thalweg.proto.v1.PartitionInfo;
 import io.thalweg.proto.v1.ProduceRequest;
+import io.thalweg.proto.v1.TakeCutRequest;
+import io.thalweg.proto.v1.TakeCutResponse;
 import io.thalweg.proto.v1.TopicInfo;
 import io.thalweg.proto.v1.TransactionOwner;
 import io.thalweg.proto.v1.TransactionRef;
@@ -142,5 +145,11 @@ record RawTransactions(IntFunction<Channel> brokers, int bootstrap, String id) {
             return RawClient.errorInfo(e).getReason();
         }
         throw new AssertionError("the call succeeded");
+    }
+
+    static TakeCutResponse cut(Channel channel, ByteString topic) {
+        return retried(() -> CutServiceGrpc.newBlockingStub(channel)
+                .withDeadlineAfter(20, TimeUnit.SECONDS)
+                .takeCut(TakeCutRequest.newBuilder().addTopicIds(topic).build()));
     }
 }

@@ -10,10 +10,14 @@ import io.thalweg.broker.app.kafka.security.AuditTrail;
 import io.thalweg.proto.v1.AbortTransactionRequest;
 import io.thalweg.proto.v1.AddOffsetsRequest;
 import io.thalweg.proto.v1.CommitOffsetsRequest;
+import io.thalweg.proto.v1.CutOffset;
+import io.thalweg.proto.v1.CutServiceGrpc;
 import io.thalweg.proto.v1.DescribeTransactionRequest;
 import io.thalweg.proto.v1.InitTransactionsRequest;
+import io.thalweg.proto.v1.ListCutOffsetsRequest;
 import io.thalweg.proto.v1.ListTransactionsRequest;
 import io.thalweg.proto.v1.OffsetCommit;
+import io.thalweg.proto.v1.TakeCutResponse;
 import io.thalweg.proto.v1.TopicPartitions;
 import io.thalweg.proto.v1.TransactionMember;
 import io.thalweg.proto.v1.TransactionOwner;
@@ -134,6 +138,36 @@ final class TransactionRightsIT {
                 .isTrue();
         soon(() -> assertThat(trail.lines())
                 .anyMatch(line -> line.startsWith("admin done AbortTransaction transactional-id:e-1")));
+    }
+
+    @Test
+    void shouldLimitACutToWhatTheCallerMayReadAndDescribe() throws Exception {
+        ByteString topic = broker.topic("f-in");
+        ByteString secret = broker.topic("private");
+        RawClient fay = broker.user("fay", "READ TOPIC f-", "DESCRIBE GROUP f-");
+        RawTransactions owner = as(broker.admin(), "f-1");
+        TransactionRef transaction = owner.init(0);
+        addOffset(broker.admin(), transaction, "f-group", topic);
+        addOffset(broker.admin(), transaction, "f-group", secret);
+        addOffset(broker.admin(), transaction, "private", topic);
+        owner.send(owner.end(transaction, true), "private", 0, 0, "open");
+
+        TakeCutResponse cut = RawTransactions.cut(fay.channel(), topic);
+
+        assertThat(cut.getTopicsList()).extracting(TopicPartitions::getTopic).containsExactly("f-in");
+        assertThat(cut.getOffsets().getOffsetsList())
+                .extracting(CutOffset::getGroup)
+                .containsExactly("f-group");
+        assertThat(cut.getExcludedList()).isEmpty();
+        assertThat(reason(() -> RawTransactions.cut(fay.channel(), secret))).isEqualTo("FORBIDDEN");
+        assertThat(reason(() -> RawTransactions.cut(fay.channel(), topic.substring(1))))
+                .isEqualTo("INVALID_REQUEST");
+        var page = ListCutOffsetsRequest.newBuilder()
+                .setBarrier(cut.getBarrier())
+                .addTopicIds(secret)
+                .setAfter(cut.getOffsets().getOffsets(0));
+        assertThat(reason(() -> CutServiceGrpc.newBlockingStub(fay.channel()).listCutOffsets(page.build())))
+                .isEqualTo("FORBIDDEN");
     }
 
     private static RawTransactions as(RawClient user, String id) {

@@ -10,17 +10,22 @@ import com.google.protobuf.ByteString;
 import io.thalweg.proto.v1.AbortTransactionRequest;
 import io.thalweg.proto.v1.AddOffsetsRequest;
 import io.thalweg.proto.v1.CommitOffsetsRequest;
+import io.thalweg.proto.v1.CutLog;
+import io.thalweg.proto.v1.CutTransaction;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DescribeTopicRequest;
 import io.thalweg.proto.v1.DescribeTransactionRequest;
 import io.thalweg.proto.v1.DescribeTransactionResponse;
 import io.thalweg.proto.v1.EndTransactionRequest;
 import io.thalweg.proto.v1.FetchOffsetsRequest;
+import io.thalweg.proto.v1.FetchRequest;
+import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.FindCoordinatorRequest;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.InitTransactionsRequest;
 import io.thalweg.proto.v1.ListTransactionsRequest;
 import io.thalweg.proto.v1.OffsetCommit;
+import io.thalweg.proto.v1.TakeCutResponse;
 import io.thalweg.proto.v1.TransactionRef;
 import io.thalweg.proto.v1.TransactionState;
 import io.thalweg.proto.v1.TransactionSummary;
@@ -159,6 +164,37 @@ final class TransactionsIT {
         addOffset(second, topic, 9);
         producer.end(second, false);
         assertThat(retried(this::fetchOffsets)).containsExactly(5L);
+    }
+
+    @Test
+    void shouldExcludeAnInterleavedTransactionFromACutOnEveryBroker() {
+        RawTransactions slow = producerWithTopic("cut");
+        RawTransactions fast = producer("cut-fast");
+        ByteString topic = client().metadata("cut").getTopics(0).getTopicId();
+        TransactionRef open = slow.init(0);
+        TransactionRef committed = fast.init(0);
+        sendToAll(slow, open, "slow");
+        fast.send(committed, "cut", 0, 0, "fast");
+        fast.end(committed, true);
+
+        for (int broker : running) {
+            TakeCutResponse cut = RawTransactions.cut(slow.brokers().apply(broker), topic);
+            assertThat(cut.getExcludedList())
+                    .extracting(CutTransaction::getProducerId)
+                    .containsExactly(open.getProducerId());
+            assertThat(cut.getLogsList()).extracting(CutLog::getStable).containsExactly(0L, 0L, 0L);
+            assertThat(cut.getLogs(0).getEnd()).isGreaterThanOrEqualTo(2);
+        }
+
+        slow.end(open, true);
+        assertThat(RawTransactions.cut(client().channel(), topic).getExcludedList())
+                .isEmpty();
+        var read = FetchRequest.newBuilder().setTopicId(topic).setAsStored(true);
+        var fetches = FetchServiceGrpc.newBlockingStub(leader("cut", 0).channel());
+        soon(() -> assertThat(fetches.fetch(read.setForCut(true).build()).getTransactionNumbersList())
+                .containsExactly(open.getNumber(), committed.getNumber(), 0L, 0L));
+        assertThat(fetches.fetch(read.build()).getBatches())
+                .isEqualTo(fetches.fetch(read.setForCut(false).build()).getBatches());
     }
 
     @Test

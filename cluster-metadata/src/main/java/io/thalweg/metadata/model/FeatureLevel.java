@@ -100,6 +100,9 @@ public final class FeatureLevel {
     /** The hidden topics of mirrors, and the fence of a promoted standby. */
     public static final int STANDBY = 5;
 
+    /** Brokers take cuts with whole transactions. */
+    public static final int CUTS = 5;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 5;
 

@@ -38,6 +38,7 @@ final class MethodTable {
             entry("thalweg.v1.AuthService", service -> add(Need.NOTHING, service, "Login")),
             entry("thalweg.v1.ClusterService", service -> handled(service, "GetMetadata", "WatchMetadata")),
             entry("thalweg.v1.FetchService", service -> handled(service, "Fetch", "FetchStream", "ListOffsets")),
+            entry("thalweg.v1.CutService", service -> handled(service, "TakeCut", "ListCutOffsets")),
             entry("thalweg.v1.QueueService", service -> handled(service, "Receive", "Acknowledge")),
             entry(
                     "thalweg.v1.StatisticsService",

@@ -2,9 +2,14 @@ package io.thalweg.broker.rpc.fetch;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.record.TransactionalBatches;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.proto.v1.FetchResponse;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 
 /** Wraps what was read into answers, without copying the batches. Pure. */
 final class FetchAnswers {
@@ -29,5 +34,26 @@ final class FetchAnswers {
             response.setLastStableOffset(data.lastStableOffset());
         }
         return response.build();
+    }
+
+    /** Returns the response with plain batches, and with their transaction numbers in a separate list. */
+    static FetchResponse forCut(CommittedBatches data, long compactedEnd) {
+        List<RecordBatch> batches = new ArrayList<>();
+        data.batches().forEach(buffer -> RecordBatches.of(buffer).forEach(batches::add));
+        FetchResponse.Builder response = of(data).toBuilder().setCompactedEnd(compactedEnd);
+        if (batches.stream().noneMatch(RecordBatch::isTransactional)) {
+            return response.build();
+        }
+        ByteBuffer plain = ByteBuffer.allocate(data.bytes());
+        for (RecordBatch batch : batches) {
+            response.addTransactionNumbers(batch.transactionNumber());
+            if (batch.isTransactional()) {
+                TransactionalBatches.writePlain(batch, plain);
+            } else {
+                plain.put(batch.bytes());
+            }
+        }
+        return response.setBatches(UnsafeByteOperations.unsafeWrap(plain.flip()))
+                .build();
     }
 }

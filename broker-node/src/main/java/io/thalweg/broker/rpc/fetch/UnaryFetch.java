@@ -9,6 +9,7 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.CommittedBatches;
+import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.security.quota.Direction;
@@ -117,6 +118,7 @@ final class UnaryFetch {
         OptionalLong epoch =
                 request.hasPositionEpoch() ? OptionalLong.of(request.getPositionEpoch()) : OptionalLong.empty();
         int maxBytes = throttle.portion(responses.portion(maxBytes()));
+        long cleanedEnd = isForCut() ? parts.partitions().cleanedEnd(partition) : 0;
         parts.partitions()
                 .read(
                         partition,
@@ -124,7 +126,7 @@ final class UnaryFetch {
                         epoch,
                         maxBytes,
                         ByteBuffer::allocate,
-                        NativeBatches.mode(request.getReadUncommitted()))
+                        isForCut() ? ReadMode.KAFKA_COMMITTED : NativeBatches.mode(request.getReadUncommitted()))
                 .dispatch(
                         data -> {
                             boolean lacksMemory = data.bytes() > 0 && !responses.admits(data.bytes(), onRoom);
@@ -133,7 +135,7 @@ final class UnaryFetch {
                             } else if (throttled || lacksMemory) {
                                 answer(FetchAnswers.withoutBatches(data));
                             } else if (data.bytes() > 0 || last) {
-                                send(data, maxBytes);
+                                send(data, maxBytes, cleanedEnd);
                             } else {
                                 await();
                             }
@@ -152,12 +154,22 @@ final class UnaryFetch {
         }
     }
 
-    private void send(CommittedBatches stored, int maxBytes) {
+    private void send(CommittedBatches stored, int maxBytes, long cleanedEndBefore) {
         CommittedBatches data = !request.getAsStored() && NativeBatches.needConversion(stored)
                 ? NativeBatches.convert(stored, partition, request.getOffset(), maxBytes, parts.listener())
                 : stored;
         parts.listener().onFetched(partition.topic(), data.records(), data.bytes());
-        answer(FetchAnswers.of(data));
+        if (isForCut()) {
+            // A cleaning may have ended during the read, or retention may have deleted the clean section.
+            long cleanedEnd = Math.max(cleanedEndBefore, parts.partitions().cleanedEnd(partition));
+            answer(FetchAnswers.forCut(data, request.getOffset() < cleanedEnd ? cleanedEnd : 0));
+        } else {
+            answer(FetchAnswers.of(data));
+        }
+    }
+
+    private boolean isForCut() {
+        return request.getForCut() && request.getAsStored() && !request.getReadUncommitted();
     }
 
     private int maxBytes() {

@@ -5,6 +5,7 @@ import io.grpc.MethodDescriptor;
 import io.grpc.ServerServiceDefinition;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.MetadataServiceGrpc;
+import io.thalweg.proto.v1.PeerCutServiceGrpc;
 import io.thalweg.proto.v1.PeerQueueServiceGrpc;
 import io.thalweg.proto.v1.PeerShareServiceGrpc;
 import io.thalweg.proto.v1.PeerStatisticsServiceGrpc;
@@ -23,6 +24,10 @@ public final class PeerMethods {
                     PeerShareServiceGrpc.getExchangeSharesMethod(),
                     PeerQueueServiceGrpc.getExchangeQueuesMethod(),
                     PeerTierServiceGrpc.getProbeTierMethod(),
+                    PeerCutServiceGrpc.getAwaitBarrierMethod(),
+                    PeerCutServiceGrpc.getStepBarrierMethod(),
+                    PeerCutServiceGrpc.getReportLogsMethod(),
+                    PeerCutServiceGrpc.getReportMarksMethod(),
                     MetadataServiceGrpc.getSessionMethod(),
                     MetadataServiceGrpc.getProposeMethod(),
                     MetadataServiceGrpc.getDescribeVoterMethod(),

@@ -360,6 +360,11 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         }
 
         @Override
+        public Runnable deferEffects() {
+            return pending.defer();
+        }
+
+        @Override
         public Request open(Consumer<CoordinatorFailure> failed) {
             var request = new Request(failed);
             requests.add(request);
@@ -424,20 +429,11 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         }
 
         private boolean any(Predicate<Shard> condition) {
-            return first(condition) != null;
+            return Shard.first(shards, condition) != null;
         }
 
         private Shard ownerOf(byte[] key) {
-            return Objects.requireNonNull(first(shard -> shard.owns(key)), "no shard owns a stored row");
-        }
-
-        private @Nullable Shard first(Predicate<Shard> condition) {
-            for (Shard shard : shards) {
-                if (condition.test(shard)) {
-                    return shard;
-                }
-            }
-            return null;
+            return Objects.requireNonNull(Shard.first(shards, shard -> shard.owns(key)), "no shard owns a stored row");
         }
 
         private final class Request implements OpenRequest {

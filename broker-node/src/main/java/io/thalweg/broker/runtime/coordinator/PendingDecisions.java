@@ -52,6 +52,12 @@ final class PendingDecisions {
         held.add(new Held(add(onConfirmed), onExpired, nowMillis + MAX_HOLD_MILLIS));
     }
 
+    /** Makes all later entries wait until the returned task has run. */
+    Runnable defer() {
+        Entry barrier = add(() -> {});
+        return () -> committed(barrier);
+    }
+
     boolean hasHeld() {
         return !held.isEmpty();
     }

@@ -4,6 +4,8 @@ import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.TopicId;
 import java.util.List;
 import java.util.Set;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The state of one feature in a coordinator partition, for one {@link Term}. The partition restores the rows, starts
@@ -37,4 +39,14 @@ public interface Shard {
 
     /** The term has ended, and its open requests have failed. */
     default void stop() {}
+
+    /** The first of the shards that meets a condition; null if none does. */
+    static @Nullable Shard first(Iterable<Shard> shards, Predicate<Shard> condition) {
+        for (Shard shard : shards) {
+            if (condition.test(shard)) {
+                return shard;
+            }
+        }
+        return null;
+    }
 }

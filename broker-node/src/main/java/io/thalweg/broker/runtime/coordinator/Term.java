@@ -19,6 +19,9 @@ public interface Term {
     /** Appends the rows, and runs the effects when they and all earlier rows are committed. Needs no lease. */
     void submit(Decision decision);
 
+    /** Defers the effects of later decisions until the returned task runs. Their rows are replicated meanwhile. */
+    Runnable deferEffects();
+
     /** Opens a request, which fails if the term ends first. */
     OpenRequest open(Consumer<CoordinatorFailure> failed);
 

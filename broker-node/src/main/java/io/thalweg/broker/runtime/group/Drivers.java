@@ -18,6 +18,7 @@ final class Drivers implements Iterable<Shard> {
     final GroupDriver groups;
     final TransactionDriver transactions;
     final ShareDriver shares;
+    final CutMarks cuts;
     private final List<Shard> all;
 
     Drivers(
@@ -35,7 +36,8 @@ final class Drivers implements Iterable<Shard> {
         transactions = new TransactionDriver(term, context, consumers, memory, rules);
         groups = new GroupDriver(term, consumers, memory, transactions::onMemberRemoved);
         shares = new ShareDriver(term, queues, memory, () -> context.recoveryEpoch(term.partition()));
-        all = List.of(groups, transactions, shares);
+        cuts = new CutMarks(term, transactions.shard(), consumers.shard());
+        all = List.of(groups, transactions, shares, cuts);
     }
 
     @Override

@@ -30,6 +30,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.Operation;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -37,8 +38,10 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -292,6 +295,34 @@ public final class GroupCoordinators implements GroupAccess {
                             () -> drivers.groups.describeAll(request, wanted, limit, found::complete)));
         });
         return shards;
+    }
+
+    /**
+     * Runs a step of a cut in each partition that serves here, and returns the results by partition. A partition that
+     * fails has no result. The future is completed on a thread that must not be blocked.
+     *
+     * @param confirmed whether a result needs the lease, and waits until the earlier decisions are committed
+     */
+    public <T> CompletableFuture<Map<Integer, T>> onMarks(boolean confirmed, Function<CutMarks, Optional<T>> step) {
+        Map<Integer, T> results = new ConcurrentHashMap<>();
+        List<CompletableFuture<Void>> calls = new ArrayList<>();
+        hosted.partitions().forEach((id, partition) -> {
+            if (partition.shards() == null) {
+                return;
+            }
+            var call = new CompletableFuture<Optional<T>>();
+            calls.add(call.thenAccept(result -> result.ifPresent(value -> results.put(id.index(), value))));
+            partition.request(DiskUse.UNCHECKED, failure -> call.complete(Optional.empty()), (drivers, request) -> {
+                Optional<T> result = step.apply(drivers.cuts);
+                if (confirmed) {
+                    request.respond(Decision.NONE, () -> call.complete(result));
+                } else if (request.close()) {
+                    call.complete(result);
+                }
+            });
+        });
+        return CompletableFuture.allOf(calls.toArray(CompletableFuture<?>[]::new))
+                .thenApply(done -> results);
     }
 
     /** Runs a step that only renews or ends a session, and has no response. */

@@ -9,6 +9,8 @@ import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.OptionalLong;
+import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -28,6 +30,7 @@ final class Ledger {
     long recoveryEpoch;
     long firstConnection;
     BooleanSupplier memoryFull = () -> false;
+    BiConsumer<TransactionRef, Set<PartitionId>> commitObserver = (transaction, participants) -> {};
 
     private final MarkerDelivery markers;
     /** The removals of finished transactions. They go with the next write, since losing them only repeats markers. */
@@ -228,6 +231,9 @@ final class Ledger {
         transaction.unmarked.addAll(transaction.participants);
         draft.row(TransactionRows.of(transaction));
         draft.useReserve();
+        if (commit) {
+            commitObserver.accept(transaction.ref, transaction.participants);
+        }
         draft.then(() -> host.onDecided(commit));
         if (rules.keeps(Rule.MARKERS_AFTER_COMMIT)) {
             draft.then(() -> sendMarkers(transaction));

@@ -11,6 +11,7 @@ import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Optional;
 import java.util.Set;
+import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
@@ -197,6 +198,26 @@ public final class TransactionShard {
     /** Whether a transaction is open or owes markers. */
     public boolean hasTransactions() {
         return !ledger.transactions.all().isEmpty();
+    }
+
+    /** Reports each commit and its participants at the moment of the decision, before it is replicated. */
+    public void observeCommits(BiConsumer<TransactionRef, Set<PartitionId>> observer) {
+        ledger.commitObserver = observer;
+    }
+
+    /** Visits each participant that is not known to have the marker of a committed transaction. */
+    public void forEachOwedCommit(BiConsumer<TransactionRef, PartitionId> visitor) {
+        for (Transaction transaction : ledger.transactions.all()) {
+            if (transaction.state == TransactionState.COMMITTING) {
+                transaction.unmarked.forEach(participant -> visitor.accept(transaction.ref, participant));
+            }
+        }
+    }
+
+    /** Whether a transaction can still be committed, even if a failover has lost its participants. */
+    public boolean isUndecided(long producerId, long number) {
+        IdState state = ledger.ids.ofProducer(producerId);
+        return state != null && number >= state.current.number();
     }
 
     /** Null if the id is unknown. It includes decisions that are not committed yet. */

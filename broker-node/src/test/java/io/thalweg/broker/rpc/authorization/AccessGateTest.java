@@ -25,6 +25,7 @@ import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.AuthServiceGrpc;
 import io.thalweg.proto.v1.ClusterServiceGrpc;
+import io.thalweg.proto.v1.CutServiceGrpc;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
@@ -62,6 +63,7 @@ final class AccessGateTest {
             QueueAdminServiceGrpc.getServiceDescriptor(),
             SchemaServiceGrpc.getServiceDescriptor(),
             StatisticsServiceGrpc.getServiceDescriptor(),
+            CutServiceGrpc.getServiceDescriptor(),
             AdminServiceGrpc.getServiceDescriptor(),
             AccessServiceGrpc.getServiceDescriptor(),
             AuthServiceGrpc.getServiceDescriptor(),

@@ -44,6 +44,9 @@ final class Attempt {
 
     Told told = Told.NOTHING;
 
+    long endRequestedMillis = Long.MAX_VALUE;
+    long endAcknowledgedMillis = Long.MAX_VALUE;
+
     Attempt(TransactionRef ref, OptionalLong position) {
         this.ref = ref;
         this.position = position;

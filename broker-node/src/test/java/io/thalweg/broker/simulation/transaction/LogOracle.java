@@ -30,6 +30,9 @@ final class LogOracle {
         /** Unique for each record of a client; 0 for a marker. */
         final long recordId;
 
+        /** When the marker was committed, so that another application could read the record. */
+        long markedMillis = Long.MAX_VALUE;
+
         private int markerOffset = Integer.MAX_VALUE;
         private boolean aborted;
 
@@ -96,6 +99,7 @@ final class LogOracle {
         Key key = new Key(marker.producerId(), marker.number());
         for (Entry entry : open.getOrDefault(key, List.of())) {
             entry.markerOffset = entries.size();
+            entry.markedMillis = world.clock.now();
             entry.aborted = !marker.committed();
         }
         if (open.remove(key) != null && ended.contains(new Key(key.producerId(), key.number() + 1))) {

@@ -1,6 +1,8 @@
 package io.thalweg.broker.simulation.transaction;
 
 import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -26,6 +28,8 @@ final class ModelPartition {
     private boolean followerInSync = true;
 
     private long epoch;
+    /** The log end at the last election. */
+    private int electedEnd;
 
     ModelPartition(World world, int index) {
         this.world = world;
@@ -102,8 +106,33 @@ final class ModelPartition {
         }
         leader = new PartitionLeader(world, this, next, ++epoch);
         world.clock.note("partition %d: epoch %d, log end %d", id.index(), epoch, next.log.size());
+        electedEnd = next.log.size();
         leader.replicateSoon();
         read(next);
+    }
+
+    PartitionPositions positions() {
+        ModelReplica replica = leader.replica;
+        int start = replica.logStart();
+        int committed = replica.highWatermark();
+        int end = replica.log.size();
+        return new PartitionPositions(
+                id,
+                true,
+                epoch,
+                start,
+                committed,
+                end,
+                end,
+                committed >= electedEnd,
+                true,
+                committed,
+                start,
+                replica.view().blocking());
+    }
+
+    List<OpenTransaction> openTransactions() {
+        return leader.replica.view().open();
     }
 
     void shorten() {

@@ -334,6 +334,7 @@ final class ModelProducer {
         calls.after(pause(10), () -> {
             boolean commit = world.clock.chance(0.75);
             attempt.commitRequested = commit;
+            attempt.endRequestedMillis = world.clock.now();
             attempt.fenced = commit && application.hasInitAfter(initializedMillis);
             // Flink commits a version 2 transaction with an old request.
             boolean old = commit && application.protocol == Protocol.KAFKA_V2 && world.clock.chance(0.1);
@@ -385,6 +386,7 @@ final class ModelProducer {
     }
 
     private void onEnded(Attempt attempt, TransactionRef next) {
+        attempt.endAcknowledgedMillis = world.clock.now();
         attempt.told = attempt.commitRequested ? Attempt.Told.COMMITTED : Attempt.Told.ABORTED;
         if (attempt.commitRequested) {
             position += attempt.position.isPresent() ? 1 : 0;

@@ -56,6 +56,17 @@ public final class TransactionSimulation implements Workload {
         });
     }
 
+    /** The same applications and faults, while callers take cuts. */
+    static Seeds seedsWithCuts() {
+        return new Seeds("thalweg.cuts", cluster -> {
+            var transactions = new TransactionSimulation(cluster);
+            cluster.run(
+                    World.PARTITIONS,
+                    4_000,
+                    List.of(transactions, new CutWorkload(transactions.world, transactions.applications)));
+        });
+    }
+
     @Override
     public void start() {
         for (int index = 0; index < World.PARTITIONS; index++) {

@@ -23,6 +23,11 @@ final class TransactionSimulationTest {
     }
 
     @Test
+    void shouldTakeCutsWithWholeTransactionsAndTheirOffsets() {
+        TransactionSimulation.seedsWithCuts().explore(150, CutOracle.Reached.values());
+    }
+
+    @Test
     void shouldRepeatARunFromItsSeed() {
         seeds.expectRepeatable();
     }

@@ -68,7 +68,7 @@ final class AuditIT {
             PlanRebalance ListReassignments ListGroupSettings DescribeFeatures DescribeTopicUsage AwaitMirrorFence
             FindTransactionCoordinator InitTransactions EndTransaction ListTransactions DescribeTransaction
             Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs ExportQueueState
-            GetSchema FindSchema CheckSchema ListSubjects ListSchemas GetSchemaConfig
+            GetSchema FindSchema CheckSchema ListSubjects ListSchemas GetSchemaConfig TakeCut ListCutOffsets
             Login WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess""";
 
     /**

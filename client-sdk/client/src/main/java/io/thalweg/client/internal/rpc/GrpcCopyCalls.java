@@ -11,6 +11,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.OffsetRun;
@@ -47,6 +48,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -75,9 +77,14 @@ final class GrpcCopyCalls implements CopyCalls {
     }
 
     @Override
-    public CompletableFuture<byte[]> read(
+    public CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics) {
+        return new CutCall(channels.to(broker), broker, attemptMillis, topics).start();
+    }
+
+    @Override
+    public CompletableFuture<Fetched> read(
             BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes) {
-        var request = fetch(log, offset).setMaxBytes(maxBytes);
+        var request = fetch(log, offset).setMaxBytes(maxBytes).setForCut(true);
         if (epochBefore >= 0) {
             request.setPositionEpoch(epochBefore);
         }
@@ -85,7 +92,10 @@ final class GrpcCopyCalls implements CopyCalls {
                 leader,
                 FetchServiceGrpc.getFetchMethod(),
                 request.build(),
-                answer -> answer.getBatches().toByteArray());
+                answer -> new Fetched(
+                        ByteBuffer.wrap(answer.getBatches().toByteArray()),
+                        answer.getTransactionNumbersList(),
+                        answer.getCompactedEnd()));
     }
 
     @Override

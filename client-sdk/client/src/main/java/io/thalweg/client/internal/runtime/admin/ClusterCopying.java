@@ -10,11 +10,14 @@ import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.OffsetRun;
 import io.thalweg.client.api.copy.QueueState;
+import io.thalweg.client.api.copy.SourceBatch;
+import io.thalweg.client.api.copy.SourceRead;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import io.thalweg.client.internal.batching.BatchSeed;
@@ -81,7 +84,26 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public List<StoredBatch> read(LogName log, long offset, long epochBefore, int maxBytes) {
-        return split(log, onLeader(log, leader -> calls.read(leader, log, offset, epochBefore, maxBytes)));
+        return stored(readSource(log, offset, epochBefore, maxBytes).batches());
+    }
+
+    @Override
+    public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
+        CopyCalls.Fetched fetched = onLeader(log, leader -> calls.read(leader, log, offset, epochBefore, maxBytes));
+        return new SourceRead(
+                parse(log, fetched.batches().array(), fetched.transactionNumbers()), fetched.compactedEnd());
+    }
+
+    @Override
+    public Optional<ClusterCut> cut(Map<String, UUID> topics) {
+        try {
+            return Optional.of(await(core.onAny(broker -> calls.cut(broker, topics))));
+        } catch (ThalwegException e) {
+            if (e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
+                throw e;
+            }
+            return Optional.empty();
+        }
     }
 
     @Override
@@ -124,13 +146,21 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public List<StoredBatch> split(LogName log, byte[] batches) {
+        return stored(parse(log, batches, List.of()));
+    }
+
+    private static List<StoredBatch> stored(List<SourceBatch> batches) {
+        return batches.stream().map(SourceBatch::batch).collect(Collectors.toCollection(ArrayList::new));
+    }
+
+    private static List<SourceBatch> parse(LogName log, byte[] batches, List<Long> transactionNumbers) {
         var seed = new BatchSeed(log.topicId(), log.partition().partition());
-        List<StoredBatch> found = new ArrayList<>();
+        List<SourceBatch> found = new ArrayList<>();
         int at = 0;
         while (at < batches.length) {
             FetchedBatch batch = FetchedBatch.at(batches, at, batches.length, log.partition());
             batch.verify(seed, log.partition());
-            found.add(new StoredBatch(
+            var stored = new StoredBatch(
                     batch.baseOffset(),
                     batch.nextOffset(),
                     batch.recordCount(),
@@ -138,7 +168,9 @@ public final class ClusterCopying implements Copying {
                     batch.appendTime(),
                     batch.isControl(),
                     batch.producerId() < 0 ? batch.baseSequence() : -1,
-                    ByteBuffer.wrap(batches, at, batch.length())));
+                    ByteBuffer.wrap(batches, at, batch.length()));
+            long number = transactionNumbers.isEmpty() ? 0 : transactionNumbers.get(found.size());
+            found.add(number == 0 ? SourceBatch.plain(stored) : new SourceBatch(stored, batch.producerId(), number));
             at += batch.length();
         }
         return found;

@@ -2,13 +2,16 @@ package io.thalweg.client.internal.runtime.port;
 
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.OffsetRun;
 import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
+import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -26,7 +29,13 @@ public interface CopyCalls {
      */
     record ImportStep(String user, long expiresMillis, Function<BrokerAddress, CompletableFuture<Long>> call) {}
 
-    CompletableFuture<byte[]> read(BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes);
+    /** @param transactionNumbers one for each batch, or none if all are 0 */
+    record Fetched(ByteBuffer batches, List<Long> transactionNumbers, long compactedEnd) {}
+
+    CompletableFuture<Fetched> read(BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes);
+
+    /** Takes a cut, and reads all pages of its offsets. */
+    CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics);
 
     /** A fetch that may wait; tells whether it has found a batch. */
     CompletableFuture<Boolean> awaitCommit(BrokerAddress leader, LogName log, long offset, long waitMillis);
