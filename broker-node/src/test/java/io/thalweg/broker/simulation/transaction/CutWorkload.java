@@ -144,7 +144,14 @@ final class CutWorkload implements Workload {
 
         @Override
         public CompletableFuture<ReportMarksResponse> marks(ReportMarksRequest request) {
-            return call(local -> local.marks(request));
+            // The epochs of a simulated log start at 0, and those in the image at its index.
+            return call(local -> local.marks(request)).thenApply(report -> {
+                var shifted = report.toBuilder();
+                report.getLeaderEpochsMap()
+                        .forEach((shard, epoch) -> shifted.putLeaderEpochs(
+                                shard, epoch + cluster.topics.image().index()));
+                return shifted.build();
+            });
         }
 
         private <T> CompletableFuture<T> call(Function<CutPeer, CompletableFuture<T>> request) {
@@ -176,7 +183,7 @@ final class CutWorkload implements Workload {
             return new Outcome.Found<>(
                     id.equals(led.id)
                             ? led.positions()
-                            : new PartitionPositions(id, id.index() == index, 0, 0, 0, 0, 0, true, true));
+                            : new PartitionPositions(id, id.index() == index, Long.MAX_VALUE, 0, 0, 0, 0, true, true));
         }
 
         @Override

@@ -119,7 +119,7 @@ final class ModelPartition {
         return new PartitionPositions(
                 id,
                 true,
-                epoch,
+                epoch + world.cluster.topics.image().index(),
                 start,
                 committed,
                 end,
