@@ -170,7 +170,7 @@ final class TransactionCommandsIT {
     }
 
     /** The command says once that it waits, and succeeds after the transaction has ended. */
-    private static void waitsUntil(Runnable end, String... command) {
+    static void waitsUntil(Runnable end, String... command) {
         var err = new ByteArrayOutputStream();
         var terminal = Terminal.of(
                 InputStream.nullInputStream(),

@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror;
 
+import io.thalweg.client.api.RetriableException;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.Checkpoint;
@@ -163,7 +164,12 @@ final class MirroredLog implements CopyLane {
         if (goal == null || goal.cut().number() != cut.number()) {
             // Only a cleaning that was seen before this end was read is harmless.
             compacted = false;
-            goal = new Goal(cut, CutScan.of(cut, name, () -> source.ends(name)));
+            try {
+goal = new Goal(cut, CutScan.of(cut, name, () -> source.ends(name)));
+} catch (RetriableException e) {
+// Without a metadata quorum, a leader serves records but not its end.
+if (rules.continuous() && follow()) { return StepResult.ADVANCED; }
+throw e; }
             sourceEnd = goal.scan().end();
             needsCut = false;
         }

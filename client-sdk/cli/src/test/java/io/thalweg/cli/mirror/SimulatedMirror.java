@@ -1,0 +1,145 @@
+package io.thalweg.cli.mirror;
+
+import io.thalweg.cli.copy.schedule.CopyMode;
+import io.thalweg.client.api.TopicPartition;
+import java.util.List;
+import io.thalweg.cli.copy.Checkpoint;
+import java.util.Optional;
+import java.util.LinkedHashMap;
+import io.thalweg.cli.copy.RetryNotes;
+import java.util.ArrayList;
+import io.thalweg.cli.mirror.staging.StagedLog;
+import io.thalweg.cli.copy.LogCut;
+import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.cli.copy.schedule.CopyStep;
+import java.util.Map;
+import io.thalweg.cli.copy.CopySource;
+import io.thalweg.cli.copy.CopyLane;
+import io.thalweg.cli.copy.CopyTarget;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.cli.copy.QueueCopy;
+import java.util.Collection;
+import java.util.function.Supplier;
+import io.thalweg.cli.copy.TransferSizes;
+import io.thalweg.cli.mirror.staging.CutLedger;
+import io.thalweg.cli.copy.CopyPipeline;
+/** One process of a mirror: the production scheduler, pipeline, lanes, staging and ledger on simulated clusters. */
+final class SimulatedMirror implements CopySource, CopyTarget {
+    private final MirrorSimulation world;
+    private final Map<TopicPartition, TargetLog> copies = new LinkedHashMap<>();
+    private final List<MirroredLog> lanes = new ArrayList<>();
+    private final List<StagedLog> staged = new ArrayList<>();
+    private final List<CopyStep<CopyLane>> started = new ArrayList<>();
+    private final CutLedger ledger;
+    private final CopyPipeline pipeline;
+    private boolean hasSchemas;
+    private long coveredCut;
+
+    SimulatedMirror(MirrorSimulation world, CopyMode mode) {
+        this.world = world;
+        var sizes = new TransferSizes(() -> 0);
+        var rules = new MirroredLog.Rules(new LossReport(false, note -> {}), true, world::now, note -> {}, sizes, true,
+                count -> MirrorSimulation.require(hasSchemas, "a record was copied before the schemas"));
+        for (LogName log : SimulatedSource.LOGS) {
+            Checkpoint saved = world.checkpoints.getOrDefault(log, Checkpoint.first(log.topicId().toString()));
+            var copy = new TargetLog(world.target, log, log.topicId(), saved, true, false, sizes);
+            var staging = new StagedLog(world.target, world.target, copy);
+            var topic = new TopicShape(log.partition().topic(), log.topicId(), 1, 1, Map.of("cleanup.policy", log.equals(SimulatedSource.TABLE) ? "compact" : "delete"));
+            copies.put(log.partition(), copy);
+            staged.add(staging);
+            lanes.add(new MirroredLog(world.source, topic, 0, copy, staging, rules));
+        }
+        ledger = new CutLedger(world.register(), world.target, copies, topic -> true, world.random.nextLong());
+        pipeline = new CopyPipeline(mode, this, this, new RetryNotes(note -> {}, () -> 0), world::now);
+    }
+
+    boolean isFinished() {
+        return pipeline.scheduler().isFinished();
+    }
+
+    /** Runs one of the steps that the scheduler has started. Another step may be in the middle of a call. */
+    boolean step() {
+        var scheduler = pipeline.scheduler();
+        for (var step = scheduler.next(world.now()); step != null; step = scheduler.next(world.now())) {
+            started.add(step);
+        }
+        if (started.isEmpty()) {
+            return false;
+        }
+        CopyStep<CopyLane> step = started.remove(world.random.nextInt(started.size()));
+        StepResult result = pipeline.execute(step, world::now);
+        world.seen.add(step.phase() + " " + result);
+        pipeline.ended(step, result, world.now());
+        return true;
+    }
+
+    @Override
+    public void open() {}
+
+    @Override
+    public void copySchemas() {
+        hasSchemas = true;
+    }
+
+    @Override
+    public Map<String, QueueCopy> queuesToHold() {
+        return world.source.call(Map::of);
+    }
+
+    @Override
+    public Optional<Cut> take(Cut request) {
+        return Optional.of(world.source.cut(request));
+    }
+
+    @Override
+    public Collection<? extends CopyLane> lanes() {
+        return lanes;
+    }
+
+    @Override
+    public Cut cover(Cut cut) {
+        coveredCut = world.source.call(cut::number);
+        Map<LogName, LogCut> logs = new LinkedHashMap<>();
+        lanes.forEach(lane -> logs.put(lane.name(), lane.reached(cut).orElseThrow().content()));
+        return cut.reached(logs);
+    }
+
+    @Override
+    public Optional<Cut> begin(Supplier<Optional<Cut>> take) {
+        return ledger.begin(take);
+    }
+
+    @Override
+    public boolean commit(Cut cut) {
+        MirrorSimulation.require(coveredCut == cut.number(), "a cut was committed before its schemas");
+        boolean committed = ledger.commit(cut);
+        if (committed) {
+            world.committed(cut.positions());
+        }
+        return committed;
+    }
+
+    @Override
+    public void place(Cut cut) {
+        world.place(cut.positions(), copies);
+    }
+
+    @Override
+    public Map<String, Runnable> upkeep(boolean thorough) {
+        return Map.of("target", () -> {
+            copies.values().forEach(copy -> world.checkpoints.put(copy.name(), copy.checkpoint()));
+            ledger.collectGarbage();
+            StagedLog.trim(staged, world.target);
+        });
+    }
+
+    @Override
+    public void end(Cut cut) {
+        if (!cut.hasExclusions()) {
+            ledger.applied(cut);
+        }
+    }
+}

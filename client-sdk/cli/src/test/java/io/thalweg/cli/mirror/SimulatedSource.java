@@ -1,0 +1,150 @@
+package io.thalweg.cli.mirror;
+
+import java.util.List;
+import java.util.HashMap;
+import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.cli.copy.ReaderPositions;
+import io.thalweg.client.api.copy.SourceBatch;
+import java.util.stream.Collectors;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.cli.copy.GroupSettings;
+import java.util.HashSet;
+import java.util.Map;
+import java.util.Random;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.ClusterCut;
+import io.thalweg.client.api.copy.SourceRead;
+import java.util.Set;
+import static java.util.Objects.requireNonNull;
+/**
+ * A cluster whose transactions interleave. Each commit, of a transaction or of a plain record, gets the next number,
+ * and the offset of one group is the last of these numbers. The append time identifies a batch.
+ */
+final class SimulatedSource extends SimulatedLogs {
+    /** Compacted, and written only by transactions. */
+    static final LogName TABLE = name("table", 0);
+
+    static final List<LogName> LOGS = List.of(name("debits", 0), name("credits", 0), TABLE);
+    private static final long NEVER = Long.MAX_VALUE;
+
+    /** A transaction, or a plain write. */
+    static final class Change {
+        final List<Write> writes = new ArrayList<>();
+        long commit = NEVER;
+        boolean plain;
+    }
+
+    record Write(int id, LogName log, long offset, int key, Change change) {}
+
+    private final List<Write> writes = new ArrayList<>();
+    private final List<Change> open = new ArrayList<>();
+    private final Random random;
+    private long commits;
+    private long compactedEnd;
+
+    SimulatedSource(Random random, Runnable trouble) {
+        super(trouble);
+        this.random = random;
+    }
+
+    long commits() {
+        return commits;
+    }
+
+    Write writeOf(StoredBatch batch) {
+        return writes.get((int) batch.appendTime() - 1);
+    }
+
+    /** The writes to a log that the first commits contain, in the order of their offsets. */
+    List<Write> committed(LogName log, long count) {
+        return writes.stream().filter(write -> write.change().commit <= count && write.log().equals(log)).toList();
+    }
+
+    void work() {
+        int dice = random.nextInt(100);
+        if (dice < 3) {
+            clean();
+        } else if (dice < 15) {
+            var change = new Change();
+            change.plain = true;
+            change.commit = ++commits;
+            write(change, LOGS.get(random.nextInt(2)));
+        } else if (dice < 45 && !open.isEmpty()) {
+            end(open.remove(random.nextInt(open.size())), dice >= 20);
+        } else {
+            if (open.size() < 3) {
+                open.add(new Change());
+            }
+            write(open.get(random.nextInt(open.size())), LOGS.get(random.nextInt(LOGS.size())));
+        }
+    }
+
+    void endTransactions() {
+        open.forEach(change -> end(change, true));
+        open.clear();
+    }
+
+    private void write(Change change, LogName log) {
+        var write = new Write(writes.size() + 1, log, partition(log).end, random.nextInt(4), change);
+        writes.add(write);
+        change.writes.add(write);
+        partition(log).add(1 + random.nextInt(2), write.id(), false, -1, ByteBuffer.allocate(1));
+    }
+
+    private void end(Change change, boolean commit) {
+        change.commit = commit ? ++commits : NEVER;
+        for (Write write : commit ? List.<Write>of() : change.writes) {
+            var batches = partition(write.log()).batches;
+            long next = requireNonNull(batches.higherKey(write.offset()));
+            batches.put(next, new StoredBatch(write.offset(), next, next - write.offset(), 1, 0, true, -1, ByteBuffer.allocate(1)));
+        }
+        change.writes.stream().map(Write::log).distinct().forEach(log -> partition(log).add(1, 0, true, -1, ByteBuffer.allocate(1)));
+    }
+
+    private void clean() {
+        compactedEnd = stableEnd(TABLE);
+        Set<Integer> keys = new HashSet<>();
+        Partition table = partition(TABLE);
+        table.batches.headMap(compactedEnd, true).descendingMap().values().removeIf(batch -> !batch.control() && !keys.add(writeOf(batch).key()));
+        table.fill(table.end + 2);
+    }
+
+    @Override
+    long stableEnd(LogName log) {
+        long stable = partition(log).end;
+        for (Change change : open) {
+            for (Write write : change.writes) {
+                stable = write.log().equals(log) ? Math.min(stable, write.offset()) : stable;
+            }
+        }
+        return stable;
+    }
+
+    @Override
+    public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
+        return call(() -> {
+            long cleaned = log.equals(TABLE) && offset < compactedEnd ? compactedEnd : 0;
+            return new SourceRead(batchesFrom(log, offset).stream()
+                    .map(batch -> batch.control() || batch.offset() < cleaned || writeOf(batch).change().plain
+                            ? SourceBatch.plain(batch) : new SourceBatch(batch, 1, writeOf(batch).change().commit))
+                    .toList(), cleaned);
+        });
+    }
+
+    /** The ends are read after the barrier, while the producers continue. */
+    Cut cut(Cut request) {
+        long barrier = commits;
+        Map<LogName, Long> stable = LOGS.stream().collect(Collectors.toMap(log -> log, this::stableEnd));
+        Map<LogName, ClusterCut.Log> logs = new HashMap<>();
+        LOGS.forEach(log -> logs.put(log, new ClusterCut.Log(0, requireNonNull(stable.get(log)), ends(log).logEnd(), 1)));
+        var groups = Map.of("bank", Map.of(TABLE.partition(), CommittedOffset.of(barrier)));
+        return request.with(new ReaderPositions(groups, Map.of(), GroupSettings.NONE), new ClusterCut(0, Map.of(), logs, Map.of(1L, barrier + 1), groups));
+    }
+
+    static long commitsOf(ReaderPositions positions) {
+        return requireNonNull(requireNonNull(positions.groups().get("bank")).get(TABLE.partition())).offset();
+    }
+}
