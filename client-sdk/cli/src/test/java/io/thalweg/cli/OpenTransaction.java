@@ -1,9 +1,9 @@
 package io.thalweg.cli;
 
-import java.util.List;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
+import java.util.List;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 
@@ -12,15 +12,18 @@ final class OpenTransaction implements AutoCloseable {
     private final CompletableFuture<Boolean> commits = new CompletableFuture<>();
     private final CompletableFuture<Void> ended;
 
-    OpenTransaction(ThalwegClient client, String id, String topic, String value) { this(client, id, List.of(topic), value); }
+    OpenTransaction(ThalwegClient client, String id, String topic, String value) {
+        this(client, id, List.of(topic), value);
+    }
 
-OpenTransaction(ThalwegClient client, String id, List<String> topics, String value) {
+    OpenTransaction(ThalwegClient client, String id, List<String> topics, String value) {
         var stored = new CompletableFuture<Boolean>();
         Runnable work = () -> {
             try (var producer =
                     client.producer(Serdes.string(), Serdes.string()).transactional(id, Duration.ofMinutes(10))) {
                 producer.inTransaction(transaction -> {
-                    topics.forEach(topic -> transaction.send(topic, "key", value).join());
+                    topics.forEach(
+                            topic -> transaction.send(topic, "key", value).join());
                     stored.complete(true);
                     if (!commits.join()) {
                         throw new CancellationException();

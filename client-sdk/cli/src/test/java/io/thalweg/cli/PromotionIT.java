@@ -1,22 +1,23 @@
 package io.thalweg.cli;
 
-import java.util.List;
-import java.util.Map;
-import io.thalweg.client.api.copy.QueueState;
-import java.nio.file.Path;
-import java.util.Base64;
-import org.junit.jupiter.api.io.TempDir;
-import io.thalweg.broker.record.BatchRecords;
-import org.junit.jupiter.api.Timeout;
-import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.client.api.copy.LogName;
-import org.junit.jupiter.api.Test;
-import io.thalweg.client.api.producer.Compression;
-import static java.util.Objects.requireNonNull;
 import static java.nio.charset.StandardCharsets.UTF_8;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
+
+import io.thalweg.broker.record.BatchRecords;
+import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.share.SavedState;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.QueueState;
+import io.thalweg.client.api.producer.Compression;
+import java.nio.file.Path;
+import java.util.Base64;
+import java.util.List;
+import java.util.Map;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
 
 /** Copies whose cut has a committed transaction behind one that commits later. */
 @Timeout(400)
@@ -32,7 +33,10 @@ final class PromotionIT {
             }
             backUp(source, target, directory.resolve("store"));
             target.run("cluster promote").ended(4, "NO_COMPLETE_CUT");
-            source.client().schemas().register("other-value", SchemaCopyIT.avro("Other", "a")).join();
+            source.client()
+                    .schemas()
+                    .register("other-value", SchemaCopyIT.avro("Other", "a"))
+                    .join();
             mirror(source, target).ended(0);
             failOver(source, target);
 
@@ -71,9 +75,12 @@ final class PromotionIT {
                 try (var blocking = new OpenTransaction(source.client(), "early", "orders", "f")) {
                     late.commit();
                     mirror.awaitNote("the first cut is complete");
-                    await().atMost(CopiedCluster.PATIENCE).until(() -> values(target, "debits").contains("e"));
+                    await().atMost(CopiedCluster.PATIENCE)
+                            .until(() -> values(target, "debits").contains("e"));
                     assertThat(values(target, "credits")).doesNotContain("d", "e");
-                    assertThat(target.client().copying().groups()).as("offsets wait for their output").doesNotContain("billing");
+                    assertThat(target.client().copying().groups())
+                            .as("offsets wait for their output")
+                            .doesNotContain("billing");
                     promote(target);
                     blocking.commit();
                     mirror.awaitNote("TARGET_PROMOTED");
@@ -94,10 +101,15 @@ final class PromotionIT {
 
         assertThat(target.committed("billing", "orders").offset()).isEqualTo(3);
         assertThat(hasStaging(target)).isFalse();
-        assertThat(SavedState.decode(Base64.getDecoder().decode(held.encoded())).isHeld()).isTrue();
+        assertThat(SavedState.decode(Base64.getDecoder().decode(held.encoded())).isHeld())
+                .isTrue();
         String released = target.client().copying().exportQueue("workers", jobs).encoded();
-        assertThat(SavedState.decode(Base64.getDecoder().decode(released)).isHeld()).isFalse();
-        target.client().schemas().register("new-value", SchemaCopyIT.avro("New", "a")).join();
+        assertThat(SavedState.decode(Base64.getDecoder().decode(released)).isHeld())
+                .isFalse();
+        target.client()
+                .schemas()
+                .register("new-value", SchemaCopyIT.avro("New", "a"))
+                .join();
         CommandRun.withInput("new\n", target.command("produce credits")).ended(0);
         target.commit("billing", "orders", 1);
 
@@ -106,11 +118,13 @@ final class PromotionIT {
     }
 
     private static boolean hasStaging(CopiedCluster cluster) {
-        return cluster.client().admin().listTopics(true).join().stream().anyMatch(topic -> topic.name().contains(".staged."));
+        return cluster.client().admin().listTopics(true).join().stream()
+                .anyMatch(topic -> topic.name().contains(".staged."));
     }
 
     private static CommandRun mirror(CopiedCluster source, CopiedCluster target) {
-        return CommandRun.of(CopiedCluster.arguments("mirror --until-end --timeout 5m --from", source.name(), "--to", target.name()));
+        return CommandRun.of(CopiedCluster.arguments(
+                "mirror --until-end --timeout 5m --from", source.name(), "--to", target.name()));
     }
 
     private static List<String> values(CopiedCluster cluster, String topic) {

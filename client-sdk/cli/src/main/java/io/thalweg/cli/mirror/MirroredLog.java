@@ -1,6 +1,5 @@
 package io.thalweg.cli.mirror;
 
-import io.thalweg.client.api.RetriableException;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.Checkpoint;
@@ -17,6 +16,7 @@ import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.cli.mirror.staging.StagedLog;
 import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
@@ -43,6 +43,7 @@ final class MirroredLog implements CopyLane {
     /** Further cleanings in one backlog are not repeated in the target. */
     private static final int MAX_STAGED_GAPS = 1_000;
 
+    private static final long SILENT_WAIT_MILLIS = 15_000;
     private static final long UNKNOWN = -1;
 
     /**
@@ -79,6 +80,7 @@ final class MirroredLog implements CopyLane {
     private long epochBefore = UNKNOWN;
     private boolean compacted;
     private int outdatedCuts;
+    private long notedOffset = UNKNOWN;
 
     /** The source offset after the last batch that this run has staged. */
     private long stagedEnd;
@@ -165,11 +167,14 @@ final class MirroredLog implements CopyLane {
             // Only a cleaning that was seen before this end was read is harmless.
             compacted = false;
             try {
-goal = new Goal(cut, CutScan.of(cut, name, () -> source.ends(name)));
-} catch (RetriableException e) {
-// Without a metadata quorum, a leader serves records but not its end.
-if (rules.continuous() && follow()) { return StepResult.ADVANCED; }
-throw e; }
+                goal = new Goal(cut, CutScan.of(cut, name, () -> source.ends(name)));
+            } catch (RetriableException e) {
+                // Without a metadata quorum, a leader serves records but not its end.
+                if (rules.continuous() && follow()) {
+                    return StepResult.ADVANCED;
+                }
+                throw e;
+            }
             sourceEnd = goal.scan().end();
             needsCut = false;
         }
@@ -259,13 +264,27 @@ throw e; }
             return List.of();
         }
         if (toward != null && read.batches().isEmpty()) {
-            ListedOffset ends =
-                    rules.continuous() ? source.ends(name) : SourceCluster.acknowledged(source, name, rules.notes());
-            if (ends.logEnd() < toward.scan().end()) {
-                toward.scan().abandon();
-            }
+            checkEnd(toward);
         }
         return toward == null || toward.scan().accepts(read) ? store(read, toward) : List.of();
+    }
+
+    /** Finds out why nothing can be read below the end of the cut. */
+    private void checkEnd(Goal toward) {
+        ListedOffset ends =
+                rules.continuous() ? source.ends(name) : SourceCluster.acknowledged(source, name, rules.notes());
+        if (ends.logEnd() < toward.scan().end()) {
+            toward.scan().abandon();
+        }
+        boolean blocked = ends.offset() <= next && ends.offset() < ends.highWatermark();
+        if (blocked
+                && notedOffset != next
+                && rules.wallMillis().getAsLong() - toward.cut().requestedMillis() >= SILENT_WAIT_MILLIS) {
+            notedOffset = next;
+            rules.notes()
+                    .accept("the next cut waits for an open transaction in " + name + " of the source at offset "
+                            + ends.offset() + "; find it with `thalweg transaction list`");
+        }
     }
 
     private List<StoredBatch> store(SourceRead read, @Nullable Goal toward) {

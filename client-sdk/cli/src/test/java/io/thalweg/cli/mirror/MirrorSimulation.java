@@ -1,36 +1,37 @@
 package io.thalweg.cli.mirror;
 
+import io.thalweg.cli.copy.Checkpoint;
+import io.thalweg.cli.copy.ReaderPositions;
+import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.schedule.CopyMode;
+import io.thalweg.cli.mirror.staging.CutRegister;
+import io.thalweg.cli.mirror.staging.Promotion;
+import io.thalweg.cli.mirror.staging.StoredCut;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
-import java.util.List;
-import io.thalweg.cli.copy.Checkpoint;
-import io.thalweg.cli.mirror.staging.Promotion;
-import java.util.concurrent.CancellationException;
-import java.util.HashMap;
+import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
-import java.util.TreeSet;
-import io.thalweg.cli.mirror.staging.CutRegister;
-import io.thalweg.cli.copy.ReaderPositions;
-import java.util.function.Consumer;
-import java.util.stream.Collectors;
 import java.util.ArrayList;
-import io.thalweg.cli.copy.TargetLog;
-import io.thalweg.client.api.ErrorReason;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.client.api.RetriableException;
-import io.thalweg.client.api.copy.LogName;
-import java.util.UUID;
-import io.thalweg.cli.copy.TransferSizes;
 import java.util.Set;
-import io.thalweg.cli.mirror.staging.StoredCut;
+import java.util.TreeSet;
+import java.util.UUID;
+import java.util.concurrent.CancellationException;
+import java.util.function.Consumer;
+import java.util.stream.Collectors;
+
 /**
  * A source, a target and mirrors on one thread. Before and after the effect of any call, the producers may work, other
- * steps may run, the call may fail, or its process may die. The fence is not simulated, so mirrors keep writing during a
- * promotion.
+ * steps may run, the call may fail, or its process may die. The fence is not simulated, so mirrors keep writing during
+ * a promotion.
  */
 final class MirrorSimulation implements Promotion.Standby {
     final Random random;
@@ -160,18 +161,26 @@ final class MirrorSimulation implements Promotion.Standby {
             for (StoredBatch batch : target.partition(log).records()) {
                 SimulatedSource.Write write = source.writeOf(batch);
                 require(write.offset() == batch.offset(), "a record is shifted or duplicated");
-                require(write.change().plain || write.change().commit <= placed, "the target has a transaction without its offsets");
+                require(
+                        write.change().plain || write.change().commit <= placed,
+                        "the target has a transaction without its offsets");
             }
         }
     }
 
     private void requireOutput(long commits) {
         for (LogName log : SimulatedSource.LOGS) {
-            List<SimulatedSource.Write> present = target.partition(log).records().stream().map(source::writeOf).toList();
+            List<SimulatedSource.Write> present = target.partition(log).records().stream()
+                    .map(source::writeOf)
+                    .toList();
             Set<SimulatedSource.Write> all = new HashSet<>(present);
             for (SimulatedSource.Write write : source.committed(log, commits)) {
-                require(all.contains(write) || (log.equals(SimulatedSource.TABLE)
-                        && present.stream().anyMatch(later -> later.key() == write.key() && later.offset() > write.offset())),
+                require(
+                        all.contains(write)
+                                || (log.equals(SimulatedSource.TABLE)
+                                        && present.stream()
+                                                .anyMatch(later ->
+                                                        later.key() == write.key() && later.offset() > write.offset())),
                         "the target calls a commit done, and lacks its output");
             }
         }

@@ -1,11 +1,13 @@
 package io.thalweg.cli.mirror;
 
-import io.thalweg.cli.copy.schedule.CopyMode;
-import org.junit.jupiter.api.Test;
-import java.util.TreeSet;
-import java.util.Set;
-import java.util.function.Consumer;
 import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.cli.copy.schedule.CopyMode;
+import java.util.Set;
+import java.util.TreeSet;
+import java.util.function.Consumer;
+import org.junit.jupiter.api.Test;
+
 /** {@code -Dcopy.seeds=N} runs more seeds, beginning with {@code -Dcopy.seed}. */
 final class MirrorSimulationTest {
     private static final int SEEDS = Integer.getInteger("copy.seeds", 300);
@@ -23,8 +25,17 @@ final class MirrorSimulationTest {
             world.promote();
         });
 
-        assertThat(seen).contains("COMMIT STAGED", "COMMIT OUTDATED", "COMMIT FAILED", "COPY OUTDATED", "PUBLISH FAILED",
-                "PLACE_PREVIOUS DONE", "NO_COMPLETE_CUT", "TARGET_PROMOTED", "promotion interrupted");
+        assertThat(seen)
+                .contains(
+                        "COMMIT STAGED",
+                        "COMMIT OUTDATED",
+                        "COMMIT FAILED",
+                        "COPY OUTDATED",
+                        "PUBLISH FAILED",
+                        "PLACE_PREVIOUS DONE",
+                        "NO_COMPLETE_CUT",
+                        "TARGET_PROMOTED",
+                        "promotion interrupted");
     }
 
     @Test

@@ -1,26 +1,27 @@
 package io.thalweg.cli.mirror;
 
-import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.copy.StoredLogs;
-import java.util.List;
-import io.thalweg.client.api.ThalwegException;
-import java.util.Optional;
-import java.util.HashMap;
-import io.thalweg.client.api.copy.StoredBatch;
-import java.nio.ByteBuffer;
-import java.util.ArrayList;
-import java.time.Duration;
-import java.util.HashSet;
-import io.thalweg.client.api.ErrorReason;
-import java.util.Map;
-import io.thalweg.client.api.admin.ListedOffset;
-import java.util.TreeMap;
-import io.thalweg.client.api.copy.LogName;
-import java.util.UUID;
 import io.thalweg.cli.mirror.staging.HiddenTopics;
-import java.util.function.Supplier;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.ListedOffset;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.copy.StoredLogs;
+import java.nio.ByteBuffer;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.UUID;
+import java.util.function.Supplier;
+
 /** The logs of a cluster in memory, by the rules of a broker. */
 class SimulatedLogs implements StoredLogs, HiddenTopics {
     /** One partition. */
@@ -32,7 +33,8 @@ class SimulatedLogs implements StoredLogs, HiddenTopics {
         long end;
 
         void add(long count, long appendTime, boolean control, long sourceOffset, ByteBuffer bytes) {
-            batches.put(end + count, new StoredBatch(end, end + count, count, 1, appendTime, control, sourceOffset, bytes));
+            batches.put(
+                    end + count, new StoredBatch(end, end + count, count, 1, appendTime, control, sourceOffset, bytes));
             end += count;
         }
 
@@ -72,8 +74,10 @@ class SimulatedLogs implements StoredLogs, HiddenTopics {
     }
 
     int hiddenBatches() {
-        return partitions.entrySet().stream().filter(each -> hidden.contains(each.getKey().partition().topic()))
-                .mapToInt(each -> each.getValue().batches.size()).sum();
+        return partitions.entrySet().stream()
+                .filter(each -> hidden.contains(each.getKey().partition().topic()))
+                .mapToInt(each -> each.getValue().batches.size())
+                .sum();
     }
 
     <T> T call(Supplier<T> effect) {

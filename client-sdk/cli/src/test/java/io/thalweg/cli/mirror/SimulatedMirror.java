@@ -1,31 +1,32 @@
 package io.thalweg.cli.mirror;
 
-import io.thalweg.cli.copy.schedule.CopyMode;
-import io.thalweg.client.api.TopicPartition;
-import java.util.List;
 import io.thalweg.cli.copy.Checkpoint;
-import java.util.Optional;
-import java.util.LinkedHashMap;
-import io.thalweg.cli.copy.RetryNotes;
-import java.util.ArrayList;
-import io.thalweg.cli.mirror.staging.StagedLog;
-import io.thalweg.cli.copy.LogCut;
-import io.thalweg.cli.copy.TargetLog;
-import io.thalweg.cli.copy.TopicShape;
-import io.thalweg.cli.copy.schedule.StepResult;
-import io.thalweg.cli.copy.schedule.CopyStep;
-import java.util.Map;
-import io.thalweg.cli.copy.CopySource;
 import io.thalweg.cli.copy.CopyLane;
+import io.thalweg.cli.copy.CopyPipeline;
+import io.thalweg.cli.copy.CopySource;
 import io.thalweg.cli.copy.CopyTarget;
 import io.thalweg.cli.copy.Cut;
-import io.thalweg.client.api.copy.LogName;
+import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.QueueCopy;
-import java.util.Collection;
-import java.util.function.Supplier;
+import io.thalweg.cli.copy.RetryNotes;
+import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.TransferSizes;
+import io.thalweg.cli.copy.schedule.CopyMode;
+import io.thalweg.cli.copy.schedule.CopyStep;
+import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.cli.mirror.staging.CutLedger;
-import io.thalweg.cli.copy.CopyPipeline;
+import io.thalweg.cli.mirror.staging.StagedLog;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.copy.LogName;
+import java.util.ArrayList;
+import java.util.Collection;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Supplier;
+
 /** One process of a mirror: the production scheduler, pipeline, lanes, staging and ledger on simulated clusters. */
 final class SimulatedMirror implements CopySource, CopyTarget {
     private final MirrorSimulation world;
@@ -41,13 +42,25 @@ final class SimulatedMirror implements CopySource, CopyTarget {
     SimulatedMirror(MirrorSimulation world, CopyMode mode) {
         this.world = world;
         var sizes = new TransferSizes(() -> 0);
-        var rules = new MirroredLog.Rules(new LossReport(false, note -> {}), true, world::now, note -> {}, sizes, true,
+        var rules = new MirroredLog.Rules(
+                new LossReport(false, note -> {}),
+                true,
+                world::now,
+                note -> {},
+                sizes,
+                true,
                 count -> MirrorSimulation.require(hasSchemas, "a record was copied before the schemas"));
         for (LogName log : SimulatedSource.LOGS) {
-            Checkpoint saved = world.checkpoints.getOrDefault(log, Checkpoint.first(log.topicId().toString()));
+            Checkpoint saved = world.checkpoints.getOrDefault(
+                    log, Checkpoint.first(log.topicId().toString()));
             var copy = new TargetLog(world.target, log, log.topicId(), saved, true, false, sizes);
             var staging = new StagedLog(world.target, world.target, copy);
-            var topic = new TopicShape(log.partition().topic(), log.topicId(), 1, 1, Map.of("cleanup.policy", log.equals(SimulatedSource.TABLE) ? "compact" : "delete"));
+            var topic = new TopicShape(
+                    log.partition().topic(),
+                    log.topicId(),
+                    1,
+                    1,
+                    Map.of("cleanup.policy", log.equals(SimulatedSource.TABLE) ? "compact" : "delete"));
             copies.put(log.partition(), copy);
             staged.add(staging);
             lanes.add(new MirroredLog(world.source, topic, 0, copy, staging, rules));
@@ -103,7 +116,8 @@ final class SimulatedMirror implements CopySource, CopyTarget {
     public Cut cover(Cut cut) {
         coveredCut = world.source.call(cut::number);
         Map<LogName, LogCut> logs = new LinkedHashMap<>();
-        lanes.forEach(lane -> logs.put(lane.name(), lane.reached(cut).orElseThrow().content()));
+        lanes.forEach(
+                lane -> logs.put(lane.name(), lane.reached(cut).orElseThrow().content()));
         return cut.reached(logs);
     }
 

@@ -1,24 +1,26 @@
 package io.thalweg.cli.mirror;
 
-import java.util.List;
-import java.util.HashMap;
-import io.thalweg.client.api.copy.StoredBatch;
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.ReaderPositions;
+import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.copy.ClusterCut;
+import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.SourceBatch;
-import java.util.stream.Collectors;
+import io.thalweg.client.api.copy.SourceRead;
+import io.thalweg.client.api.copy.StoredBatch;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import io.thalweg.client.api.consumer.CommittedOffset;
-import io.thalweg.cli.copy.GroupSettings;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import io.thalweg.cli.copy.Cut;
-import io.thalweg.client.api.copy.LogName;
-import io.thalweg.client.api.copy.ClusterCut;
-import io.thalweg.client.api.copy.SourceRead;
 import java.util.Set;
-import static java.util.Objects.requireNonNull;
+import java.util.stream.Collectors;
+
 /**
  * A cluster whose transactions interleave. Each commit, of a transaction or of a plain record, gets the next number,
  * and the offset of one group is the last of these numbers. The append time identifies a batch.
@@ -60,7 +62,9 @@ final class SimulatedSource extends SimulatedLogs {
 
     /** The writes to a log that the first commits contain, in the order of their offsets. */
     List<Write> committed(LogName log, long count) {
-        return writes.stream().filter(write -> write.change().commit <= count && write.log().equals(log)).toList();
+        return writes.stream()
+                .filter(write -> write.change().commit <= count && write.log().equals(log))
+                .toList();
     }
 
     void work() {
@@ -99,16 +103,26 @@ final class SimulatedSource extends SimulatedLogs {
         for (Write write : commit ? List.<Write>of() : change.writes) {
             var batches = partition(write.log()).batches;
             long next = requireNonNull(batches.higherKey(write.offset()));
-            batches.put(next, new StoredBatch(write.offset(), next, next - write.offset(), 1, 0, true, -1, ByteBuffer.allocate(1)));
+            batches.put(
+                    next,
+                    new StoredBatch(
+                            write.offset(), next, next - write.offset(), 1, 0, true, -1, ByteBuffer.allocate(1)));
         }
-        change.writes.stream().map(Write::log).distinct().forEach(log -> partition(log).add(1, 0, true, -1, ByteBuffer.allocate(1)));
+        change.writes.stream()
+                .map(Write::log)
+                .distinct()
+                .forEach(log -> partition(log).add(1, 0, true, -1, ByteBuffer.allocate(1)));
     }
 
     private void clean() {
         compactedEnd = stableEnd(TABLE);
         Set<Integer> keys = new HashSet<>();
         Partition table = partition(TABLE);
-        table.batches.headMap(compactedEnd, true).descendingMap().values().removeIf(batch -> !batch.control() && !keys.add(writeOf(batch).key()));
+        table.batches
+                .headMap(compactedEnd, true)
+                .descendingMap()
+                .values()
+                .removeIf(batch -> !batch.control() && !keys.add(writeOf(batch).key()));
         table.fill(table.end + 2);
     }
 
@@ -127,10 +141,15 @@ final class SimulatedSource extends SimulatedLogs {
     public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
         return call(() -> {
             long cleaned = log.equals(TABLE) && offset < compactedEnd ? compactedEnd : 0;
-            return new SourceRead(batchesFrom(log, offset).stream()
-                    .map(batch -> batch.control() || batch.offset() < cleaned || writeOf(batch).change().plain
-                            ? SourceBatch.plain(batch) : new SourceBatch(batch, 1, writeOf(batch).change().commit))
-                    .toList(), cleaned);
+            return new SourceRead(
+                    batchesFrom(log, offset).stream()
+                            .map(batch -> batch.control()
+                                            || batch.offset() < cleaned
+                                            || writeOf(batch).change().plain
+                                    ? SourceBatch.plain(batch)
+                                    : new SourceBatch(batch, 1, writeOf(batch).change().commit))
+                            .toList(),
+                    cleaned);
         });
     }
 
@@ -139,12 +158,17 @@ final class SimulatedSource extends SimulatedLogs {
         long barrier = commits;
         Map<LogName, Long> stable = LOGS.stream().collect(Collectors.toMap(log -> log, this::stableEnd));
         Map<LogName, ClusterCut.Log> logs = new HashMap<>();
-        LOGS.forEach(log -> logs.put(log, new ClusterCut.Log(0, requireNonNull(stable.get(log)), ends(log).logEnd(), 1)));
+        LOGS.forEach(log -> logs.put(
+                log,
+                new ClusterCut.Log(0, requireNonNull(stable.get(log)), ends(log).logEnd(), 1)));
         var groups = Map.of("bank", Map.of(TABLE.partition(), CommittedOffset.of(barrier)));
-        return request.with(new ReaderPositions(groups, Map.of(), GroupSettings.NONE), new ClusterCut(0, Map.of(), logs, Map.of(1L, barrier + 1), groups));
+        return request.with(
+                new ReaderPositions(groups, Map.of(), GroupSettings.NONE),
+                new ClusterCut(0, Map.of(), logs, Map.of(1L, barrier + 1), groups));
     }
 
     static long commitsOf(ReaderPositions positions) {
-        return requireNonNull(requireNonNull(positions.groups().get("bank")).get(TABLE.partition())).offset();
+        return requireNonNull(requireNonNull(positions.groups().get("bank")).get(TABLE.partition()))
+                .offset();
     }
 }
