@@ -199,6 +199,38 @@ final class KafkaMirrorIT {
     }
 
     @Test
+    void shouldKeepTheCopyOfAnEmptiedTopic() throws InterruptedException {
+        source.run("topic create emptied --partitions 2").ended(0);
+        source.produce("emptied", 0, 10, Compression.NONE);
+        mirror("--topic emptied").ended(0);
+
+        // Operators empty a topic in either way.
+        source.run("topic trim emptied --before latest --yes").ended(0);
+        source.run("topic alter emptied --config retention.ms=1h").ended(0);
+        CommandRun run = mirror("--topic emptied");
+
+        assertThat(target.records("emptied", 0)).hasSize(5);
+        assertThat(target.client().admin().describeTopic("emptied").join().config())
+                .doesNotContainKey("retention.ms");
+        run.ended(0, "keeps records that Kafka has deleted", "retention.ms=3600000 is not copied");
+
+        source.produce("emptied", 10, 2, Compression.NONE);
+        Thread mirror = follow("emptied");
+        try {
+            await(() -> err.toString(UTF_8).contains("keeps records that Kafka has deleted") || exitCode.isDone());
+        } finally {
+            mirror.interrupt();
+            mirror.join();
+        }
+        assertThat(target.records("emptied", 0).firstKey()).isZero();
+
+        mirror("--topic emptied --follow-deletions").ended(0);
+        assertCopied("emptied", 2);
+        assertThat(target.client().admin().describeTopic("emptied").join().config())
+                .containsKey("retention.ms");
+    }
+
+    @Test
     void shouldTrimNoPartitionOfATopicWhoseProducersHaveMoved() throws InterruptedException {
         source.run("topic create moved --partitions 2").ended(0);
         source.produce("moved", 0, 10, Compression.NONE);

@@ -73,10 +73,6 @@ public final class RetryNotes {
         return client;
     }
 
-    public void report(RetriableException failure) {
-        failed(this, failure);
-    }
-
     /** @param work identifies what is retried, such as a log */
     public void failed(Object work, RetriableException failure) {
         failed(Side.of(failure), work, failure);

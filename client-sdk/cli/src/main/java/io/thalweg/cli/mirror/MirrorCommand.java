@@ -169,6 +169,7 @@ public final class MirrorCommand implements Callable<Integer> {
                 kafka.compression(),
                 kafka.registry(options, timeout),
                 kafka.withoutRules(),
+                kafka.followsDeletions(),
                 !untilEnd,
                 output.json());
         try (KafkaCluster source = kafka.connect(timeout);

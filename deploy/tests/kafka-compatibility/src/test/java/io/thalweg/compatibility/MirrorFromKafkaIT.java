@@ -110,7 +110,7 @@ final class MirrorFromKafkaIT {
                 }
                 cluster.heal();
             }
-            try (Running mirror = mirror("move.*").start()) {
+            try (Running mirror = mirror("move.*").with("--follow-deletions").start()) {
                 mirror.await("a current copy", () -> mirror.err().contains("lag 0"));
                 kafka.killAndRestart();
                 get(admin.createPartitions(Map.of(PLAIN, NewPartitions.increaseTo(3)))

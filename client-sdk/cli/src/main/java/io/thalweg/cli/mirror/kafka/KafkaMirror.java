@@ -73,6 +73,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
             Compression compression,
             @Nullable RegistryConnection registry,
             boolean withoutSchemaRules,
+            boolean followsDeletions,
             boolean continuous,
             boolean json) {}
 
@@ -121,9 +122,9 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
         target.requireFeatureLevel(FEATURE_LEVEL, "to keep Kafka's offsets");
         var logRules = new KafkaLog.Rules(
                 rules.losses(), Words.of(rules.compression()), source::countRecords, System::currentTimeMillis);
-        var settings = new TargetSettings(writer.admin(), rules.target(), report::note);
+        var settings = new TargetSettings(writer.admin(), rules.target(), rules.followsDeletions(), report::note);
         topics = new MirroredTopics(source, target, settings, rules.topics(), logRules, terminal::note);
-        trims = new TrimFollower(writer.admin(), rules.target());
+        trims = new TrimFollower(writer.admin(), rules.target(), rules.followsDeletions(), report::note);
         kafkaGroups = new KafkaGroups(report::note);
         kafkaQueues = new KafkaQueues(source, rules.topics().named().isEmpty(), report);
         RegistryConnection registry = rules.registry();
@@ -234,7 +235,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
         if (!rules.continuous()) {
             // Fails if a topic was recreated meanwhile.
             refreshTopics(false);
-            trims.follow(topics, latest);
+            trims.follow(topics, latest, true);
             target.saveCheckpoints();
             withSchemas(RegistryMirror::copy);
         }
@@ -301,7 +302,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
                 "records", () -> Workers.rethrow(trouble.getAndSet(null)),
                 "schemas", () -> withSchemas(RegistryMirror::poll),
                 "topics", () -> refreshTopics(thorough),
-                "trims", () -> trims.follow(topics, latest));
+                "trims", () -> trims.follow(topics, latest, false));
     }
 
     /** Offsets that were read earlier do not apply to a topic that has been replaced. */

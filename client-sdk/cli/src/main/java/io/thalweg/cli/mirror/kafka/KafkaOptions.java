@@ -49,12 +49,24 @@ public final class KafkaOptions {
             description = "copy schemas that have rules, such as field encryption, without those rules")
     private boolean withoutRules;
 
+    @Option(
+            names = "--follow-deletions",
+            description = "delete what Kafka deletes, and copy a lowered retention, even if that empties the copy")
+    private boolean followDeletions;
+
+    public boolean followsDeletions() {
+        return followDeletions;
+    }
+
     public boolean isSource() {
         return bootstrap != null;
     }
 
     /** Rejects options that would have no effect with another source. */
     public void requireUnused() {
+        if (followDeletions) {
+            throw new IllegalArgumentException("--follow-deletions requires --from-kafka");
+        }
         if (propertiesFile != null || compression != null) {
             throw new IllegalArgumentException("--kafka-config and --compression require --from-kafka");
         }

@@ -85,9 +85,10 @@ final class MirroredTopics {
                 changed.add(topic);
             }
         });
+        List<TopicShape> copies = changed.stream().map(settings::keepingRecords).toList();
         settings.report();
         if (!changed.isEmpty()) {
-            target.prepare(changed);
+            target.prepare(copies);
             changed.forEach(this::adopt);
         }
     }

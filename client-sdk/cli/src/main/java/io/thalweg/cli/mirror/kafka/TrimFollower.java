@@ -15,31 +15,39 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
  * Deletes from the copy what Kafka has deleted by retention or {@code DeleteRecords}, so that a consumer which starts
  * at the beginning reads the same records in both. It does nothing if the options give the copy another retention.
+ *
+ * <p>A topic may be emptied by mistake, or because its applications have moved, and the copy must survive that. Unless
+ * the operator asks for all deletions, only a cutover follows them, and only where Kafka still has records.
  */
 final class TrimFollower {
 
     private final Admin target;
     private final boolean enabled;
+    private final boolean followsAll;
+    private final Consumer<String> notes;
 
     /** Kafka's log start when each partition was last compared. */
     private final Map<LogName, Long> followed = new ConcurrentHashMap<>();
 
-    TrimFollower(Admin target, TargetOptions options) {
+    TrimFollower(Admin target, TargetOptions options, boolean followsAll, Consumer<String> notes) {
+        this.followsAll = followsAll;
+        this.notes = notes;
         this.target = target;
         this.enabled =
                 Stream.of("retention.ms", "retention.bytes", "cleanup.policy").noneMatch(options::overrides);
     }
 
-    void follow(MirroredTopics topics, Map<TopicPartition, Bounds> kafka) {
+    void follow(MirroredTopics topics, Map<TopicPartition, Bounds> kafka, boolean cutover) {
         followed.keySet()
                 .retainAll(topics.logs().values().stream().map(KafkaLog::name).collect(Collectors.toSet()));
-        Map<KafkaLog, Long> due = new ConcurrentHashMap<>();
+        Map<KafkaLog, Bounds> due = new ConcurrentHashMap<>();
         kafka.forEach((partition, bounds) -> {
             KafkaLog log = topics.logs().get(partition);
             TopicShape topic = topics.topics().get(partition.topic());
@@ -49,13 +57,25 @@ final class TrimFollower {
                     && !"compact".equals(topic.config().get("cleanup.policy"))
                     && log.remaining(bounds.start()) == 0
                     && bounds.start() > followed.getOrDefault(log.name(), 0L)) {
-                due.put(log, bounds.start());
+                due.put(log, bounds);
             }
         });
         if (!due.isEmpty()) {
             requireNoProducers(topics, due.keySet());
-            Workers.each(due.entrySet(), each -> trim(each.getKey(), each.getValue()));
+            Workers.each(due.entrySet(), each -> follow(each.getKey(), each.getValue(), cutover));
         }
+    }
+
+    private void follow(KafkaLog log, Bounds kafka, boolean cutover) {
+        TargetLog copy = log.target();
+        if (followsAll || (cutover && kafka.start() < kafka.end()) || copy.logStart() >= kafka.start()) {
+            trim(log, kafka.start());
+        } else {
+            notes.accept("the copy of topic " + log.name().partition().topic()
+                    + " keeps records that Kafka has deleted, until its own retention ends;"
+                    + " --follow-deletions deletes them");
+        }
+        followed.put(log.name(), kafka.start());
     }
 
     /**
@@ -78,6 +98,5 @@ final class TrimFollower {
         var trim = new PartitionTrim(
                 name.partition().partition(), 0, start, copy.checkpoint().targetEnd());
         Workers.await(target.applyTrim(new TrimPlan(name.partition().topic(), name.topicId(), List.of(trim))));
-        followed.put(log.name(), start);
     }
 }

@@ -99,4 +99,14 @@ final class KafkaSettingsTest {
         assertThat(settings.required()).containsEntry("max.message.bytes", "1");
         assertThat(settings.adjusted()).containsKey("max.message.bytes=0");
     }
+
+    @Test
+    void shouldFindTheSettingsThatCouldEmptyACopy() {
+        var keeping = Map.of("cleanup.policy", "compact", "retention.ms", "-1");
+        var emptying = Map.of("retention.bytes", "1");
+
+        assertThat(KafkaSettings.keepingLess(emptying, keeping))
+                .isEqualTo(Map.of("cleanup.policy", "delete", "retention.ms", "604800000", "retention.bytes", "1"));
+        assertThat(KafkaSettings.keepingLess(keeping, emptying)).isEmpty();
+    }
 }
