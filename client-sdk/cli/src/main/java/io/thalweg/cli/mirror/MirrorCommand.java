@@ -173,7 +173,7 @@ public final class MirrorCommand implements Callable<Integer> {
                 !untilEnd,
                 output.json());
         try (KafkaCluster source = kafka.connect(timeout);
-                ThalwegClient writer = retries.watch(RetryNotes.Side.TARGET, connect(to))) {
+                ThalwegClient writer = connect(RetryNotes.Side.TARGET, to, retries)) {
             MirrorTarget target = target(writer, report, tally);
             try (var mirror = new KafkaMirror(source, writer, target.cluster(), rules, report, tally, terminal)) {
                 var access = new KafkaAccess(source, writer, report::note);
@@ -194,8 +194,8 @@ public final class MirrorCommand implements Callable<Integer> {
     private Outcome mirrorThalweg(String cluster, CopyReport report, MirrorTally tally, RetryNotes retries)
             throws InterruptedException {
         kafka.requireUnused();
-        try (ThalwegClient reader = retries.watch(RetryNotes.Side.SOURCE, connect(cluster));
-                ThalwegClient writer = retries.watch(RetryNotes.Side.TARGET, connect(to))) {
+        try (ThalwegClient reader = connect(RetryNotes.Side.SOURCE, cluster, retries);
+                ThalwegClient writer = connect(RetryNotes.Side.TARGET, to, retries)) {
             var source = new SourceCluster(reader);
             MirrorTarget target = target(writer, report, tally);
             if (withAccess) {
@@ -239,7 +239,7 @@ public final class MirrorCommand implements Callable<Integer> {
     }
 
     /** Variables and the current profile do not count: they cannot mean both clusters. */
-    private ThalwegClient connect(String cluster) {
+    private ThalwegClient connect(RetryNotes.Side side, String cluster, RetryNotes retries) {
         Invocation invocation = Invocation.of(command);
         Connection connection = cluster.contains(":") && !cluster.contains("/")
                 ? new Connection(Map.of(Profile.BOOTSTRAP, cluster), null)
@@ -251,7 +251,15 @@ public final class MirrorCommand implements Callable<Integer> {
         if (timeout != null) {
             builder.connectTimeout(timeout).requestTimeout(timeout);
         }
-        return builder.connect();
+        try {
+            return retries.watch(side, builder.connect());
+        } catch (ThalwegException e) {
+            throw ThalwegException.of(
+                    e.reason(),
+                    "cannot connect to the " + side.label() + ": " + e.getMessage(),
+                    e.details(),
+                    e.getCause());
+        }
     }
 
     private void print(Outcome outcome, CopyReport report) {
