@@ -1,6 +1,7 @@
 package io.thalweg.metadata.model;
 
 import java.util.Set;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 
 /** Rules of topic names. */
@@ -25,10 +26,25 @@ public final class TopicNames {
     /** While this topic exists, the brokers reject every change by a mirror. */
     public static final String MIRROR_FENCE = MIRROR_PREFIX + "promoted";
 
+    /** Followed by the id of the topic whose records it stages, as a UUID. */
+    private static final String STAGING_PREFIX = MIRROR_PREFIX + "staged.";
+
     private TopicNames() {}
 
     public static boolean isMirrorState(String name) {
         return name.startsWith(MIRROR_PREFIX);
+    }
+
+    /** Returns the topic whose records a mirror stages under this name, or null for any other name. */
+    public static @Nullable TopicId stagedFor(String name) {
+        if (!name.startsWith(STAGING_PREFIX)) {
+            return null;
+        }
+        try {
+            return new TopicId(UUID.fromString(name.substring(STAGING_PREFIX.length())));
+        } catch (IllegalArgumentException e) {
+            return null;
+        }
     }
 
     /** Whether the name is unavailable to applications. The names of all internal topics are reserved. */

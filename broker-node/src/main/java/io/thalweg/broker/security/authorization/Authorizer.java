@@ -8,6 +8,9 @@ import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.AccessMode;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.metadata.model.access.ResourceType;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
@@ -88,8 +91,21 @@ public final class Authorizer {
      */
     public boolean admits(Actor actor, String action, Right right) {
         Policy now = policy();
-        if (now.mode() == AccessMode.OPEN || now.grants(actor.user()).allows(right)) {
+        if (now.mode() == AccessMode.OPEN) {
             return true;
+        }
+        if (now.grants(actor.user()).allows(right)) {
+            // Staged records are those of another topic, so reading or writing them needs its permission too.
+            boolean records = right.type() == ResourceType.TOPIC
+                    && (right.operation() == Operation.READ || right.operation() == Operation.WRITE);
+            TopicId staged = records ? TopicNames.stagedFor(right.name()) : null;
+            return staged == null
+                    || admits(
+                            actor,
+                            action,
+                            Right.topic(
+                                    right.operation(),
+                                    Objects.requireNonNullElse(topicName(staged), staged.toString())));
         }
         return admitsAnyway(
                 now, AuditEvent.refused(actor, action, right.resourceText(), "needs " + right.operationText()), right);
