@@ -231,6 +231,19 @@ final class KafkaMirrorIT {
     }
 
     @Test
+    void shouldFollowThePurgeOfARepartitionTopic() {
+        source.run("topic create a-repartition --partitions 2 --config retention.ms=-1")
+                .ended(0);
+        source.produce("a-repartition", 0, 2, Compression.NONE);
+        mirror("--topic a-repartition").ended(0);
+        source.run("topic trim a-repartition --before latest --yes").ended(0);
+
+        mirror("--topic a-repartition").ended(0);
+
+        assertCopied("a-repartition", 2);
+    }
+
+    @Test
     void shouldTrimNoPartitionOfATopicWhoseProducersHaveMoved() throws InterruptedException {
         source.run("topic create moved --partitions 2").ended(0);
         source.produce("moved", 0, 10, Compression.NONE);

@@ -12,6 +12,7 @@ import io.thalweg.client.api.admin.trim.TrimPlan;
 import io.thalweg.client.api.copy.LogName;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
@@ -62,16 +63,24 @@ final class TrimFollower {
         });
         if (!due.isEmpty()) {
             requireNoProducers(topics, due.keySet());
-            Workers.each(due.entrySet(), each -> follow(each.getKey(), each.getValue(), cutover));
+            Workers.each(due.entrySet(), each -> follow(each.getKey(), each.getValue(), topics, cutover));
         }
     }
 
-    private void follow(KafkaLog log, Bounds kafka, boolean cutover) {
+    private void follow(KafkaLog log, Bounds kafka, MirroredTopics topics, boolean cutover) {
+        TopicShape topic = Objects.requireNonNull(
+                topics.topics().get(log.name().partition().topic()));
+        // Kafka Streams deletes what it has processed, and nothing else would.
+        boolean repartitions = topic.name().endsWith("-repartition")
+                && "-1".equals(topic.config().get("retention.ms"));
         TargetLog copy = log.target();
-        if (followsAll || (cutover && kafka.start() < kafka.end()) || copy.logStart() >= kafka.start()) {
+        if (followsAll
+                || repartitions
+                || (cutover && kafka.start() < kafka.end())
+                || copy.logStart() >= kafka.start()) {
             trim(log, kafka.start());
         } else {
-            notes.accept("the copy of topic " + log.name().partition().topic()
+            notes.accept("the copy of topic " + topic.name()
                     + " keeps records that Kafka has deleted, until its own retention ends;"
                     + " --follow-deletions deletes them");
         }
