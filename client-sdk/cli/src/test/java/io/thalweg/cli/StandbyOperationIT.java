@@ -22,6 +22,7 @@ import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.schema.SchemaMode;
 import io.thalweg.client.api.security.Credentials;
+import io.thalweg.client.api.security.Profile;
 import io.thalweg.harness.Slow;
 import java.io.IOException;
 import java.net.URI;
@@ -100,13 +101,15 @@ final class StandbyOperationIT {
 
     @Test
     @Order(2)
-    void shouldNotFollowASourceThatHasLostItsAccess() {
+    void shouldNotFollowASourceThatWasSetUpAgain() {
+        original.createUser(NewUser.named("app").password(PASSWORD)).join();
+        copy.createUser(NewUser.named("app").password(PASSWORD)).join();
         copy.createUser(NewUser.named("stray")).join();
 
-        mirror("--follow-access").ended(4, "SOURCE_ACCESS_EMPTY");
+        mirror("--with-access --follow-access").ended(4, "ACCESS_UNRELATED", "stray");
         mirror("--keep-user stray").ended(2, "requires --follow-access");
 
-        assertThat(copy.listUsers().join()).hasSize(1);
+        assertThat(copy.listUsers().join()).hasSize(2);
     }
 
     @Test
@@ -116,13 +119,13 @@ final class StandbyOperationIT {
         copy.createUser(NewUser.named("probe")).join();
         original.createUser(NewUser.named("ops").disabled(true)).join();
         original.createUser(NewUser.named("boss").superUser(true)).join();
-        original.createUser(NewUser.named("app").password(PASSWORD)).join();
         original.createToken(NewToken.of("app")).join();
         original.addRules(List.of(READ)).join();
         original.setQuota(Quota.of("app").connections(9)).join();
 
         try (var mirror = new RunningMirror(
-                "--timeout 2m --follow-access --keep-user probe --metrics-address 127.0.0.1:" + ports.get(1),
+                "--timeout 2m --follow-access --replace-access --keep-user probe --metrics-address 127.0.0.1:"
+                        + ports.get(1),
                 "--from",
                 source.name(),
                 "--to",
@@ -171,6 +174,7 @@ final class StandbyOperationIT {
         source.run("acl allow app --topic clicks --operation read").ended(0);
         target.run("acl deny app --topic clicks --operation read").ended(0);
         copy.addRules(List.of(READ)).join();
+        target.run("acl allow app --topic clicks --operation read").ended(0);
 
         try (var mirror = new RunningMirror(
                 "--timeout 2m --topic clicks --follow-access --metrics-address 127.0.0.1:" + ports.get(1),
@@ -190,7 +194,8 @@ final class StandbyOperationIT {
     @Test
     @Order(5)
     void shouldOpenTheStagingOnlyToUsersWhoMayAlterTheCluster() throws IOException {
-        String staging = MirrorFence.TOPIC_PREFIX + "test";
+        String staging = MirrorFence.TOPIC_PREFIX + "staged."
+                + target.log("old-orders", 0).topicId();
         Path team = TeamUser.profile(
                 target,
                 directory.resolve("team"),
@@ -206,6 +211,14 @@ final class StandbyOperationIT {
         assertThat(target.run("topic list").ended(0).out()).doesNotContain(staging);
 
         target.run("acl allow team --cluster --operation alter").ended(0);
+        LogName log = target.log(staging, 0);
+        try (var client = target.builder().profile(Profile.read(team)).connect()) {
+            client.copying().append(log, 0, log.topicId(), List.of(), 1);
+            target.run("acl deny team --topic old-orders --operation all").ended(0);
+            assertThatThrownBy(() -> client.copying().read(log, 0, -1)).hasMessageContaining("may not read");
+            assertThatThrownBy(() -> client.copying().append(log, 1, log.topicId(), List.of(), 2))
+                    .hasMessageContaining("may not write");
+        }
         TeamUser.runAs(team, "topic delete " + staging).ended(0);
     }
 

@@ -177,7 +177,7 @@ public final class MirrorCommand implements Callable<Integer> {
             MirrorTarget target = target(writer, report, tally);
             try (var mirror = new KafkaMirror(source, writer, target.cluster(), rules, report, tally, terminal)) {
                 var access = new KafkaAccess(source, writer, report::note);
-                if (withAccess) {
+                if (withAccess && !standby.followsAccess()) {
                     access.copy(WITHOUT_ACCESS);
                 } else if (!standby.followsAccess()) {
                     access.reportOmitted();
@@ -198,7 +198,7 @@ public final class MirrorCommand implements Callable<Integer> {
                 ThalwegClient writer = connect(RetryNotes.Side.TARGET, to, retries)) {
             var source = new SourceCluster(reader);
             MirrorTarget target = target(writer, report, tally);
-            if (withAccess) {
+            if (withAccess && !standby.followsAccess()) {
                 ExportedAccess access = source.access(WITHOUT_ACCESS);
                 TargetAccess.check(writer, access, WITHOUT_ACCESS);
                 TargetAccess.copy(writer, access, report::note);

@@ -15,6 +15,7 @@ import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.Permission;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
@@ -34,7 +35,6 @@ public final class KafkaAccess implements AccessSync {
     private final KafkaCluster source;
     private final ThalwegClient target;
     private final Consumer<String> notes;
-    private boolean started;
 
     /** The ACLs that the target is known to have. */
     private @Nullable Set<AclBinding> applied;
@@ -66,14 +66,14 @@ public final class KafkaAccess implements AccessSync {
 
     /** The target loses permissions before it gains any. */
     @Override
-    public void sync(Set<String> keptUsers, boolean thorough) {
+    public void sync(Set<String> keptUsers, Round round) {
         Set<AclBinding> bindings = Set.copyOf(source.acls()
                 .orElseThrow(() -> new CommandFailure(
                         ExitCode.REFUSED,
-                        "SOURCE_ACCESS_EMPTY",
+                        "ACL_NOT_SUPPORTED",
                         "Kafka has no authorizer, and so no ACLs to follow",
                         OTHERWISE)));
-        if (!thorough && bindings.equals(applied)) {
+        if (round == Round.QUICK && bindings.equals(applied)) {
             return;
         }
         applied = null;
@@ -85,10 +85,11 @@ public final class KafkaAccess implements AccessSync {
         wanted.addAll(acls.rules(Permission.ALLOW));
         Map<Permission, List<AccessRule>> removed = difference(present, wanted, keptUsers);
         Map<Permission, List<AccessRule>> added = difference(wanted, present, keptUsers);
-        if (!started && bindings.isEmpty() && !removed.isEmpty()) {
-            throw AccessSync.emptySource();
+        if (round == Round.FIRST && !removed.isEmpty() && Collections.disjoint(new HashSet<>(present), wanted)) {
+            throw AccessSync.unrelated(
+                    removed.values().stream().flatMap(List::stream).map(AccessRule::user));
         }
-        started = true;
+
         remove(removed.getOrDefault(Permission.ALLOW, List.of()));
         add(
                 target,

@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror.standby;
 
+import io.thalweg.cli.copy.AccessSync.Round;
 import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
@@ -20,21 +21,20 @@ public final class AccessFollower implements AutoCloseable {
     private static final int THOROUGH_EVERY = 12;
 
     private final ScheduledExecutorService thread = Executors.newSingleThreadScheduledExecutor();
-    private final Consumer<Boolean> sync;
+    private final Consumer<Round> sync;
     private final RetryNotes retries;
     private final Consumer<String> notes;
     private long rounds;
     private @Nullable String rejection;
 
-    /** @param sync is told whether the round is thorough */
-    AccessFollower(Consumer<Boolean> sync, RetryNotes retries, Consumer<String> notes) {
+    AccessFollower(Consumer<Round> sync, RetryNotes retries, Consumer<String> notes) {
         this.sync = sync;
         this.retries = retries;
         this.notes = notes;
     }
 
-    void start(boolean continuous) {
-        sync.accept(true);
+    void start(Round first, boolean continuous) {
+        sync.accept(first);
         if (continuous) {
             thread.scheduleWithFixedDelay(this::round, INTERVAL_SECONDS, INTERVAL_SECONDS, TimeUnit.SECONDS);
         }
@@ -42,7 +42,7 @@ public final class AccessFollower implements AutoCloseable {
 
     void round() {
         try {
-            sync.accept(++rounds % THOROUGH_EVERY == 0);
+            sync.accept(++rounds % THOROUGH_EVERY == 0 ? Round.THOROUGH : Round.QUICK);
             retries.succeeded(this);
             if (rejection != null) {
                 rejection = null;

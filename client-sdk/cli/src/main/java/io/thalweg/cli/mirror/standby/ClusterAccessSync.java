@@ -20,7 +20,7 @@ final class ClusterAccessSync implements AccessSync {
     private final ThalwegClient source;
     private final ThalwegClient target;
     private final Consumer<String> notes;
-    private boolean started;
+
     private Set<String> reportedAsKept = Set.of();
 
     /** The export that the target is known to have. */
@@ -33,9 +33,9 @@ final class ClusterAccessSync implements AccessSync {
     }
 
     @Override
-    public void sync(Set<String> keptUsers, boolean thorough) {
+    public void sync(Set<String> keptUsers, Round round) {
         ExportedAccess exported = new SourceCluster(source).access(OTHERWISE);
-        if (!thorough && exported.equals(applied)) {
+        if (round == Round.QUICK && exported.equals(applied)) {
             return;
         }
         applied = null;
@@ -48,12 +48,9 @@ final class ClusterAccessSync implements AccessSync {
             kept.add(self);
         }
         var plan = FollowedAccess.of(original, present, kept);
-        if (!started) {
-            if (isEmpty(original) && !isEmpty(plan.current())) {
-                throw AccessSync.emptySource();
-            }
+        if (round == Round.FIRST) {
+            plan.requireRelated();
             TargetAccess.reportSkipped(target, exported, notes);
-            started = true;
         }
         if (!reportedAsKept.containsAll(plan.kept())) {
             notes.accept("these users belong to the target, and do not follow the source: "
@@ -66,10 +63,6 @@ final class ClusterAccessSync implements AccessSync {
             notes.accept("updated the target's access; its audit log has the changes");
         }
         applied = exported;
-    }
-
-    private static boolean isEmpty(ExportAccessResponse access) {
-        return access.getUsersCount() == 0 && access.getRulesCount() == 0;
     }
 
     private static ExportedAccess encode(AccessMode mode, ExportAccessResponse entries) {

@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror.standby;
 
+import io.thalweg.cli.copy.AccessSync;
 import io.thalweg.proto.v1.AccessRule;
 import io.thalweg.proto.v1.CreateUserRequest;
 import io.thalweg.proto.v1.ExportAccessResponse;
@@ -7,7 +8,10 @@ import io.thalweg.proto.v1.Operation;
 import io.thalweg.proto.v1.PatternType;
 import io.thalweg.proto.v1.Permission;
 import io.thalweg.proto.v1.ResourceType;
+import java.util.Collections;
+import java.util.HashMap;
 import java.util.HashSet;
+import java.util.Map;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -42,6 +46,35 @@ record FollowedAccess(ExportAccessResponse current, ExportAccessResponse wanted,
                 .filter(CreateUserRequest::getSuperUser)
                 .forEach(user -> wanted.addRules(mark(user.getName())));
         return new FollowedAccess(without(target, kept), wanted.build(), kept);
+    }
+
+    /**
+     * Fails if entries would be deleted from a target that shares nothing with the source. Salts and tokens are random,
+     * so they tell a copy from a cluster that was set up alike, even with the same cluster id.
+     */
+    void requireRelated() {
+        Set<Object> own = credentials(current);
+        Map<Object, String> deleted = owners(current);
+        boolean sharesEntries = deleted.keySet().removeAll(owners(wanted).keySet());
+        boolean related = own.isEmpty() ? sharesEntries : !Collections.disjoint(own, credentials(wanted));
+        if (!related && !deleted.isEmpty()) {
+            throw AccessSync.unrelated(deleted.values().stream());
+        }
+    }
+
+    private static Set<Object> credentials(ExportAccessResponse access) {
+        Set<Object> all = new HashSet<>(access.getTokensList());
+        access.getUsersList().forEach(user -> all.addAll(user.getVerifiersList()));
+        return all;
+    }
+
+    /** The user of each name, token and ACL. */
+    private static Map<Object, String> owners(ExportAccessResponse access) {
+        Map<Object, String> owners = new HashMap<>();
+        access.getUsersList().forEach(user -> owners.put(user.getName(), user.getName()));
+        access.getTokensList().forEach(token -> owners.put(token, token.getUser()));
+        access.getRulesList().forEach(rule -> owners.put(rule, rule.getUser()));
+        return owners;
     }
 
     private static AccessRule mark(String user) {

@@ -34,12 +34,20 @@ public final class StandbyOptions {
             description = "a user of the target that --follow-access leaves unchanged; repeatable")
     private Set<String> keptUsers = new HashSet<>();
 
+    @Option(
+            names = "--replace-access",
+            description = "let --follow-access start although the target's access is unrelated to the source's")
+    private boolean replaceAccess;
+
     private final MirrorMetrics metrics = new MirrorMetrics(System::currentTimeMillis);
 
     /** Checks the options, and opens the port for metrics if one is requested. */
     public MirrorMetrics metrics(boolean untilEnd) {
         if (!keptUsers.isEmpty() && !followAccess) {
             throw new IllegalArgumentException("--keep-user requires --follow-access");
+        }
+        if (replaceAccess && !followAccess) {
+            throw new IllegalArgumentException("--replace-access requires --follow-access");
         }
         if (keptUsers.contains("*") || keptUsers.contains("")) {
             throw new IllegalArgumentException("--keep-user takes the name of one user");
@@ -82,14 +90,14 @@ public final class StandbyOptions {
     /** The same for any source. */
     public AccessFollower followAccess(AccessSync sync, boolean untilEnd, RetryNotes retries, Consumer<String> notes) {
         var follower = new AccessFollower(
-                thorough -> {
-                    sync.sync(keptUsers, thorough);
+                round -> {
+                    sync.sync(keptUsers, round);
                     metrics.accessFollowed();
                 },
                 retries,
                 notes);
         if (followAccess) {
-            follower.start(!untilEnd);
+            follower.start(replaceAccess ? AccessSync.Round.THOROUGH : AccessSync.Round.FIRST, !untilEnd);
         }
         return follower;
     }

@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.cli.copy.AccessSync.Round;
 import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.client.api.ErrorReason;
 import java.util.ArrayList;
@@ -15,7 +16,7 @@ final class AccessFollowerTest {
     void shouldReportARejectionOnceAndKeepTrying() {
         List<String> notes = new ArrayList<>();
         var calls = new AtomicInteger();
-        Consumer<Boolean> sync = thorough -> {
+        Consumer<Round> sync = kind -> {
             if (calls.incrementAndGet() < 3) {
                 throw RetryNotes.Side.SOURCE.failure(ErrorReason.FORBIDDEN, "not a super user");
             }

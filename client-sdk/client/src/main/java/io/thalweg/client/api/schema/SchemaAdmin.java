@@ -132,6 +132,6 @@ public interface SchemaAdmin extends SchemaRegistry {
      * clients that have cached it, then use the wrong schema. Requires feature level 5 and ALTER on the cluster.
      */
     default CompletableFuture<Void> releaseId(int id) {
-        throw new UnsupportedOperationException("releaseId");
+        return unsupported("release schema ids");
     }
 }

@@ -16,6 +16,7 @@ import io.thalweg.proto.v1.RevokeTokenRequest;
 import io.thalweg.proto.v1.SetQuotaRequest;
 import io.thalweg.proto.v1.UserQuota;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -88,7 +89,10 @@ final class AccessDifference {
                     AccessServiceGrpc.getDeleteUserMethod(),
                     DeleteUserRequest.newBuilder().setName(name).build());
         }
-        for (CreateUserRequest user : without(wanted, current)) {
+        List<CreateUserRequest> changed = new ArrayList<>(without(wanted, current));
+        // New users come last, because a rejected one must not hold up a revocation.
+        changed.sort(Comparator.comparing(user -> !existing.contains(user.getName())));
+        for (CreateUserRequest user : changed) {
             if (existing.contains(user.getName())) {
                 add(
                         AccessServiceGrpc.getAlterUserMethod(),
