@@ -138,6 +138,8 @@ abstract class RuleDoors {
             "ListQueues",
             "ListSubjects",
             "ListTransactions",
+            "TakeCut",
+            "ListCutOffsets",
             "ListTokens",
             "RevokeToken",
             "AlterUser",

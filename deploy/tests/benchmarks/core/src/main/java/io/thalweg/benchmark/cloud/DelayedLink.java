@@ -20,7 +20,7 @@ import java.util.concurrent.locks.LockSupport;
  * A proxy on loopback that delays each direction by half a round trip. TCP ends at the proxy, so only the windows of
  * the application limit the rate. Thread-safe.
  */
-final class DelayedLink implements AutoCloseable {
+public final class DelayedLink implements AutoCloseable {
     private static final int CHUNK_BYTES = 256 << 10;
     private static final int MAX_CHUNKS = 4_096;
 
@@ -44,7 +44,7 @@ final class DelayedLink implements AutoCloseable {
         void run() throws IOException, InterruptedException;
     }
 
-    void roundTrip(Duration time) {
+    public void roundTrip(Duration time) {
         delayNanos = time.toNanos() / 2;
     }
 
@@ -54,7 +54,7 @@ final class DelayedLink implements AutoCloseable {
     }
 
     /** Returns a new port that leads to the given one. */
-    synchronized int forward(int port) throws IOException {
+    public synchronized int forward(int port) throws IOException {
         ServerSocket listener = new ServerSocket(0, 0, InetAddress.getLoopbackAddress());
         listeners.add(listener);
         start(() -> {

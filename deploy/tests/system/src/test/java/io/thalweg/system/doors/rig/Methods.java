@@ -21,6 +21,8 @@ import io.thalweg.proto.v1.ProbeTierRequest;
 import io.thalweg.proto.v1.ProduceRequest;
 import io.thalweg.proto.v1.ProposeRequest;
 import io.thalweg.proto.v1.ReceiveRequest;
+import io.thalweg.proto.v1.StepBarrierRequest;
+import io.thalweg.proto.v1.TakeCutRequest;
 import java.util.List;
 import java.util.stream.Stream;
 
@@ -63,6 +65,7 @@ public final class Methods {
                 CreateQueueRequest.getDescriptor(),
                 GetSchemaRequest.getDescriptor(),
                 DescribeLagRequest.getDescriptor(),
+                TakeCutRequest.getDescriptor(),
                 CreateTopicRequest.getDescriptor(),
                 LoginRequest.getDescriptor());
     }
@@ -75,6 +78,7 @@ public final class Methods {
                 PeerQueueRequest.getDescriptor(),
                 PeerShareRequest.getDescriptor(),
                 ProbeTierRequest.getDescriptor(),
+                StepBarrierRequest.getDescriptor(),
                 PeerMarker.getDescriptor());
     }
 

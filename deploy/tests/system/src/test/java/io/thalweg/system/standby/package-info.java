@@ -1,0 +1,5 @@
+/** Failovers to a standby, with the commands of docs/operations/disaster-recovery.md. */
+@NullMarked
+package io.thalweg.system.standby;
+
+import org.jspecify.annotations.NullMarked;
