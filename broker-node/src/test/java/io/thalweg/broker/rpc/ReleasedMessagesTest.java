@@ -12,11 +12,13 @@ import io.thalweg.harness.ReleasedList;
 import io.thalweg.proto.v1.Access;
 import io.thalweg.proto.v1.Admin;
 import io.thalweg.proto.v1.Cluster;
+import io.thalweg.proto.v1.Cut;
 import io.thalweg.proto.v1.Error;
 import io.thalweg.proto.v1.Fetch;
 import io.thalweg.proto.v1.Group;
 import io.thalweg.proto.v1.Metadata;
 import io.thalweg.proto.v1.MetadataSchema;
+import io.thalweg.proto.v1.PeerCut;
 import io.thalweg.proto.v1.PeerQueue;
 import io.thalweg.proto.v1.PeerShare;
 import io.thalweg.proto.v1.PeerStatistics;
@@ -46,11 +48,13 @@ final class ReleasedMessagesTest {
             Access.getDescriptor(),
             Admin.getDescriptor(),
             Cluster.getDescriptor(),
+            Cut.getDescriptor(),
             Error.getDescriptor(),
             Fetch.getDescriptor(),
             Group.getDescriptor(),
             Metadata.getDescriptor(),
             MetadataSchema.getDescriptor(),
+            PeerCut.getDescriptor(),
             PeerQueue.getDescriptor(),
             PeerShare.getDescriptor(),
             PeerStatistics.getDescriptor(),

@@ -3,10 +3,15 @@ package io.thalweg.cli;
 import static java.nio.charset.StandardCharsets.UTF_8;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.copy.Copying;
+import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.awaitility.Awaitility;
@@ -31,6 +36,7 @@ final class MirrorCompactionIT {
             awaitCleaning(source);
             write(source, "third");
             awaitCleaning(source);
+            assertCompactionIsReportedBelowTheNextCut(source.client().copying());
             mirror(source, target).ended(0, "\"shiftedPartitions\":0");
             assertThat(target.records("table", 0)).isEqualTo(source.records("table", 0));
 
@@ -42,6 +48,15 @@ final class MirrorCompactionIT {
             mirror(source, target, "--skip-lost").ended(0);
             assertThat(target.records("table", 0)).isEqualTo(source.records("table", 0));
         }
+    }
+
+    private static void assertCompactionIsReportedBelowTheNextCut(Copying source) {
+        var topics = source.cut(Map.of()).orElseThrow().topics();
+        var log = new LogName(new TopicPartition("table", 0), Objects.requireNonNull(topics.get("table")));
+        long compactedEnd = source.readSource(log, 0, -1, 0).compactedEnd();
+        var range =
+                Objects.requireNonNull(source.cut(topics).orElseThrow().logs().get(log));
+        assertThat(compactedEnd).isBetween(3L * KEYS, range.stable());
     }
 
     private static void write(CopiedCluster cluster, String value) {

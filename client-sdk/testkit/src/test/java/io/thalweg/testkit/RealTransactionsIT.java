@@ -3,10 +3,16 @@ package io.thalweg.testkit;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.Isolation;
+import io.thalweg.client.api.copy.ClusterCut;
+import io.thalweg.client.api.copy.Copying;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.SourceBatch;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.TransactionalProducer;
@@ -16,7 +22,11 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.UUID;
 import java.util.function.UnaryOperator;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -53,6 +63,54 @@ final class RealTransactionsIT extends TransactionContract {
 
     @Override
     void advance(Duration time) {}
+
+    @Test
+    void shouldTellWhichBatchesACutContains() {
+        create(output);
+        Copying copying = client.copying();
+        Map<String, UUID> topics = idOf(output);
+        var log = new LogName(
+                new TopicPartition(output, 0), topics.values().iterator().next());
+        var other = transactional(input, Duration.ofMinutes(1));
+        List<ClusterCut> cuts = new ArrayList<>();
+        transactional(output, Duration.ofMinutes(1)).inTransaction(open -> {
+            open.send(output, "key", "excluded").join();
+            other.inTransaction(inner -> inner.send(output, "key", "included"));
+            cuts.add(copying.cut(topics).orElseThrow());
+        });
+        producer().send(output, "key", "later").join();
+        read(reader(output, Isolation.READ_COMMITTED), 3);
+
+        List<SourceBatch> batches = copying.readSource(log, 0, -1, 0).batches().stream()
+                .filter(each -> !each.batch().control())
+                .toList();
+        assertThat(batches).map(SourceBatch::isTransactional).containsExactly(true, true, false);
+        assertThat(batches).map(each -> cuts.get(0).contains(log, each)).containsExactly(false, true, false);
+    }
+
+    @Test
+    void shouldReturnAllPagesOfTheOffsetsOfACut() {
+        client.admin().createTopic(NewTopic.named(input).partitions(10)).join();
+        Map<String, UUID> topics = idOf(input);
+        Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
+        for (int index = 0; index < 10; index++) {
+            offsets.put(new TopicPartition(input, index), new CommittedOffset(0, -1, "m".repeat(4_000)));
+        }
+        for (int group = 0; group < 15; group++) {
+            client.copying().place(input + "-" + group, offsets, topics);
+        }
+
+        assertThat(client.copying().cut(topics).orElseThrow().positions().values())
+                .hasSize(15)
+                .containsOnly(offsets);
+    }
+
+    private Map<String, UUID> idOf(String topic) {
+        return Map.of(
+                topic,
+                Objects.requireNonNull(
+                        client.copying().cut(Map.of()).orElseThrow().topics().get(topic)));
+    }
 
     @Test
     void shouldCopyEachRecordOnceAcrossRebalancesAndARestartOfTheBroker(ThalwegCluster cluster) {

@@ -17,6 +17,7 @@ import io.thalweg.broker.app.RawClient;
 import io.thalweg.broker.app.TestCluster;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.ClusterServiceGrpc;
+import io.thalweg.proto.v1.CutServiceGrpc;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
@@ -58,6 +59,7 @@ class HostileClientIT {
     private static final List<ServiceDescriptor> SERVICES = List.of(
             AdminServiceGrpc.getServiceDescriptor(),
             ClusterServiceGrpc.getServiceDescriptor(),
+            CutServiceGrpc.getServiceDescriptor(),
             FetchServiceGrpc.getServiceDescriptor(),
             GroupServiceGrpc.getServiceDescriptor(),
             ProduceServiceGrpc.getServiceDescriptor(),

@@ -12,6 +12,7 @@ import io.thalweg.broker.kafka.LongRequests;
 import io.thalweg.harness.ReleaseOnly;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.ClusterServiceGrpc;
+import io.thalweg.proto.v1.CutServiceGrpc;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
@@ -161,6 +162,7 @@ final class HashCollisionsIT {
         Stream.of(
                         AdminServiceGrpc.getServiceDescriptor(),
                         ClusterServiceGrpc.getServiceDescriptor(),
+                        CutServiceGrpc.getServiceDescriptor(),
                         FetchServiceGrpc.getServiceDescriptor(),
                         GroupServiceGrpc.getServiceDescriptor(),
                         ProduceServiceGrpc.getServiceDescriptor(),

@@ -43,7 +43,7 @@ public final class Bank {
             var customers = client.producer(Serdes.string(), Serdes.string()).build();
             for (long transfer = 0; transfer < MAX_TRANSFERS; transfer++) {
                 order(customers, transfer);
-                pace(40);
+                pace(100);
             }
         }
     }

@@ -51,8 +51,9 @@ final class FailoverDrillIT {
     private void drill(int brokers) throws IOException {
         try (var sites = new Sites(directory, brokers)) {
             sites.start();
-            Process bank = openBank(sites);
+            createTopics(sites);
             sites.mirror(sites.source.bootstrap());
+            Process bank = openBank(sites);
             try (ThalwegClient standby = Sites.connect(sites.standby.bootstrap())) {
                 List<Entry> mirrored = awaitProgress(sites, standby);
                 if (brokers > 1) {
@@ -78,12 +79,15 @@ final class FailoverDrillIT {
         }
     }
 
-    private static Process openBank(Sites sites) throws IOException {
+    private static void createTopics(Sites sites) {
         try (ThalwegClient source = Sites.connect(sites.source.bootstrap())) {
             Bank.TOPICS.forEach(topic -> source.admin()
                     .createTopic(NewTopic.named(topic).partitions(Bank.PARTITIONS))
                     .join());
         }
+    }
+
+    private static Process openBank(Sites sites) throws IOException {
         String java = Path.of(System.getProperty("java.home"), "bin", "java").toString();
         return sites.launch(
                 "bank",
