@@ -5,6 +5,7 @@ import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Topic;
@@ -35,11 +36,19 @@ final class AlterTopicHandler {
         if (topic == null) {
             return DeleteTopicHandler.notFound(command.topic());
         }
-        if (topic.internal()) {
+        if (topic.internal() && !raisesMinimum(edit, command)) {
             return DeleteTopicHandler.internal(topic);
         }
         AlterTopicHandler handler = new AlterTopicHandler(edit, command, topic);
         return topic.config().altered(command.config(), command.reset()).fold(handler::alterTo, TopicSettings::refusal);
+    }
+
+    /** The only change of an internal topic, which follows its growth to three replicas. */
+    private static boolean raisesMinimum(ImageEdit edit, Command.AlterTopic command) {
+        return edit.counters().featureLevel() >= FeatureLevel.QUORUM_RECOVERY
+                && command.config().equals(Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "2"))
+                && command.reset().isEmpty()
+                && command.added().isEmpty();
     }
 
     private CommandReply alterTo(TopicConfig config) {

@@ -3,7 +3,9 @@ package io.thalweg.metadata.consensus;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
+import java.util.ArrayList;
 import java.util.Arrays;
+import java.util.List;
 import java.util.zip.CRC32C;
 import org.apache.ratis.proto.RaftProtos.LogEntryProto;
 import org.apache.ratis.thirdparty.com.google.protobuf.CodedInputStream;
@@ -74,6 +76,16 @@ final class RaftSegmentScan {
     /** Index of the first entry that was not read. */
     long nextIndex() {
         return nextIndex;
+    }
+
+    /** The entries up to {@link #position}. */
+    List<LogEntryProto> entries() throws IOException {
+        List<LogEntryProto> entries = new ArrayList<>();
+        for (int at = HEADER.length; at < position; at = endOfEntry(at)) {
+            int body = endOfLength(at);
+            entries.add(LogEntryProto.parseFrom(CodedInputStream.newInstance(bytes, body, length(at, body))));
+        }
+        return entries;
     }
 
     private Finding run() {

@@ -228,7 +228,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         }
     }
 
-    private static void deleteTree(Path folder) throws IOException {
+    static void deleteTree(Path folder) throws IOException {
         if (!Files.exists(folder)) {
             return;
         }

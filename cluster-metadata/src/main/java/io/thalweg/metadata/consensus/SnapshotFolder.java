@@ -44,7 +44,10 @@ final class SnapshotFolder implements StateMachineStorage {
 
     @Override
     public void init(RaftStorage storage) throws IOException {
-        Path folder = storage.getStorageDir().getStateMachineDir().toPath();
+        init(storage.getStorageDir().getStateMachineDir().toPath());
+    }
+
+    void init(Path folder) throws IOException {
         Files.createDirectories(folder);
         directory = folder;
     }
@@ -79,14 +82,22 @@ final class SnapshotFolder implements StateMachineStorage {
 
     /** Last entry that the newest snapshot covers that verifies; empty if there is none. Changes nothing. */
     static OptionalLong newestIndex(Path directory) throws IOException {
+        Loaded newest = newest(directory);
+        return newest == null
+                ? OptionalLong.empty()
+                : OptionalLong.of(newest.position().getIndex());
+    }
+
+    /** The newest snapshot that verifies, or null. Changes nothing. */
+    static @Nullable Loaded newest(Path directory) throws IOException {
         for (Path file : files(directory)) {
             try {
-                return OptionalLong.of(verified(file).position().getIndex());
+                return verified(file);
             } catch (SnapshotFile.CorruptSnapshot e) {
                 LOG.warn("{} is damaged and is ignored", file);
             }
         }
-        return OptionalLong.empty();
+        return null;
     }
 
     /** Writes a snapshot; when this returns it is durable and the latest. */

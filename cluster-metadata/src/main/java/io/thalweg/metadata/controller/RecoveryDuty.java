@@ -21,7 +21,9 @@ import java.util.stream.Stream;
 /**
  * Recovers partitions of topics with durability {@code os} that nobody may lead: asks every active replica what it has,
  * and proposes the recovery once the state machine would accept it, which wants evidence of every holder. Partitions of
- * other topics wait for their operator. One object per term; pure; confined to one thread.
+ * other topics wait for their operator, unless a quorum recovery has marked them.
+ *
+ * <p>One object per term; pure; confined to one thread.
  */
 public final class RecoveryDuty {
 
@@ -63,7 +65,7 @@ public final class RecoveryDuty {
         evidence.forgetLed(image);
         Due due = new Due(new ArrayList<>(), new LinkedHashMap<>());
         for (Partition partition : image.leaderless()) {
-            if (mayLoseUnsynced(image, partition)) {
+            if (partition.awaitsRecovery() || mayLoseUnsynced(image, partition)) {
                 look(image, partition, due);
             }
         }
@@ -109,10 +111,19 @@ public final class RecoveryDuty {
     }
 
     private static void propose(ClusterImage image, Partition partition, List<RecoveryEvidence> found, Due due) {
+        boolean forced = partition.awaitsRecovery() && isConclusive(partition, found);
+        String reason = forced ? "quorum recovery" : "";
         Command command = new Command.RecoverLeader(
-                partition.uid(), partition.leaderEpoch(), partition.version(), found, false, "", null);
+                partition.uid(), partition.leaderEpoch(), partition.version(), found, forced, reason, null);
         if (CommandApply.apply(image, command, image.index() + 1).reply().accepted()) {
             due.recoveries.add(command);
         }
+    }
+
+    /** The election passes over a damaged log, which is then deleted, so an empty log must not win that way. */
+    private static boolean isConclusive(Partition partition, List<RecoveryEvidence> found) {
+        List<BrokerId> heard = found.stream().map(each -> each.broker().id()).toList();
+        return partition.holders().stream().allMatch(holder -> heard.contains(holder.broker()))
+                && found.stream().noneMatch(RecoveryEvidence::damaged);
     }
 }

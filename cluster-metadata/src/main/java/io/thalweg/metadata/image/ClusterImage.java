@@ -200,10 +200,10 @@ public final class ClusterImage {
         return (topic == null ? partition.topic().toString() : topic.name()) + "-" + partition.index();
     }
 
-    /** Fewest validated holders with which the partition may commit: its topic's {@code min.insync.replicas}. */
+    /** Fewest validated holders with which the partition may commit; see {@link Partition#minInsyncReplicas}. */
     public int minInsyncReplicas(Partition partition) {
         Topic topic = topics.get(partition.id().topic());
-        return topic == null ? 1 : topic.config().minInsyncReplicas();
+        return topic == null ? 1 : partition.minInsyncReplicas(topic);
     }
 
     /**

@@ -161,7 +161,7 @@ public final class ImageEdit {
     /** See {@link ClusterImage#minInsyncReplicas}. */
     public int minInsyncReplicas(Partition partition) {
         Topic topic = topic(partition.topic());
-        return topic == null ? 1 : topic.config().minInsyncReplicas();
+        return topic == null ? 1 : partition.minInsyncReplicas(topic);
     }
 
     private @Nullable Topic topic(TopicId id) {

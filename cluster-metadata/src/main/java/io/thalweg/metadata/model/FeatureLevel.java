@@ -103,6 +103,9 @@ public final class FeatureLevel {
     /** Brokers take cuts with whole transactions. */
     public static final int CUTS = 5;
 
+    /** Partitions that a quorum recovery has marked, and a raised minimum of in-sync coordinator replicas. */
+    public static final int QUORUM_RECOVERY = 5;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 5;
 

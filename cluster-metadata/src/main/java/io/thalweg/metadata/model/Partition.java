@@ -244,6 +244,22 @@ public record Partition(
         return changed.build(index);
     }
 
+    /** Whether the partition has had no leader since a quorum recovery. */
+    public boolean awaitsRecovery() {
+        return !recoveries.isEmpty() && recoveries.get(recoveries.size() - 1).ofQuorum();
+    }
+
+    /**
+     * The topic's {@code min.insync.replicas}. After a quorum recovery, and until the topic is altered, it is limited
+     * to the size of the holder set. No set shrinks below this value, so the value only rises.
+     */
+    public int minInsyncReplicas(Topic owner) {
+        int configured = owner.config().minInsyncReplicas();
+        boolean regrowing = holders.size() < configured
+                && recoveries.stream().anyMatch(each -> each.ofQuorum() && each.epoch() >= owner.version());
+        return regrowing ? holders.size() : configured;
+    }
+
     /** How many replicas the partition has at least, however a reassignment ends. */
     public int fewestReplicas() {
         return reassignment == null

@@ -16,4 +16,9 @@ public record Recovery(long epoch, BrokerId leader, boolean forced, String reaso
         Require.atLeast(epoch, 0, "recovery epoch");
         evidence = List.copyOf(evidence);
     }
+
+    /** Whether this is the mark of a quorum recovery, which names the survivor and elects nobody. */
+    public boolean ofQuorum() {
+        return evidence.isEmpty();
+    }
 }

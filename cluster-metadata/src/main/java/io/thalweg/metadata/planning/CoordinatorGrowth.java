@@ -1,17 +1,22 @@
 package io.thalweg.metadata.planning;
 
+import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicConfig;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Keeps the replication factor of the coordinator topic in step with the number of voters, so that committed offsets
@@ -45,6 +50,30 @@ public final class CoordinatorGrowth {
     public static List<ReplicaMove> plan(ClusterImage image, int voters) {
         Topic topic = image.topic(TopicPlanner.COORDINATOR_TOPIC);
         return topic == null ? List.of() : new CoordinatorGrowth(image).plan(topic, Math.min(MAX_REPLICAS, voters));
+    }
+
+    /** Returns the command that sets {@code min.insync.replicas=2} once three replicas are in sync, or null. */
+    public static @Nullable Command raiseMinimum(ClusterImage image) {
+        Topic topic = image.topic(TopicPlanner.COORDINATOR_TOPIC);
+        if (topic == null
+                || topic.config().minInsyncReplicas() > 1
+                || image.counters().featureLevel() < FeatureLevel.QUORUM_RECOVERY) {
+            return null;
+        }
+        boolean grown = topic.partitions().stream()
+                .map(uid -> Objects.requireNonNull(image.partition(uid)))
+                .allMatch(each ->
+                        each.reassignment() == null && image.inSync(each).size() >= MAX_REPLICAS);
+        Map<String, String> config = Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "2");
+        return grown
+                ? new Command.AlterTopic(
+                        topic.id(),
+                        topic.version(),
+                        config,
+                        Set.of(),
+                        topic.partitions().size(),
+                        List.of())
+                : null;
     }
 
     private List<ReplicaMove> plan(Topic topic, int replicas) {

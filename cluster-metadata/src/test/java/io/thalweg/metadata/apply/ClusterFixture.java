@@ -45,6 +45,10 @@ public final class ClusterFixture {
         return image;
     }
 
+    public void restartFrom(ClusterImage recovered) {
+        image = recovered;
+    }
+
     /** Changes of the last command. */
     public ImageChanges changes() {
         return changes;
