@@ -19,6 +19,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>{@code dispute-INDEX} is from a cluster that has stopped at that index, but may be the original.
  *   <li>{@code claim-INDEX} is from an operator, and gives the tier to the cluster that has stopped at that index.
  *   <li>{@code revoked-INDEX} stops the other cluster of a claim, which is at that index.
+ *   <li>{@code recovered-INDEX} is from a quorum recovery, and voids the disputes and claims below that index.
  * </ul>
  *
  * <p>Methods that use the store block, and throw {@link TierFailure}.
@@ -27,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  */
 public record OwnerMarks(TierStore store, ClusterImage image, List<String> listed) {
     private static final Pattern HEARTBEAT = Pattern.compile(".*/owner-(00\\d{18})-(\\d{1,18})");
+    private static final Pattern RECOVERED = Pattern.compile(".*/recovered-(\\d{1,18})");
+    private static final Pattern DISPUTED = Pattern.compile(".*/dispute-(\\d{1,18})");
     private static final String OWNER = "owner-";
     private static final String DISPUTE = "dispute-";
     private static final String REVOKED = "revoked-";
@@ -38,6 +41,21 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
                 .min()
                 .orElse(image.index());
         store.put(key(OWNER + String.format(Locale.ROOT, "%020d-%d", committed(), since)), new byte[0]);
+    }
+
+    /** Stops every cluster whose catalog index is below that of the image. */
+    void writeRecovery() {
+        store.put(key("recovered-" + committed()), new byte[0]);
+        writeHeartbeat();
+    }
+
+    /** The highest metadata index in the listing. */
+    long highestIndex() {
+        return Math.max(recoveredAt(), Math.max(field(newestHeartbeat(), 1), Catalog.indexOf(newestCatalog())));
+    }
+
+    private long recoveredAt() {
+        return listed.stream().mapToLong(key -> field(RECOVERED, key, 1)).max().orElse(-1);
     }
 
     /** The key with the highest index; empty if there is none. */
@@ -87,7 +105,9 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
     }
 
     public boolean lacksDispute() {
-        return field(newestHeartbeat(), 1) > committed() && !listed.contains(key(DISPUTE + committed()));
+        return recoveredAt() <= committed()
+                && field(newestHeartbeat(), 1) > committed()
+                && !listed.contains(key(DISPUTE + committed()));
     }
 
     public void writeDispute() {
@@ -95,7 +115,10 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
     }
 
     public List<String> disputes() {
-        return listed.stream().filter(key -> key.startsWith(key(DISPUTE))).toList();
+        long recovered = recoveredAt();
+        return listed.stream()
+                .filter(key -> key.startsWith(key(DISPUTE)) && field(DISPUTED, key, 1) >= recovered)
+                .toList();
     }
 
     public String claimKey() {
@@ -103,7 +126,7 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
     }
 
     public boolean isClaimed() {
-        return listed.contains(claimKey());
+        return listed.contains(claimKey()) && recoveredAt() <= committed();
     }
 
     /** Deletes the catalogs and marks of the other cluster, and then the claim. */
@@ -131,7 +154,11 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
     }
 
     private static long field(String key, int group) {
-        Matcher parts = HEARTBEAT.matcher(key);
+        return field(HEARTBEAT, key, group);
+    }
+
+    private static long field(Pattern pattern, String key, int group) {
+        Matcher parts = pattern.matcher(key);
         return parts.matches() ? Long.parseLong(parts.group(group)) : -1;
     }
 

@@ -17,7 +17,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>its version is at most that of its partition's root, and that root does not reference it; or
- *   <li>its partition's uid has been issued, and the partition no longer exists.
+ *   <li>its partition's uid has been issued, the partition no longer exists, and it has no
+ *       {@linkplain TierKeys#keepMark keep mark}.
  * </ul>
  *
  * <p>A commit adds only objects of its own version, and uids are never reused, so garbage stays garbage in all later
@@ -63,6 +64,12 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
         List<String> garbage = new ArrayList<>();
         String next = afterKey;
         for (String key : page) {
+            if (key.endsWith("/" + TierKeys.KEEP_MARK)) {
+                next = key.substring(0, key.lastIndexOf('/') + 1) + "z";
+            }
+            if (key.compareTo(next) < 0) {
+                continue;
+            }
             TierKeys.SegmentName name = keys.parse(key);
             next = key;
             if (name == null) {

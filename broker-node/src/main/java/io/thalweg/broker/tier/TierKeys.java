@@ -10,6 +10,8 @@ import org.jspecify.annotations.Nullable;
 /** The keys of one cluster's segments: {@code TIERID/UID/BASEOFFSET-VERSION-NONCE}, which sort by offset. */
 public record TierKeys(String tierId) {
 
+    static final String KEEP_MARK = "-keep";
+
     private static final Pattern SEGMENT =
             Pattern.compile("([1-9]\\d{0,9})/(\\d{20})-(\\d+)-([0-9a-f]{16})(\\.draft-.*)?");
 
@@ -21,6 +23,11 @@ public record TierKeys(String tierId) {
     /** The prefix of a partition's segments. */
     public String partition(PartitionUid uid) {
         return prefix() + uid.value() + "/";
+    }
+
+    /** The key of an empty object that keeps the segments of a partition that no image has. It sorts before them. */
+    public String keepMark(PartitionUid uid) {
+        return partition(uid) + KEEP_MARK;
     }
 
     public String segment(PartitionUid uid, TierSegment segment) {
