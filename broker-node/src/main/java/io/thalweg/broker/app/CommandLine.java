@@ -39,6 +39,7 @@ record CommandLine(
               --dev                       run one unsecured broker with a Kafka port and the console; needs no settings
               --check                     say what would go wrong with these settings on this host; start nothing
               --help                      print this
+            After the loss of a majority of the voters, see thalweg server recover --help.
             """;
 
     private static final Pattern ORDINAL = Pattern.compile(".*-(\\d{1,9})");

@@ -20,6 +20,7 @@ import io.thalweg.broker.net.ClientConnections;
 import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.FreePorts;
+import io.thalweg.broker.net.GenerationFence;
 import io.thalweg.broker.net.GrpcPorts;
 import io.thalweg.broker.net.OpenFiles;
 import io.thalweg.broker.net.PeerDialler;
@@ -73,6 +74,7 @@ final class Listeners {
     private final NodeThreads threads;
     private final NodeTls tls;
     private final PeerDialler dialler;
+    private final GenerationFence fence;
 
     /** The threads of a gRPC port. */
     private record Serving(EventLoops loops, ExecutorService handlers) {}
@@ -81,6 +83,7 @@ final class Listeners {
     Listeners(
             ServerSettings settings,
             NodeTls tls,
+            GenerationFence fence,
             NodeThreads threads,
             Assembly assembly,
             MetricsRegistry metrics,
@@ -94,7 +97,8 @@ final class Listeners {
         this.peers = serving(owner, "peer-", settings.node().cpus(), threads, onFatal);
         this.threads = threads;
         this.tls = tls;
-        this.dialler = new PeerDialler(peers.loops(), tls.dialling());
+        this.dialler = new PeerDialler(peers.loops(), tls.dialling(), fence);
+        this.fence = fence;
     }
 
     /** @param kind a prefix for the names of its threads */
@@ -168,7 +172,7 @@ final class Listeners {
         try {
             List<BindableService> served =
                     services.stream().map(PeerMethods::of).toList();
-            Server server = GrpcPorts.open(port, peers.loops(), served, List.of());
+            Server server = GrpcPorts.open(port, peers.loops(), served, List.of(fence));
             return assembly.add("peer port", server, () -> {
                 server.shutdownNow();
                 port.connections().closeAll();

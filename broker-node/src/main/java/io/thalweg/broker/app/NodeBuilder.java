@@ -194,8 +194,9 @@ final class NodeBuilder {
         tls.start(threads, metrics);
     }
 
-    private Listeners createListeners() {
-        return new Listeners(settings, tls, threads, assembly, metrics, onFatal);
+    private Listeners createListeners() throws StartRefusal {
+        var fence = new NodeGeneration(settings, storage.folder(), state, view, onFatal).createFence();
+        return new Listeners(settings, tls, fence, threads, assembly, metrics, onFatal);
     }
 
     private MetadataNode startVoter(Listeners listeners) throws StartRefusal {

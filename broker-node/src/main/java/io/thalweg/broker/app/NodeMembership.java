@@ -116,6 +116,7 @@ final class NodeMembership {
                 () -> TimeUnit.NANOSECONDS.toMillis(clock.nanos().getAsLong());
         VoteKeeper vote = new VoteKeeper(self(), voter::localVote, events::voters, voterCalls, executor, nowMillis);
         new NodeUpkeep(self(), state, view, events, vote, proposer, nowMillis).start(executor);
+        new AbsentBrokers(settings.node(), view, events, channels, voterCalls, executor).start(knownVoters());
     }
 
     /** Creates the session of this process; it is not started yet. */

@@ -233,6 +233,10 @@ final class NodeStorage {
         return new QuarantineFolder(folder.quarantine(), space::usableBytes);
     }
 
+    DataFolder folder() {
+        return folder;
+    }
+
     UUID storageId() {
         return folder.storageId();
     }

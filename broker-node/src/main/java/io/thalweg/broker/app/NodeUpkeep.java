@@ -82,6 +82,11 @@ final class NodeUpkeep {
             return;
         }
         ClusterImage image = view.image();
+        Command raise = CoordinatorGrowth.raiseMinimum(image);
+        if (raise != null) {
+            LOG.info("Raising min.insync.replicas of {} to 2", TopicPlanner.COORDINATOR_TOPIC);
+            proposer.propose(raise);
+        }
         List<ReplicaMove> moves = CoordinatorGrowth.plan(image, events.voters().brokerCount());
         if (!moves.isEmpty()) {
             LOG.info("Adding replicas to {} partitions of {}", moves.size(), TopicPlanner.COORDINATOR_TOPIC);

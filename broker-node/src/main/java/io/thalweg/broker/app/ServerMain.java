@@ -64,6 +64,9 @@ public final class ServerMain {
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
         Logger.getLogger("").setLevel(Level.WARNING);
+        if (args.length > 0 && args[0].equals("recover")) {
+            return recover(List.of(args).subList(1, args.length));
+        }
         CommandLine line;
         ServerSettings settings;
         try {
@@ -123,6 +126,31 @@ public final class ServerMain {
         int poolThreads = Math.max(LEAST_POOL_THREADS, cpus - 1);
         if (poolThreads < availableCpus - 1) {
             properties.putIfAbsent(POOL_PROPERTY, Integer.toString(poolThreads));
+        }
+    }
+
+    private static int recover(List<String> arguments) {
+        try {
+            CommandLine line = CommandLine.parse(arguments.stream()
+                    .filter(each -> !RecoverCommand.FLAGS.contains(each))
+                    .toList());
+            if (line.help()) {
+                System.out.print(RecoverCommand.USAGE);
+            } else if (line.check() || line.dev()) {
+                throw new SettingsException(
+                        "Cannot recover with --check or --dev",
+                        "Those options are for the server.",
+                        "See thalweg server recover --help.");
+            } else {
+                new RecoverCommand(readAndStartLog(line), arguments, System.in, System.out).run();
+            }
+            return STOPPED;
+        } catch (SettingsException e) {
+            say(e.getMessage(), e.why(), e.remedy());
+            return USAGE;
+        } catch (StartRefusal e) {
+            say(e.getMessage(), e.why(), e.remedy());
+            return REFUSED;
         }
     }
 

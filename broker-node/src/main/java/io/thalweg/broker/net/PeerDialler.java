@@ -29,18 +29,21 @@ public final class PeerDialler {
 
     private final EventLoops loops;
     private final @Nullable PeerTls tls;
+    private final GenerationFence fence;
 
     /** @param tls null for plaintext */
-    public PeerDialler(EventLoops loops, @Nullable PeerTls tls) {
+    public PeerDialler(EventLoops loops, @Nullable PeerTls tls, GenerationFence fence) {
+        this.fence = fence;
         this.loops = loops;
         this.tls = tls;
     }
 
     /** For sessions and single calls. Only with TLS are they on the peer loops: the sockets must then be our own. */
     public NettyChannelBuilder builder(Endpoint peer) {
-        return tls == null
+        NettyChannelBuilder builder = tls == null
                 ? NettyChannelBuilder.forAddress(peer.host(), peer.port()).usePlaintext()
                 : onPeerLoops(peer);
+        return builder.intercept(fence);
     }
 
     private NettyChannelBuilder onPeerLoops(Endpoint peer) {
@@ -58,8 +61,9 @@ public final class PeerDialler {
     public PeerChannels streams(Executor lookups) {
         PeerChannels grpc = PeerChannels.over(peer -> onPeerLoops(peer).flowControlWindow(WINDOW_BYTES));
         Dialler dialler = new Dialler(loops.group(), loops.memory(), CONNECT_MILLIS, lookups);
-        return peer ->
-                new DirectChannel(dialler, () -> addresses(peer), grpc.open(peer), tls == null ? null : tls.to(peer));
+        return peer -> new FencedChannel(
+                new DirectChannel(dialler, () -> addresses(peer), grpc.open(peer), tls == null ? null : tls.to(peer)),
+                fence);
     }
 
     private static List<InetSocketAddress> addresses(Endpoint endpoint) throws UnknownHostException {

@@ -31,7 +31,7 @@ final class LinkProbesTest {
     private static final BrokerIdentity PEER = new BrokerIdentity(new BrokerId(2), new BrokerEpoch(1));
 
     private final EventLoops loops = new EventLoops("test-net", 1, fatal -> {});
-    private final PeerDialler dialler = new PeerDialler(loops, null);
+    private final PeerDialler dialler = new PeerDialler(loops, null, new RecordingFence(null).fence);
     private final VoterChannels channels = new VoterChannels(dialler::builder, Runnable::run);
     private final AtomicLong nowMillis = new AtomicLong();
     private final AtomicInteger calls = new AtomicInteger();

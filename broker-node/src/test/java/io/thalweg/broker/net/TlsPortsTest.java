@@ -116,7 +116,8 @@ final class TlsPortsTest {
 
     /** A direct stream and a call of gRPC. */
     private List<Heard<FetchEvent>> dial(int port, @Nullable TlsIdentity identity) {
-        PeerDialler dialler = new PeerDialler(loops, identity == null ? null : new PeerTls(identity, library));
+        PeerDialler dialler = new PeerDialler(
+                loops, identity == null ? null : new PeerTls(identity, library), new RecordingFence(null).fence);
         Endpoint peer = new Endpoint(HOST, port);
         return List.of(
                 open(dialler.streams(pool).open(peer)),

@@ -165,6 +165,15 @@ final class SimMetadata {
         wallOffset = clock.chance(0.2) ? clock.between(-3_600_000, 3_600_000) : 0;
     }
 
+    /** Replaces the log and its leader, as a quorum recovery does. */
+    void restartFrom(ClusterImage recovered) {
+        log.forEach(entry -> entry.done = true);
+        image = recovered;
+        twin = recovered;
+        duties = null;
+        lead();
+    }
+
     /** Applies at once. */
     CommandReply apply(Command command) {
         ClusterImage before = image;

@@ -42,6 +42,10 @@ final class SimRescuer {
     }
 
     private void recover(Partition partition) {
+        if (partition.awaitsRecovery()) {
+            // A quorum recovery must need no operator.
+            return;
+        }
         List<RecoveryEvidence> evidence = new ArrayList<>();
         for (SimBroker broker : simulation.brokers()) {
             if (calm || clock.chance(0.8)) {

@@ -70,7 +70,9 @@ final class SimSession {
                         .map(log -> new PartitionUid(log.owner()))
                         .distinct()
                         .toList(),
-                simulation.tiering() != null ? FeatureLevel.TIERING : supervised ? FeatureLevel.DEMOTION : 1);
+                Math.max(
+                        simulation.metadata().image().counters().featureLevel(),
+                        simulation.tiering() != null ? FeatureLevel.TIERING : supervised ? FeatureLevel.DEMOTION : 1));
     }
 
     private void connect(long life) {

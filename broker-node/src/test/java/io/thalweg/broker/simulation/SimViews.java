@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Durability;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.Recovery;
 import io.thalweg.metadata.model.Topic;
 import java.util.HashMap;
 import java.util.Map;
@@ -26,6 +27,7 @@ final class SimViews {
         for (Holder holder : partition.holders()) {
             add(statuses, partition, image.broker(holder.broker()));
         }
+        boolean recovered = partition.recoveries().stream().anyMatch(Recovery::ofQuorum);
         return new PartitionView(
                 image.index(),
                 partition.leader(),
@@ -34,7 +36,7 @@ final class SimViews {
                 partition.replicas(),
                 partition.holders(),
                 statuses,
-                minIsr,
+                recovered ? image.minInsyncReplicas(partition) : minIsr,
                 topic.config().durability() == Durability.FSYNC,
                 topic.internal(),
                 topic.config().cleanupPolicy().compacts(),

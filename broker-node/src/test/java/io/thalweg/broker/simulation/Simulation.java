@@ -134,6 +134,18 @@ final class Simulation {
         });
     }
 
+    /** Runs random faults, during which all brokers but one are lost. Odd seeds have tiering. */
+    static Result runLosingQuorum(long seed, boolean tracing) {
+        Simulation simulation = new Simulation(
+                new SimClock(seed, tracing),
+                clock -> SimPlan.draw(clock, false, true),
+                new SimVariant(0, false, null),
+                ReplicationRules.ALL);
+        simulation.tiering = seed % 2 == 0 ? null : new SimTiering(simulation, Set.of());
+        new SimQuorumLoss(simulation).schedule();
+        return run(simulation, seed);
+    }
+
     /** Runs a script in place of random faults, on one partition whose producers write only when the script says so. */
     static Result runScript(long seed, ReplicationRules rules, String durability, Consumer<SimScript> script) {
         Simulation simulation = new Simulation(

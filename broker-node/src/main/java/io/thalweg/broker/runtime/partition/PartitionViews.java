@@ -35,7 +35,7 @@ public final class PartitionViews {
                 partition.replicas(),
                 partition.holders(),
                 shared(statuses(image, partition)),
-                config.minInsyncReplicas(),
+                topic == null ? config.minInsyncReplicas() : partition.minInsyncReplicas(topic),
                 config.durability() == Durability.FSYNC,
                 topic != null && topic.internal(),
                 config.cleanupPolicy().compacts(),

@@ -166,6 +166,27 @@ public final class DataFolder implements AutoCloseable {
         return identity.storageId();
     }
 
+    /** The generation of the cluster that this directory belongs to; 0 in a new directory. */
+    public long generation() {
+        return identity.generation();
+    }
+
+    public synchronized void recordGeneration(long generation) {
+        FolderIdentity next = identity.withGeneration(generation);
+        try {
+            storeIdentity(folder, next);
+        } catch (IOException e) {
+            throw new StorageFault("cannot store the generation of the cluster: " + e.getMessage(), e);
+        }
+        identity = next;
+    }
+
+    /** Makes the next registration that of a new directory, whose logs are all suspect. */
+    public synchronized void forgetRegistration() {
+        store(new RestartMarker(true, bootId, identity.storageId(), 0, ShutdownKind.LOSSY));
+        recordGeneration(0);
+    }
+
     /** Where the log store lives. */
     public Path logs() {
         return folder.resolve("logs");

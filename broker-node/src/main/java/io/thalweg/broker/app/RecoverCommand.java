@@ -1,0 +1,233 @@
+package io.thalweg.broker.app;
+
+import io.thalweg.broker.bucket.Buckets;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.runtime.tier.EnabledTierStore;
+import io.thalweg.broker.storage.folder.DataFolder;
+import io.thalweg.broker.storage.folder.RecoveryFile;
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.metadata.app.StoppedVoter;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.StoredMetadata;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Generation;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Voter;
+import io.thalweg.metadata.model.VoterPeer;
+import java.io.BufferedReader;
+import java.io.IOException;
+import java.io.InputStream;
+import java.io.InputStreamReader;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ThreadLocalRandom;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+
+/** {@code thalweg server recover}. See docs/design/quorum-recovery.md. */
+final class RecoverCommand {
+    static final String USAGE = """
+            Usage: thalweg server recover [--config FILE] [--set KEY=VALUE]... [--broker-id-from-hostname]
+                                          [--dry-run] [--yes] [--rejoin]
+            Continues the cluster from this stopped voter after a majority of the voters is lost for good.
+            Takes the broker's own settings, shows what may be lost, and asks. See docs/operations/voters.md.
+              --dry-run   only show what may be lost
+              --yes       do not ask
+              --rejoin    on any other broker that still has its data: let it join the recovered cluster
+            """;
+
+    static final Set<String> FLAGS = Set.of("--dry-run", "--yes", "--rejoin");
+
+    private final ServerSettings settings;
+    private final BrokerId self;
+    private final Path directory;
+    private final List<String> flags;
+    private final BufferedReader in;
+    private final PrintStream out;
+
+    RecoverCommand(ServerSettings settings, List<String> flags, InputStream in, PrintStream out) {
+        this.settings = settings;
+        this.self = settings.node().broker();
+        this.directory = settings.node().dataDirectory();
+        this.flags = flags;
+        this.in = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
+        this.out = out;
+    }
+
+    void run() throws StartRefusal {
+        try {
+            requireOwnDirectory();
+            NodeStorage storage = NodeStorage.open(settings.node(), UUID::randomUUID, fault -> {});
+            try {
+                var voter = new StoppedVoter(settings.node().clusterId(), storage.metadata());
+                if (flags.contains("--rejoin")) {
+                    rejoin(storage.folder(), voter);
+                } else {
+                    recover(storage, voter);
+                }
+            } finally {
+                storage.closeCleanly();
+            }
+        } catch (IOException | StorageFault e) {
+            throw new StartRefusal(
+                    "Cannot recover " + directory, e.toString(), "Check the disk, and run the command again.");
+        } catch (TierFailure e) {
+            throw new StartRefusal(
+                    "Cannot take over the tier",
+                    String.valueOf(e.getMessage()),
+                    "Run the command again with the broker's access to the bucket, including its environment variables.");
+        }
+    }
+
+    private void requireOwnDirectory() throws StartRefusal, IOException {
+        if (DataFolder.clusterOf(directory) == null) {
+            throw new StartRefusal(
+                    "There is no broker's data in " + directory,
+                    "The directory has no readable node.json.",
+                    "Run the command on the surviving broker, as its user and with its settings.");
+        }
+        Path logs = directory.resolve("logs");
+        String owner = Files.getOwner(Files.exists(logs) ? logs : directory).getName();
+        if ("root".equals(System.getProperty("user.name")) && !owner.equals("root")) {
+            throw new StartRefusal(
+                    "The data in " + directory + " belongs to the user " + owner,
+                    "The broker could not use files that root writes.",
+                    "Run the command with `sudo -u " + owner + "`.");
+        }
+    }
+
+    private void recover(NodeStorage storage, StoppedVoter voter) throws StartRefusal, IOException {
+        Map<PartitionUid, PartitionId> logs = SurvivorPlan.partitionsOf(storage.recovered());
+        StoredMetadata stored = voter.read(each -> each.id().equals(logs.getOrDefault(each.uid(), each.id())));
+        Voter address = VoterStart.ownVoter(settings);
+        if (address == null || stored.image().broker(self) == null) {
+            throw new StartRefusal(
+                    "Broker " + self + " cannot continue the cluster",
+                    address == null
+                            ? "It has no fixed peer port and Raft port."
+                            : "Only voters store the metadata, and " + storage.metadata()
+                                    + " has none that lists this broker.",
+                    "Run the command on a voter. If no voter is left, restore a backup into a new cluster.");
+        }
+        if (isSoleVoter(stored) && stored.complete() && !isBlocked()) {
+            out.println("Broker " + self + " is already the only voter, so there is nothing to recover. Start it.");
+            return;
+        }
+        var own = new Generation(storage.folder().generation());
+        new QuorumProbe().requireLost(settings, own, stored);
+        int before =
+                RecoveryFile.RECOVERING.read(directory).stream().findFirst().orElse(own.recoveries());
+        int after = 1 + RecoveryFile.SUPERSEDED.read(directory).stream().reduce(before, Math::max);
+        List<Integer> lost = Stream.concat(
+                        stored.voters().stream().map(VoterPeer::brokerId),
+                        RecoveryFile.LOST_VOTERS.read(directory).stream())
+                .filter(id -> id != self.value())
+                .distinct()
+                .sorted()
+                .toList();
+        SurvivorPlan plan = plan(storage, stored.image(), lost, after - before);
+        show(plan, lost, stored, storage);
+        if (!isConfirmed()) {
+            return;
+        }
+        if (plan.isBucketInUse()) {
+            throw new StartRefusal(
+                    "The cluster is still running elsewhere",
+                    "It has just written to the tier's bucket, which needs a majority of the voters.",
+                    "Restore the network to those brokers, or stop them and run the command again.");
+        }
+        RecoveryFile.RECOVERING.write(directory, List.of(before));
+        RecoveryFile.LOST_VOTERS.write(directory, lost);
+        plan.takeBucket(System.currentTimeMillis());
+        storage.beforeUsingLevel(plan.image().counters().featureLevel());
+        storage.folder()
+                .recordGeneration(
+                        Generation.of(after, ThreadLocalRandom.current().nextInt())
+                                .value());
+        voter.restartFrom(plan.image(), address);
+        RecoveryFile.RECOVERING.write(directory, List.of());
+        RecoveryFile.SUPERSEDED.write(directory, List.of());
+        out.println("Recovered. Start broker " + self + ", and then the lost brokers with empty data directories.");
+    }
+
+    private boolean isSoleVoter(StoredMetadata stored) {
+        return stored.voters().size() == 1 && stored.voters().get(0).brokerId() == self.value();
+    }
+
+    private boolean isBlocked() {
+        return RecoveryFile.RECOVERING.exists(directory) || RecoveryFile.SUPERSEDED.exists(directory);
+    }
+
+    private SurvivorPlan plan(NodeStorage storage, ClusterImage image, List<Integer> lost, int steps) {
+        var disk = new SurvivorPlan.Disk(self, storage.previousEpoch().value(), storage.store(), storage.recovered());
+        var bucket = new EnabledTierStore(
+                () -> image, at -> new Buckets(System.getenv()).open(at.place(), at.endpoint(), at.region()));
+        return new SurvivorPlan(
+                image, disk, lost.stream().map(BrokerId::new).collect(Collectors.toSet()), bucket, steps);
+    }
+
+    private void show(SurvivorPlan plan, List<Integer> lost, StoredMetadata stored, NodeStorage storage) {
+        out.println("Broker " + self + " becomes the only voter of cluster "
+                + settings.node().clusterId() + ".");
+        out.println("Lost voters:    " + lost);
+        plan.describe().forEach(out::println);
+        if (!stored.complete()) {
+            out.println(
+                    "- The end of this voter's metadata log, which is damaged or contradicts the partitions' logs.");
+        }
+        if (!storage.lossyPartitions().isEmpty()) {
+            out.println("- The last records of " + storage.lossyPartitions().size()
+                    + " partitions, after a power failure or a disk fault on this broker.");
+        }
+        if (RecoveryFile.SUPERSEDED.exists(directory)) {
+            out.println("- Everything in the cluster that has replaced this broker's. If it exists, use --rejoin.");
+        }
+        out.println("- New records, if this disk fails too: they have one copy until another broker has caught up.");
+        out.println();
+    }
+
+    private void rejoin(DataFolder folder, StoppedVoter voter) throws StartRefusal, IOException {
+        if (!RecoveryFile.SUPERSEDED.exists(directory)
+                || RecoveryFile.SUPERSEDED.read(directory).contains(0)) {
+            throw new StartRefusal(
+                    "Broker " + self + " knows of no recovered cluster to rejoin",
+                    "No broker of a later generation has rejected it, or it is already prepared.",
+                    "Start this broker while the survivor is running. Use --rejoin only if it then exits.");
+        }
+        out.println("Broker " + self + " gives up its metadata, and keeps its logs. In partitions that already have a");
+        out.println("leader, the records that this leader lacks move to " + folder.quarantine() + ".");
+        if (isConfirmed()) {
+            voter.leave();
+            folder.forgetRegistration();
+            // The enum lists SUPERSEDED last, so an interrupted command can be repeated.
+            Stream.of(RecoveryFile.values()).forEach(file -> file.write(directory, List.of()));
+            out.println("Prepared. Start broker " + self + ".");
+        }
+    }
+
+    /** False for a dry run. */
+    private boolean isConfirmed() throws StartRefusal, IOException {
+        if (flags.contains("--dry-run")) {
+            out.println("Dry run: nothing was changed.");
+            return false;
+        }
+        if (!flags.contains("--yes")) {
+            out.print("This cannot be undone. Type 'yes' to continue: ");
+            out.flush();
+            if (!Objects.requireNonNullElse(in.readLine(), "").strip().equals("yes")) {
+                throw new StartRefusal(
+                        "Nothing was changed", "The recovery was not confirmed.", "Type yes, or add --yes.");
+            }
+        }
+        return true;
+    }
+}

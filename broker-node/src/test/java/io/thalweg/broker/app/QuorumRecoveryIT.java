@@ -1,0 +1,189 @@
+package io.thalweg.broker.app;
+
+import static io.thalweg.broker.app.TestCluster.soon;
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.storage.folder.DataFolder;
+import io.thalweg.broker.storage.folder.RecoveryFile;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.planning.TopicPlanner;
+import io.thalweg.proto.v1.ChangeVotersRequest;
+import io.thalweg.proto.v1.FindCoordinatorRequest;
+import io.thalweg.proto.v1.GroupServiceGrpc;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** Clusters that share an id. QuorumLossDrillIT runs the manual's procedure with processes. */
+final class QuorumRecoveryIT {
+    @TempDir
+    private Path folder;
+
+    @Test
+    void shouldContinueFromOutdatedMetadataAndStopTheOldQuorum() throws Exception {
+        try (TestCluster cluster = TestCluster.start(folder, 3)) {
+            write(cluster, "early");
+            cluster.stop(1);
+            assertThatThrownBy(() -> recover(cluster, 1, "yes")).hasMessageContaining("has not lost a majority");
+            copy(data(1).resolve("metadata"), folder.resolve("outdated"));
+            cluster.startAgain(1);
+            write(cluster, "late");
+            int lostSchema = register(cluster, "Lost");
+            ClusterImage old = cluster.node(1).image();
+            String adopted = "recovered-" + requireNonNull(old.topic("late")).id();
+            List.of(1, 2, 3).forEach(cluster::kill);
+            Files.move(data(1).resolve("metadata"), folder.resolve("current"));
+            Files.move(folder.resolve("outdated"), data(1).resolve("metadata"));
+
+            assertThat(recover(cluster, 1, "", "--dry-run")).contains("Lost voters:    [2, 3]", adopted + "-0");
+            assertThatThrownBy(() -> recover(cluster, 1, "no")).hasMessage("Nothing was changed");
+            recoverDespiteCrashes(cluster);
+            startBesideTheOldQuorum(cluster);
+
+            cluster.awaitServed("early");
+            client(cluster, 1).produce("early", 0, "alone");
+            assertThat(register(cluster, "New")).isGreaterThan(lostSchema);
+            assertThatThrownBy(() -> recover(cluster, 2, "yes")).hasMessageContaining("already been recovered");
+            recover(cluster, 2, "yes", "--rejoin");
+            Files.move(data(3), folder.resolve("lost"));
+            cluster.startAllAgain();
+            soon(() -> assertThat(RecoveryFile.LOST_VOTERS.in(data(1))).doesNotExist());
+            assertThat(DataFolder.quarantineIn(data(2))).isNotEmptyDirectory();
+
+            cluster.kill(1);
+            soon(() -> assertThat(leader(cluster, 2, "early").values("early", 0, 0))
+                    .containsExactly("first", "alone"));
+            soon(() -> assertThat(leader(cluster, 2, adopted).values(adopted, 0, 0))
+                    .containsExactly("first"));
+        }
+    }
+
+    /** A directory in the place of a temporary file makes the command fail at that write. */
+    private void recoverDespiteCrashes(TestCluster cluster) throws Exception {
+        for (String file : List.of("lost-voters.new", "node.json.new", "metadata.state.tmp")) {
+            Path obstacle = Files.createDirectory(data(1).resolve(file));
+            assertThatThrownBy(() -> recover(cluster, 1, "yes")).hasMessageContaining("Cannot recover");
+            Files.delete(obstacle);
+            assertThatThrownBy(() -> cluster.begin(1)).hasMessageContaining("is incomplete");
+        }
+        // The state between the two renames.
+        Files.move(data(1).resolve("metadata"), data(1).resolve("metadata-recovered"));
+        assertThat(recover(cluster, 1, "yes")).contains("Lost voters:    [2, 3]", "Recovered.");
+        assertThat(recover(cluster, 1, "yes")).contains("nothing to recover");
+    }
+
+    private void startBesideTheOldQuorum(TestCluster cluster) {
+        List.of(2, 3).forEach(cluster::begin);
+        List.of(2, 3).forEach(cluster::awaitReady);
+        soon(() -> leader(cluster, 2, "early").produce("early", 0, "in the old cluster"));
+        cluster.startAgain(1);
+        for (int id : cluster.node(2).metadataLeader() == 2 ? List.of(2, 3) : List.of(3, 2)) {
+            soon(() -> assertThat(RecoveryFile.SUPERSEDED.in(data(id))).exists());
+            cluster.kill(id);
+            assertThatThrownBy(() -> cluster.begin(id)).hasMessageContaining("from before a recovery");
+        }
+    }
+
+    @Test
+    void shouldStopAnEmptiedFirstBrokerOfAGrownCluster() throws IOException {
+        try (TestCluster cluster = TestCluster.unstarted(folder, 3)) {
+            List.of(1, 2, 3).forEach(id -> cluster.set(id, Map.of("metadata.voters", cluster.asOnlyVoter(1))));
+            cluster.startAllAgain();
+            soon(() -> GroupServiceGrpc.newBlockingStub(cluster.channel(1))
+                    .findCoordinator(
+                            FindCoordinatorRequest.newBuilder().setGroup("g").build()));
+            for (int id : List.of(2, 3)) {
+                client(cluster, 1)
+                        .admin()
+                        .changeVoters(ChangeVotersRequest.newBuilder()
+                                .setAddBroker(id)
+                                .build());
+            }
+            soon(() -> assertThat(requireNonNull(cluster.node(2).image().topic(TopicPlanner.COORDINATOR_TOPIC))
+                            .config()
+                            .minInsyncReplicas())
+                    .isEqualTo(2));
+
+            cluster.kill(1);
+            soon(() -> assertThat(requireNonNull(cluster.node(2).image().broker(new BrokerId(1)))
+                            .active())
+                    .isFalse());
+            Files.move(data(1), folder.resolve("lost"));
+            cluster.begin(1);
+            soon(() -> assertThat(RecoveryFile.SUPERSEDED.in(data(1))).exists());
+            cluster.kill(1);
+            assertThatThrownBy(() -> cluster.begin(1)).hasMessageContaining("formed a second cluster");
+
+            Files.move(data(1), folder.resolve("second"));
+            cluster.set(1, Map.of());
+            cluster.startAgain(1);
+            assertThat(cluster.node(1).image().brokers()).hasSize(3);
+        }
+    }
+
+    private static String recover(TestCluster cluster, int id, String input, String... flags)
+            throws SettingsException, StartRefusal {
+        var out = new ByteArrayOutputStream();
+        var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+        new RecoverCommand(
+                        ServerSettings.of(cluster.settings(id)),
+                        List.of(flags),
+                        in,
+                        new PrintStream(out, true, StandardCharsets.UTF_8))
+                .run();
+        return out.toString(StandardCharsets.UTF_8);
+    }
+
+    private static void write(TestCluster cluster, String topic) {
+        client(cluster, 1).createTopic(topic, 1, 3);
+        cluster.awaitServed(topic);
+        leader(cluster, 1, topic).produce(topic, 0, "first");
+    }
+
+    private static int register(TestCluster cluster, String name) {
+        return new RawSchemas(client(cluster, 1))
+                .register(name, RawSchemas.avro(name))
+                .getId();
+    }
+
+    private static RawClient leader(TestCluster cluster, int asked, String topic) {
+        return client(
+                cluster,
+                client(cluster, asked)
+                        .metadata(topic)
+                        .getTopics(0)
+                        .getPartitions(0)
+                        .getLeader());
+    }
+
+    private static RawClient client(TestCluster cluster, int id) {
+        cluster.channel(id).resetConnectBackoff();
+        return new RawClient(cluster.channel(id));
+    }
+
+    private Path data(int id) {
+        return folder.resolve("broker-" + id);
+    }
+
+    private static void copy(Path from, Path to) throws IOException {
+        try (Stream<Path> files = Files.walk(from)) {
+            for (Path file : files.toList()) {
+                Files.copy(file, to.resolve(from.relativize(file)));
+            }
+        }
+    }
+}

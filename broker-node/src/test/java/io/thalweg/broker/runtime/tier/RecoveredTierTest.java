@@ -1,0 +1,85 @@
+package io.thalweg.broker.runtime.tier;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.app.SurvivorPlan;
+import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.OwnerMarks;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierTakeover;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionUid;
+import java.time.Duration;
+import java.util.List;
+import java.util.Set;
+import org.junit.jupiter.api.Test;
+
+/** The bucket after a quorum recovery from outdated metadata. */
+final class RecoveredTierTest {
+    private static final TierKeys KEYS = new TierKeys(TieredProcess.TIER);
+
+    private final MemoryTierStore bucket = new MemoryTierStore();
+    private final TieredProcess old = TieredProcess.create(bucket, TieredBroker.settings(null, Duration.ZERO));
+
+    @Test
+    void shouldKeepAllUploadsFromTheOldQuorumAndStillDeleteItsOwn() {
+        ClusterImage outdated = old.snapshot().image();
+        old.log.append(30);
+        old.settle(Duration.ZERO);
+        old.log.append(30);
+        old.broker.run(60);
+        TieredProcess recovered = recover(outdated);
+        recovered.settle(Duration.ZERO);
+
+        TieredProcess restarted = old.start(old.snapshot(), 3);
+        for (TieredProcess returned : List.of(old, restarted)) {
+            returned.deleteTopic();
+            returned.settle(Duration.ofDays(8));
+            assertThat(returned.catalogs.ownsTier()).isFalse();
+        }
+        // A dispute from before the recovery can arrive late.
+        new OwnerMarks(bucket, old.snapshot().image(), List.of()).writeDispute();
+
+        assertThat(recovered.readTier()).isEqualTo(60);
+        recovered.deleteTopic();
+        recovered.settle(Duration.ZERO);
+        assertThat(recovered.catalogs.pruneError()).isEmpty();
+        assertThat(recovered.segments()).isEmpty();
+    }
+
+    @Test
+    void shouldKeepTheSegmentsOfAnUnknownPartitionUntilItsMarkIsDeleted() {
+        old.log.append(10);
+        old.settle(Duration.ZERO);
+        var uid = new PartitionUid(2);
+        String unknown =
+                KEYS.segment(uid, requireNonNull(old.log.partition().tier().last()));
+        bucket.put(unknown, new byte[1]);
+
+        TieredProcess recovered = recover(old.snapshot().image());
+        recovered.settle(Duration.ZERO);
+        assertThat(recovered.segments()).contains(unknown);
+
+        bucket.delete(KEYS.keepMark(uid));
+        recovered.settle(Duration.ofDays(2));
+        assertThat(recovered.segments()).hasSize(1).doesNotContain(unknown);
+    }
+
+    @Test
+    void shouldNoticeAClusterThatStillWritesHeartbeats() {
+        var takeover = new TierTakeover(bucket, old.snapshot().image());
+        assertThat(takeover.isInUse()).isFalse();
+        old.settle(Duration.ZERO);
+        assertThat(takeover.isInUse()).isTrue();
+    }
+
+    private TieredProcess recover(ClusterImage stored) {
+        var disk = new SurvivorPlan.Disk(new BrokerId(1), 0, new MemoryLogStore(), List.of());
+        var plan = new SurvivorPlan(stored, disk, Set.of(), bucket, 1);
+        plan.takeBucket(old.broker.nowMillis);
+        return old.start(new TieredProcess.Snapshot(plan.image(), old.log.storedStart, old.log.end()), 2);
+    }
+}
