@@ -38,6 +38,7 @@ final class BrokerLauncher {
         try {
             Files.createDirectories(layout.folder(id));
             Files.writeString(layout.configFile(id), configuration(layout, topology, id));
+            layout.linkInstalledName(id);
             List<String> command = new ArrayList<>();
             if (Files.isExecutable(NEW_SESSION)) {
                 // A session of its own, so that an interrupt typed at this terminal does not stop the broker.

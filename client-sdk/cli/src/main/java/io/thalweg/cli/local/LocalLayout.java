@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.io.StringWriter;
 import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Arrays;
@@ -47,6 +48,18 @@ final class LocalLayout {
 
     Path configFile(int id) {
         return folder(id).resolve("broker.properties");
+    }
+
+    /** Also gives the configuration the name that it has on an installed host, which the manual's commands use. */
+    void linkInstalledName(int id) throws IOException {
+        Path link = folder(id).resolve("server.properties");
+        if (!Files.exists(link)) {
+            try {
+                Files.createSymbolicLink(link, configFile(id).getFileName());
+            } catch (FileSystemException | UnsupportedOperationException noLinks) {
+                Files.copy(configFile(id), link);
+            }
+        }
     }
 
     Path dataFolder(int id) {
