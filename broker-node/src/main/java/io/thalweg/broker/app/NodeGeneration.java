@@ -7,22 +7,35 @@ import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.RecoveryFile;
 import io.thalweg.metadata.app.StoppedVoter;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.Generation;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** Stores this broker's generation, and stops the broker if another cluster has taken the place of its own. */
 final class NodeGeneration implements GenerationFence.Observer {
+    private static final Logger LOG = LoggerFactory.getLogger(NodeGeneration.class);
+
+    /** About an hour of ticks. No caller can stop an older cluster. */
+    private static final long MAX_YOUNG_INDEX = 10_000;
+
     private final ServerSettings settings;
     private final Path directory;
     private final DataFolder folder;
     private final NodeState state;
     private final ImageView view;
     private final Consumer<Throwable> onFatal;
+    private final boolean startedEmpty;
+    private final AtomicLong warnedMinute = new AtomicLong(Long.MIN_VALUE);
     private final AtomicBoolean stopped = new AtomicBoolean();
 
     NodeGeneration(
@@ -33,6 +46,7 @@ final class NodeGeneration implements GenerationFence.Observer {
         this.state = state;
         this.view = view;
         this.onFatal = onFatal;
+        this.startedEmpty = isNew();
     }
 
     /** Call it before the voter starts. */
@@ -47,11 +61,13 @@ final class NodeGeneration implements GenerationFence.Observer {
             throw refusal(RecoveryFile.SUPERSEDED.read(directory).contains(0));
         }
         UUID clusterId = settings.node().clusterId();
-        if (isNew() && listsOnlyItself() && new StoppedVoter(clusterId, folder.metadata()).isUnused()) {
+        var voter = new StoppedVoter(clusterId, folder.metadata());
+        if (isNew() && listsOnlyItself() && voter.isUnused()) {
             folder.recordGeneration(
                     Generation.of(0, ThreadLocalRandom.current().nextInt()).value());
         }
-        return new GenerationFence(clusterId, isNew() ? null : new Generation(folder.generation()), this);
+        return new GenerationFence(
+                clusterId, isNew() && !voter.hasVoted() ? null : new Generation(folder.generation()), this);
     }
 
     private boolean isNew() {
@@ -74,16 +90,43 @@ final class NodeGeneration implements GenerationFence.Observer {
     }
 
     @Override
-    public void onSuperseded(Generation later) {
-        stop(later.recoveries());
+    public void onForeignResponse(Generation other) {
+        int own = new Generation(folder.generation()).recoveries();
+        boolean recoveredTwice = other.recoveries() == own
+                && RecoveryFile.LOST_VOTERS.exists(directory)
+                && view.image().brokers().stream().filter(Broker::active).count() == 1;
+        if (other.recoveries() > own || recoveredTwice) {
+            stop(other.recoveries());
+        } else {
+            warn();
+        }
+    }
+
+    /** A lone or misconfigured caller has the index 0, so it stops nobody. */
+    @Override
+    public void onForeignCaller(Generation other, long clusterIndex) {
+        var own = new Generation(folder.generation());
+        long index = view.image().index();
+        boolean formedAlone = own.recoveries() == 0 && !own.equals(Generation.FIRST);
+        boolean younger = index > 0 && index < Math.min(clusterIndex, MAX_YOUNG_INDEX);
+        if (formedAlone && younger && (other.recoveries() == 0 || startedEmpty)) {
+            stop(0);
+        } else {
+            warn();
+        }
     }
 
     @Override
-    public void onForeignCaller() {
-        var own = new Generation(folder.generation());
-        boolean formedAlone = own.recoveries() == 0 && !own.equals(Generation.FIRST);
-        if (formedAlone && view.image().brokers().size() == 1) {
-            stop(0);
+    public long clusterIndex() {
+        ClusterImage image = view.image();
+        return image.brokers().size() > 1 ? image.index() : 0;
+    }
+
+    private void warn() {
+        long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
+        if (warnedMinute.getAndSet(minute) != minute) {
+            LOG.warn(
+                    "Ignoring a broker of a second cluster with this cluster's id. Either cluster was recovered, or was formed from empty disks. Stop the wrong one; see docs/operations/voters.md.");
         }
     }
 
@@ -109,12 +152,12 @@ final class NodeGeneration implements GenerationFence.Observer {
                     "This broker has formed a second cluster with the id "
                             + settings.node().clusterId(),
                     "It started empty as the only entry of metadata.voters, but a broker of an existing cluster expects it at this address.",
-                    "List all voters in metadata.voters, empty the data directory, and start again. If the new cluster is intended, stop the old brokers and delete "
+                    "List all voters in metadata.voters, move the data directory aside, and start again. If the new cluster is intended, stop the old brokers and delete "
                             + RecoveryFile.SUPERSEDED.in(directory) + ".");
         }
         return new StartRefusal(
-                "The data directory " + directory + " is from before a recovery of the cluster",
+                "The data directory " + directory + " was superseded by a recovery of the cluster",
                 "`thalweg server recover` has continued the cluster from another broker.",
-                "Start with an empty data directory, or run `thalweg server recover --rejoin` to keep its records. See docs/operations/voters.md.");
+                "Move the directory aside and start empty, or run `thalweg server recover --rejoin` to keep its records. See docs/operations/voters.md.");
     }
 }

@@ -14,12 +14,13 @@ import io.thalweg.proto.v1.DescribeVoterRequest;
 import io.thalweg.proto.v1.DescribeVoterResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.atomic.AtomicInteger;
 
 /** Refuses a quorum recovery that the other voters show to be unnecessary. */
 final class QuorumProbe implements GenerationFence.Observer {
     private static final long CALL_MILLIS = 5_000;
 
-    private volatile boolean superseded;
+    private final AtomicInteger foreignRecoveries = new AtomicInteger();
 
     /** Blocks for a few seconds at most. */
     void requireLost(ServerSettings settings, Generation own, StoredMetadata stored) throws StartRefusal {
@@ -36,10 +37,14 @@ final class QuorumProbe implements GenerationFence.Observer {
                 .filter(response -> response.getFormatted()
                         && response.getClusterId()
                                 .equals(settings.node().clusterId().toString()))
+                .filter(response -> !response.hasPeer()
+                        || stored.voters().stream()
+                                .anyMatch(peer ->
+                                        peer.peerId().equals(response.getPeer().getPeerId())))
                 .map(DescribeVoterResponse::getBrokerId)
                 .distinct()
                 .toList();
-        if (superseded) {
+        if (foreignRecoveries.get() >= Math.max(1, own.recoveries())) {
             throw new StartRefusal(
                     "The cluster has already been recovered",
                     "Another voter is running with a later generation.",
@@ -71,8 +76,8 @@ final class QuorumProbe implements GenerationFence.Observer {
     }
 
     @Override
-    public void onSuperseded(Generation later) {
-        superseded = true;
+    public void onForeignResponse(Generation other) {
+        foreignRecoveries.accumulateAndGet(other.recoveries(), Math::max);
     }
 
     @Override
@@ -81,7 +86,12 @@ final class QuorumProbe implements GenerationFence.Observer {
     }
 
     @Override
-    public void onForeignCaller() {
+    public void onForeignCaller(Generation other, long clusterIndex) {
         // The probe has no port.
+    }
+
+    @Override
+    public long clusterIndex() {
+        return 0;
     }
 }

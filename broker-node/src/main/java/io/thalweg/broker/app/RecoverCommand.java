@@ -3,7 +3,9 @@ package io.thalweg.broker.app;
 import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.runtime.tier.CatalogPass;
 import io.thalweg.broker.runtime.tier.EnabledTierStore;
+import io.thalweg.broker.runtime.tier.TierSettings;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.RecoveryFile;
 import io.thalweg.broker.tier.TierFailure;
@@ -24,6 +26,7 @@ import java.io.PrintStream;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -139,7 +142,7 @@ final class RecoverCommand {
         if (!isConfirmed()) {
             return;
         }
-        if (plan.isBucketInUse()) {
+        if (isBucketInUse(plan)) {
             throw new StartRefusal(
                     "The cluster is still running elsewhere",
                     "It has just written to the tier's bucket, which needs a majority of the voters.",
@@ -157,6 +160,22 @@ final class RecoverCommand {
         RecoveryFile.RECOVERING.write(directory, List.of());
         RecoveryFile.SUPERSEDED.write(directory, List.of());
         out.println("Recovered. Start broker " + self + ", and then the lost brokers with empty data directories.");
+    }
+
+    /** A cluster that this host cannot reach may still be running, and then writes a heartbeat in each interval. */
+    private boolean isBucketInUse(SurvivorPlan plan) throws IOException {
+        if (plan.image().tiering() == null) {
+            return false;
+        }
+        long millis = CatalogPass.quietMillis(TierSettings.defaults(null, Duration.ZERO));
+        out.println("Watching the bucket for " + millis / 1_000 + " s, in case the cluster is still running.");
+        try {
+            Thread.sleep(millis);
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new IOException("the command was interrupted", e);
+        }
+        return plan.isBucketInUse();
     }
 
     private boolean isSoleVoter(StoredMetadata stored) {

@@ -11,6 +11,7 @@ import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.planning.QuorumRecovery;
@@ -121,6 +122,7 @@ public final class SurvivorPlan {
         lines.add("In sync then:   "
                 + base.partitions().stream().filter(this::wasInSync).count() + " of "
                 + base.partitions().size() + " partitions");
+        describeTier(lines);
         lines.add("");
         lines.add("What may be lost:");
         lines.add("- Later changes of topics, schemas, users, ACLs and quotas. Revoked access may return.");
@@ -163,6 +165,16 @@ public final class SurvivorPlan {
                     + image.counters().featureLevel() + ".");
         }
         return lines;
+    }
+
+    private void describeTier(List<String> lines) {
+        Tiering tiering = image.tiering();
+        if (tier != null && tiering != null) {
+            lines.add("Takes over the tier at " + tiering.location() + ". Never do this from a copy of a disk.");
+            if (tier.wasTakenBefore()) {
+                lines.add("An earlier recovery has taken this tier. If that was on another broker, do not continue.");
+            }
+        }
     }
 
     private boolean wasInSync(Partition partition) {

@@ -31,6 +31,8 @@ import org.jspecify.annotations.Nullable;
 public final class GenerationFence implements ClientInterceptor, ServerInterceptor {
     private static final Metadata.Key<String> HEADER =
             Metadata.Key.of("thalweg-generation", Metadata.ASCII_STRING_MARSHALLER);
+    private static final Metadata.Key<String> INDEX =
+            Metadata.Key.of("thalweg-cluster-index", Metadata.ASCII_STRING_MARSHALLER);
     private static final String NEW = "new";
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
     private static final Status REJECTION = Status.UNAVAILABLE.withDescription(
@@ -45,11 +47,14 @@ public final class GenerationFence implements ClientInterceptor, ServerIntercept
         /** The first session of a new directory is about to open. Must store the generation before it returns. */
         void onJoined(Generation generation);
 
-        /** A broker that this one has called is of a generation with more recoveries. */
-        void onSuperseded(Generation later);
+        /** A broker that this one has called is of another generation. */
+        void onForeignResponse(Generation other);
 
-        /** A broker of another generation has called. */
-        void onForeignCaller();
+        /** A broker of another generation has called, with its {@link #clusterIndex}. */
+        void onForeignCaller(Generation other, long clusterIndex);
+
+        /** The index of this broker's image if that has several brokers, or else 0. */
+        long clusterIndex();
     }
 
     /** @param own null for a directory that has never had a session */
@@ -107,8 +112,11 @@ public final class GenerationFence implements ClientInterceptor, ServerIntercept
         ServerCall<Q, A> call = hasStampedResponse(method) ? new StampedResponse<>(plain) : plain;
         String header = headers.get(HEADER);
         boolean decided = own != null;
-        if (parse(header) != null && !matches(header)) {
-            observer.onForeignCaller();
+        Generation other = parse(header);
+        if (other != null && !matches(header)) {
+            String index = headers.get(INDEX);
+            observer.onForeignCaller(
+                    other, index != null && NUMBER.matcher(index).matches() ? Long.parseLong(index) : 0);
         }
         if (is(method, MetadataServiceGrpc.getDescribeVoterMethod())) {
             return next.startCall(call, headers);
@@ -137,6 +145,7 @@ public final class GenerationFence implements ClientInterceptor, ServerIntercept
         return new SimpleForwardingClientCall<>(next.newCall(method, options)) {
             @Override
             public void start(ClientCall.Listener<A> listener, Metadata headers) {
+                headers.put(INDEX, Long.toString(observer.clusterIndex()));
                 super.start(
                         hasStampedResponse(method) ? new CheckedResponse<>(method, this, listener) : listener,
                         stamped(headers));
@@ -205,9 +214,8 @@ public final class GenerationFence implements ClientInterceptor, ServerIntercept
         private void read(Metadata metadata) {
             header = metadata.get(HEADER);
             Generation other = parse(header);
-            Generation known = own;
-            if (other != null && known != null && other.recoveries() > known.recoveries()) {
-                observer.onSuperseded(other);
+            if (other != null && !matches(header)) {
+                observer.onForeignResponse(other);
             }
         }
 

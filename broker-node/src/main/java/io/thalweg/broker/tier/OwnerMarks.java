@@ -54,7 +54,7 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
         return Math.max(recoveredAt(), Math.max(field(newestHeartbeat(), 1), Catalog.indexOf(newestCatalog())));
     }
 
-    private long recoveredAt() {
+    long recoveredAt() {
         return listed.stream().mapToLong(key -> field(RECOVERED, key, 1)).max().orElse(-1);
     }
 

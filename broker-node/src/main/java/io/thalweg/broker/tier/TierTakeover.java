@@ -24,6 +24,7 @@ public final class TierTakeover {
     private final TierKeys keys;
     private final ClusterImage image;
     private final long highestIndex;
+    private final boolean takenBefore;
 
     /** The segments that were uploaded for later roots than those of the image. */
     private final NavigableMap<PartitionUid, List<TierKeys.SegmentName>> newer = new TreeMap<>();
@@ -34,6 +35,7 @@ public final class TierTakeover {
         this.keys = new TierKeys(requireNonNull(stored.tiering()).id().toString());
         OwnerMarks marks = marks(stored);
         this.highestIndex = marks.highestIndex();
+        this.takenBefore = marks.recoveredAt() > stored.index();
         Catalog catalog =
                 Catalog.indexOf(marks.newestCatalog()) > stored.index() ? Catalog.newest(store, keys.tierId()) : null;
         this.image = catalog == null ? stored : catalog.image();
@@ -68,6 +70,11 @@ public final class TierTakeover {
 
     public long highestIndex() {
         return highestIndex;
+    }
+
+    /** Whether a recovery that the given image does not know has taken the tier. */
+    public boolean wasTakenBefore() {
+        return takenBefore;
     }
 
     public int highestUid() {

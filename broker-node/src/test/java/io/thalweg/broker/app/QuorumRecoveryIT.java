@@ -94,7 +94,7 @@ final class QuorumRecoveryIT {
         for (int id : cluster.node(2).metadataLeader() == 2 ? List.of(2, 3) : List.of(3, 2)) {
             soon(() -> assertThat(RecoveryFile.SUPERSEDED.in(data(id))).exists());
             cluster.kill(id);
-            assertThatThrownBy(() -> cluster.begin(id)).hasMessageContaining("from before a recovery");
+            assertThatThrownBy(() -> cluster.begin(id)).hasMessageContaining("superseded by a recovery");
         }
     }
 
@@ -132,6 +132,36 @@ final class QuorumRecoveryIT {
             cluster.set(1, Map.of());
             cluster.startAgain(1);
             assertThat(cluster.node(1).image().brokers()).hasSize(3);
+        }
+    }
+
+    @Test
+    void shouldNotLetAMisconfiguredNewBrokerStopTheFirst() {
+        try (TestCluster cluster = TestCluster.unstarted(folder, 2)) {
+            for (int id : List.of(2, 1)) {
+                cluster.set(id, Map.of("metadata.voters", cluster.asOnlyVoter(id)));
+                cluster.startAgain(id);
+            }
+            cluster.kill(2);
+            cluster.set(2, Map.of("metadata.voters", cluster.asOnlyVoter(1)));
+            cluster.startAgain(2);
+            long index = cluster.node(1).image().index();
+            soon(() -> assertThat(cluster.node(1).image().index()).isGreaterThan(index + 1));
+
+            assertThat(RecoveryFile.SUPERSEDED.in(data(1))).doesNotExist();
+        }
+    }
+
+    @Test
+    void shouldStopASecondSurvivor() throws Exception {
+        try (TestCluster cluster = TestCluster.start(folder, 3)) {
+            write(cluster, "early");
+            List.of(1, 2, 3).forEach(cluster::kill);
+            recover(cluster, 1, "yes");
+            recover(cluster, 2, "yes");
+            List.of(1, 2).forEach(cluster::begin);
+
+            soon(() -> assertThat(List.of(data(1), data(2))).anyMatch(RecoveryFile.SUPERSEDED::exists));
         }
     }
 

@@ -32,16 +32,16 @@ final class GenerationFenceTest {
     private volatile boolean rejecting;
 
     @Test
-    void shouldKeepProposalsWithinAGenerationAndStopOnlyAnOlderCaller() throws Exception {
+    void shouldKeepProposalsWithinAGeneration() throws Exception {
         assertThat(propose(recovered, original)).isEqualTo("UNSPECIFIED");
         assertThat(original.events).containsExactly("foreign caller");
         assertThat(propose(original, recovered)).isEqualTo("UNSPECIFIED");
-        assertThat(original.events).endsWith("superseded");
+        assertThat(original.events).endsWith("response 1");
         assertThat(propose(null, recovered)).isEqualTo("UNSPECIFIED");
         assertThat(propose(new RecordingFence(Generation.of(1, 3)), recovered)).isEqualTo("UNSPECIFIED");
 
         assertThat(served).hasValue(0);
-        assertThat(recovered.events).containsOnly("foreign caller");
+        assertThat(recovered.events).containsOnly("response 0", "foreign caller");
         assertThat(propose(recovered, recovered)).isEqualTo("OK");
     }
 

@@ -21,12 +21,17 @@ final class RecordingFence implements GenerationFence.Observer {
     }
 
     @Override
-    public void onSuperseded(Generation later) {
-        events.add("superseded");
+    public void onForeignResponse(Generation other) {
+        events.add("response " + other.recoveries());
     }
 
     @Override
-    public void onForeignCaller() {
+    public void onForeignCaller(Generation other, long clusterIndex) {
         events.add("foreign caller");
+    }
+
+    @Override
+    public long clusterIndex() {
+        return 0;
     }
 }

@@ -33,4 +33,8 @@ public final class StoppedVoter {
     public boolean isUnused() {
         return files.isUnused();
     }
+
+    public boolean hasVoted() {
+        return files.hasVoted();
+    }
 }

@@ -147,6 +147,15 @@ public final class OfflineVoter {
         return !Files.exists(directory) && !Files.exists(sibling(".state"));
     }
 
+    /** Whether this broker has begun to vote, and has not left since. */
+    public boolean hasVoted() {
+        try {
+            return voterFile.read().state() == VoterFile.State.FORMED;
+        } catch (ConsensusRefusal unreadable) {
+            return true;
+        }
+    }
+
     private boolean isBetweenRenames() {
         return !Files.exists(directory) && Files.exists(staged);
     }

@@ -70,6 +70,11 @@ public final class CatalogPass {
                 eraseAfter == null ? Long.MAX_VALUE : eraseAfter.toMillis() / 8);
     }
 
+    /** How long a tier must have no new heartbeat before its cluster counts as stopped. */
+    public static long quietMillis(TierSettings settings) {
+        return settings.passMillis() * GRACE_INTERVALS * INTERVAL_PASSES;
+    }
+
     /** @param earliestMillis the earliest that the wall clock time can be */
     public void run(ClusterImage image, long wallMillis, long earliestMillis) {
         ownership.observe(image, self);

@@ -35,6 +35,7 @@ import org.junit.jupiter.api.io.TempDir;
 /** The drill "loss of two brokers", with the commands of docs/operations/voters.md. One client runs throughout. */
 final class QuorumLossDrillIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
+    private static final String FAST_TIER = "-Dthalweg.tier.segment.bytes=65536 -Dthalweg.tier.pass.millis=50";
     private static final Duration LIMIT = Duration.ofMinutes(3);
     private static final TopicPartition ORDERS = new TopicPartition("orders", 0);
 
@@ -47,9 +48,7 @@ final class QuorumLossDrillIT {
     void shouldContinueFromOneBrokerAndReturnToThree() throws Exception {
         List<String> commands = commandsOfTheManual();
         try (BrokerSet brokers = BrokerSet.of(HOME, folder, "10s", BrokerSet.SIZE, NetworkKind.LOOPBACK)) {
-            brokers.all()
-                    .forEach(broker -> broker.setVariable(
-                            "THALWEG_JAVA_OPTS", "-Dthalweg.tier.segment.bytes=65536 -Dthalweg.tier.pass.millis=50"));
+            brokers.all().forEach(broker -> broker.setVariable("THALWEG_JAVA_OPTS", FAST_TIER));
             brokers.heal();
             Patience.await("start", LIMIT, brokers::areReady);
             try (ThalwegClient client = ThalwegClient.builder()
@@ -220,6 +219,7 @@ final class QuorumLossDrillIT {
         builder.environment().put("THALWEG_BOOTSTRAP", brokers.bootstrap());
         builder.environment()
                 .put("THALWEG_PROFILE_DIR", folder.resolve("profiles").toString());
+        builder.environment().merge("THALWEG_JAVA_OPTS", FAST_TIER, (inherited, own) -> inherited + " " + own);
         Process process = builder.start();
         try {
             assertThat(process.waitFor(LIMIT.toSeconds(), TimeUnit.SECONDS))
