@@ -52,7 +52,7 @@ final class LocalLayout {
 
     /** Also gives the configuration the name that it has on an installed host, which the manual's commands use. */
     void linkInstalledName(int id) throws IOException {
-        Path link = folder(id).resolve("server.properties");
+        Path link = installedName(id);
         if (!Files.exists(link)) {
             try {
                 Files.createSymbolicLink(link, configFile(id).getFileName());
@@ -60,6 +60,10 @@ final class LocalLayout {
                 Files.copy(configFile(id), link);
             }
         }
+    }
+
+    private Path installedName(int id) {
+        return folder(id).resolve("server.properties");
     }
 
     Path dataFolder(int id) {
@@ -177,7 +181,12 @@ final class LocalLayout {
     }
 
     private @Nullable ProcessHandle processByArguments(int id) {
-        List<String> start = List.of("server", "--config", configFile(id).toString());
+        ProcessHandle found = processWith(configFile(id));
+        return found != null ? found : processWith(installedName(id));
+    }
+
+    private static @Nullable ProcessHandle processWith(Path config) {
+        List<String> start = List.of("server", "--config", config.toString());
         return ProcessHandle.allProcesses()
                 .filter(process -> Collections.indexOfSubList(
                                 Arrays.asList(process.info().arguments().orElse(NONE)), start)
