@@ -14,6 +14,7 @@ import io.thalweg.proto.v1.ChangeVotersRequest;
 import io.thalweg.proto.v1.DescribeVoterRequest;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
@@ -127,8 +128,10 @@ final class AbsentBrokers {
     }
 
     private void warnOnce(Throwable failure) {
-        if (failures.size() < MAX_WARNINGS && failures.add(String.valueOf(failure.getMessage()))) {
-            LOG.warn("Cannot restore the lost voters {} yet; still trying: {}", lostVoters, failure.getMessage());
+        String message = String.valueOf(
+                Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+        if (failures.size() < MAX_WARNINGS && failures.add(message.replaceAll("\\d", ""))) {
+            LOG.warn("Cannot restore the lost voters {} yet; still trying: {}", lostVoters, message);
         }
     }
 }

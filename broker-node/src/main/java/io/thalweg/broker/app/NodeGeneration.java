@@ -16,6 +16,7 @@ import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import org.slf4j.Logger;
@@ -28,6 +29,8 @@ final class NodeGeneration implements GenerationFence.Observer {
     /** About an hour of ticks. No caller can stop an older cluster. */
     private static final long MAX_YOUNG_INDEX = 10_000;
 
+    private static final int MAX_CONFLICTS = 30;
+
     private final ServerSettings settings;
     private final Path directory;
     private final DataFolder folder;
@@ -35,6 +38,7 @@ final class NodeGeneration implements GenerationFence.Observer {
     private final ImageView view;
     private final Consumer<Throwable> onFatal;
     private final boolean startedEmpty;
+    private final AtomicInteger conflicts = new AtomicInteger();
     private final AtomicLong warnedMinute = new AtomicLong(Long.MIN_VALUE);
     private final AtomicBoolean stopped = new AtomicBoolean();
 
@@ -92,14 +96,19 @@ final class NodeGeneration implements GenerationFence.Observer {
     @Override
     public void onForeignResponse(Generation other) {
         int own = new Generation(folder.generation()).recoveries();
-        boolean recoveredTwice = other.recoveries() == own
-                && RecoveryFile.LOST_VOTERS.exists(directory)
-                && view.image().brokers().stream().filter(Broker::active).count() == 1;
+        boolean recoveredTwice =
+                other.recoveries() == own && RecoveryFile.LOST_VOTERS.exists(directory) && yieldsToOtherSurvivor();
         if (other.recoveries() > own || recoveredTwice) {
             stop(other.recoveries());
         } else {
             warn();
         }
+    }
+
+    /** A survivor that already serves may have acknowledged writes, so the one that is starting stops first. */
+    private boolean yieldsToOtherSurvivor() {
+        boolean alone = view.image().brokers().stream().filter(Broker::active).count() <= 1;
+        return !state.serving().isDone() || (alone && conflicts.incrementAndGet() > MAX_CONFLICTS);
     }
 
     /** A lone or misconfigured caller has the index 0, so it stops nobody. */

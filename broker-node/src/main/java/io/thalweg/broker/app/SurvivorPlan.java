@@ -143,8 +143,13 @@ public final class SurvivorPlan {
         list(lines, "Damaged logs, which need `thalweg partition recover`", names(this::isDamaged));
         list(
                 lines,
-                "Partitions whose tiered records are deleted, because they end before the local log starts",
+                "Partitions whose tiered records are deleted, because they end before the local log starts;"
+                        + " save them first with `thalweg backup restore --prefix`",
                 names(each -> expiredTiers.contains(each.uid())));
+        list(
+                lines,
+                "Partitions whose last uploads are incomplete or unreadable, and are deleted",
+                names(each -> tier != null && tier.hasSegmentsBeyond(each)));
         list(
                 lines,
                 "Logs that are newer than the metadata, and are kept under these names",

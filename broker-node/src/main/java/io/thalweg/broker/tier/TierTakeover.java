@@ -100,6 +100,12 @@ public final class TierTakeover {
         return new RootExtension(partition, reader, logs, local).with(newer.getOrDefault(partition.uid(), List.of()));
     }
 
+    /** Whether the bucket has segments beyond the partition's recovered root, which sweeps will delete. */
+    public boolean hasSegmentsBeyond(Partition recovered) {
+        return newer.getOrDefault(recovered.uid(), List.of()).stream()
+                .anyMatch(name -> name.baseOffset() >= recovered.tier().endOffset());
+    }
+
     /** Whether a cluster has written a heartbeat or a catalog since the listing, and so still has a quorum. */
     public boolean isInUse() {
         return marks(image).highestIndex() > highestIndex;

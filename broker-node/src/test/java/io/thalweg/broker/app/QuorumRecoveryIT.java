@@ -159,9 +159,11 @@ final class QuorumRecoveryIT {
             List.of(1, 2, 3).forEach(cluster::kill);
             recover(cluster, 1, "yes");
             recover(cluster, 2, "yes");
-            List.of(1, 2).forEach(cluster::begin);
+            cluster.startAgain(1);
+            cluster.begin(2);
 
-            soon(() -> assertThat(List.of(data(1), data(2))).anyMatch(RecoveryFile.SUPERSEDED::exists));
+            soon(() -> assertThat(RecoveryFile.SUPERSEDED.in(data(2))).exists());
+            assertThat(RecoveryFile.SUPERSEDED.in(data(1))).doesNotExist();
         }
     }
 

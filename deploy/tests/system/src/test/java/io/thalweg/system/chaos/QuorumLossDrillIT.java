@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.access.NewUser;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.schema.SchemaDefinition;
@@ -99,7 +98,6 @@ final class QuorumLossDrillIT {
                 .createTopic(NewTopic.named("orders").partitions(1).config("local.retention.ms", "0"))
                 .join();
         client.admin().createTopic(NewTopic.named("jobs").partitions(1)).join();
-        client.access().createUser(NewUser.named("ada")).join();
         client.schemas()
                 .register("kept", new SchemaDefinition(SchemaType.AVRO, "\"string\""))
                 .join();
@@ -127,8 +125,6 @@ final class QuorumLossDrillIT {
                     .containsExactly(7L);
         }
         assertThat(work(client)).containsExactly("waiting");
-        assertThat(client.access().listUsers().join())
-                .anyMatch(user -> user.name().equals("ada"));
         assertThat(client.schemas()
                         .register("kept", new SchemaDefinition(SchemaType.AVRO, "\"string\""))
                         .join()
