@@ -2,17 +2,19 @@ package io.thalweg.cli.copy.schedule;
 
 import static java.util.Objects.requireNonNull;
 
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Set;
 import java.util.TreeSet;
 import java.util.function.Predicate;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /** Decides which lane runs next. A lane that has nothing new, or that fails, runs less and less often. */
 final class LaneQueue<L> {
@@ -44,6 +46,7 @@ final class LaneQueue<L> {
     private final Comparator<Slot> order =
             Comparator.<Slot>comparingLong(slot -> slot.dueMillis).thenComparingLong(slot -> slot.turn);
     private final NavigableSet<Slot> ready = new TreeSet<>(order);
+    private final NavigableSet<Slot> following = new TreeSet<>(order);
     private final NavigableSet<Slot> retries = new TreeSet<>(order);
     private final Map<L, Slot> slots = new LinkedHashMap<>();
     private final Map<L, Slot> running = new HashMap<>();
@@ -53,6 +56,7 @@ final class LaneQueue<L> {
 
     private final CopyMode mode;
     private int runningRetries;
+    private int runningFollowers;
     private long turns;
 
     LaneQueue(CopyMode mode) {
@@ -63,8 +67,7 @@ final class LaneQueue<L> {
     void replace(Collection<? extends L> lanes) {
         slots.keySet().retainAll(new HashSet<>(lanes));
         awaited.retainAll(slots.keySet());
-        ready.removeIf(slot -> !slots.containsKey(slot.lane));
-        retries.removeIf(slot -> !slots.containsKey(slot.lane));
+        List.of(ready, following, retries).forEach(queue -> queue.removeIf(slot -> !slots.containsKey(slot.lane)));
         for (L lane : lanes) {
             if (!slots.containsKey(lane)) {
                 var slot = new Slot(lane);
@@ -74,14 +77,14 @@ final class LaneQueue<L> {
         }
     }
 
-    /** Begins a phase for the chosen lanes. They run before all others, unless they are backing off. */
+    /** Begins a phase for the chosen lanes. They are due at once, unless they are backing off. */
     void await(Predicate<L> chosen) {
         for (Slot slot : slots.values()) {
             if (chosen.test(slot.lane)) {
+                queueOf(slot).remove(slot);
                 awaited.add(slot.lane);
-                if (!running.containsKey(slot.lane) && slot.failures == 0) {
-                    ready.remove(slot);
-                    enqueue(slot, -1);
+                if (!running.containsKey(slot.lane)) {
+                    enqueue(slot, slot.failures == 0 ? 0 : slot.dueMillis);
                 }
             }
         }
@@ -96,24 +99,41 @@ final class LaneQueue<L> {
     }
 
     long dueMillis() {
-        Slot slot = first();
-        return slot == null ? Long.MAX_VALUE : slot.dueMillis;
+        return candidates().mapToLong(slot -> slot.dueMillis).min().orElse(Long.MAX_VALUE);
     }
 
-    /** Starts the lane whose time {@link #dueMillis} has returned. */
+    /** Starts a lane, at or after {@link #dueMillis}. */
     CopyStep<L> start(CopyPhase phase, long nowMillis) {
-        Slot slot = requireNonNull(first());
-        (slot.slow ? retries : ready).remove(slot);
+        Slot slot = candidates()
+                .filter(each -> each.dueMillis <= nowMillis)
+                .findFirst()
+                .orElseThrow();
+        runningFollowers += awaited.contains(slot.lane) ? 0 : 1;
+        queueOf(slot).remove(slot);
         running.put(slot.lane, slot);
         runningRetries += slot.slow ? 1 : 0;
         return new CopyStep<>(
                 awaited.contains(slot.lane) ? phase : CopyPhase.FOLLOW, slot.lane, nowMillis, slot.failures);
     }
 
-    private @Nullable Slot first() {
-        Slot normal = ready.isEmpty() || running.size() - runningRetries >= mode.threads() ? null : ready.first();
-        Slot retry = retries.isEmpty() || runningRetries >= RETRY_THREADS ? null : retries.first();
-        return normal == null || (retry != null && retry.dueMillis < normal.dueMillis) ? retry : normal;
+    /** In the order of priority. The cut comes first, but leaves one thread to the lanes that have reached it. */
+    private Stream<Slot> candidates() {
+        List<NavigableSet<Slot>> queues = new ArrayList<>();
+        if (running.size() - runningRetries < mode.threads()) {
+            queues.addAll(
+                    runningFollowers == 0 && !mode.isSerial() ? List.of(following, ready) : List.of(ready, following));
+        }
+        if (runningRetries < RETRY_THREADS) {
+            queues.add(retries);
+        }
+        return queues.stream().filter(queue -> !queue.isEmpty()).map(NavigableSet::first);
+    }
+
+    private NavigableSet<Slot> queueOf(Slot slot) {
+        if (slot.slow) {
+            return retries;
+        }
+        return awaited.contains(slot.lane) ? ready : following;
     }
 
     void ended(CopyStep<L> step, StepResult result, long nowMillis) {
@@ -123,6 +143,7 @@ final class LaneQueue<L> {
         slot.slow = failed && (slot.slow || step.isSlow(nowMillis));
         slot.failures = failed ? slot.failures + 1 : 0;
         boolean follows = step.phase() == CopyPhase.FOLLOW;
+        runningFollowers -= follows ? 1 : 0;
         boolean waits = failed || (!follows && result == StepResult.IDLE);
         slot.restMillis = waits ? longer(slot.restMillis, failed ? MAX_BACKOFF_MILLIS : MAX_AWAITED_REST_MILLIS) : 0;
         if (follows && !failed) {
@@ -142,7 +163,7 @@ final class LaneQueue<L> {
         if (slots.containsKey(slot.lane) && (mode.continuous() || awaited.contains(slot.lane))) {
             slot.dueMillis = dueMillis;
             slot.turn = ++turns;
-            (slot.slow ? retries : ready).add(slot);
+            queueOf(slot).add(slot);
         }
     }
 }
