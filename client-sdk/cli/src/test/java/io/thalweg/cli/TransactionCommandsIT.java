@@ -169,7 +169,7 @@ final class TransactionCommandsIT {
         return open;
     }
 
-    /** The command says once that it waits, and succeeds after the transaction has ended. */
+    /** The command says once per partition that it waits, and succeeds after the transaction has ended. */
     static void waitsUntil(Runnable end, String... command) {
         var err = new ByteArrayOutputStream();
         var terminal = Terminal.of(
@@ -187,7 +187,12 @@ final class TransactionCommandsIT {
         end.run();
 
         assertThat(exitCode.join()).as(err.toString(UTF_8)).isZero();
-        assertThat(err.toString(UTF_8)).containsOnlyOnce(note);
+        assertThat(err.toString(UTF_8)
+                        .lines()
+                        .filter(line -> line.contains(note))
+                        .map(line -> line.split(" at offset")[0]))
+                .isNotEmpty()
+                .doesNotHaveDuplicates();
     }
 
     private CommandRun text(String words) {

@@ -149,6 +149,9 @@ final class LogBackup implements CopyLane {
             }
         }
         closeSegment();
+        if (cuts == 1) {
+            scan.requireStart(ends.logStart());
+        }
         // Without the source's help, any removed record may have its successor beyond the end.
         if (scan.isOutdated() || (compacted && cut.transactions() == null)) {
             SourceCluster.requireAheadOfCompaction(name, ++outdatedCuts - restarts);

@@ -59,6 +59,14 @@ public final class CutScan {
         outdated = true;
     }
 
+    /**
+     * Abandons the cut if the copy starts above it. An application may have deleted input that it processed after the
+     * cut, and only a later cut has the output.
+     */
+    public void requireStart(long copyStart) {
+        outdated |= copyStart > range.start();
+    }
+
     /** Returns false, and abandons the cut, if a cleaning or a recovery after the cut has changed these batches. */
     public boolean accepts(SourceRead read) {
         outdated |= cut != null

@@ -45,6 +45,11 @@ public record TopicShape(String name, UUID id, int partitions, int replicas, Map
         return config.getOrDefault("cleanup.policy", "").contains("compact");
     }
 
+    /** Whether this is a repartition topic of Kafka Streams, which deletes the records that it has processed. */
+    public boolean isRepartition() {
+        return name.endsWith("-repartition") && "-1".equals(config.get("retention.ms"));
+    }
+
     /** How long a tombstone stays once compaction has reached it. */
     public long deleteRetentionMillis() {
         String millis = config.get("delete.retention.ms");

@@ -61,7 +61,12 @@ final class Mirror implements CopySource {
     private GroupSettings settings = GroupSettings.NONE;
     private boolean whole;
     private boolean statesAreCheap = true;
+
+    /** Whether the next cut and the present one have group settings and all states of queues. */
     private boolean detailsDue = true;
+
+    private boolean hasDetails;
+    private boolean hadDetails;
 
     Mirror(
             SourceCluster source,
@@ -165,7 +170,7 @@ final class Mirror implements CopySource {
         if (withGroups && detailsDue) {
             settings = source.groupSettings(cut.positions().groups().keySet(), choice);
         }
-        detailsDue = !rules.continuous();
+        hasDetails = detailsDue;
         return Optional.of(cut);
     }
 
@@ -205,7 +210,14 @@ final class Mirror implements CopySource {
                 cut.positions().only(TopicShape.ids(topics.values())::containsKey),
                 (partition, offset, epoch) -> isNoNewer(cut, partition, offset, epoch),
                 report);
-        return cut.with(positions.withSettings(settings), cut.transactions()).reached(logs);
+        Cut covered =
+                cut.with(positions.withSettings(settings), cut.transactions()).reached(logs);
+        // The positions of a cut with exclusions may be skipped, but not those of two cuts in a row.
+        if (rules.continuous() && hasDetails && (hadDetails || !covered.hasExclusions())) {
+            detailsDue = false;
+        }
+        hadDetails = hasDetails;
+        return covered;
     }
 
     private boolean isNoNewer(Cut cut, TopicPartition partition, long offset, long epoch) {

@@ -85,6 +85,9 @@ final class MirroredLog implements CopyLane {
     /** The source offset after the last batch that this run has staged. */
     private long stagedEnd;
 
+    /** The log start to which the copy has jumped since the last cut; 0 if it has not. */
+    private long skippedTo;
+
     /** Whether a read without a cut would probably be in vain. */
     private boolean needsCut;
 
@@ -190,6 +193,8 @@ final class MirroredLog implements CopyLane {
         if (next < scan.end() && !scan.isOutdated()) {
             return next > before ? StepResult.ADVANCED : StepResult.IDLE;
         }
+        scan.requireStart(skippedTo);
+        skippedTo = 0;
         // Without the source's help, any removed record may have its successor beyond the end.
         if (scan.isOutdated() || (compacted && staging == null)) {
             SourceCluster.requireAheadOfCompaction(name, rules.continuous() ? 0 : ++outdatedCuts);
@@ -402,8 +407,12 @@ final class MirroredLog implements CopyLane {
         // What the source has deleted may be staged.
         long kept = staging != null && ends.logStart() > copied.done() ? staging.findEnd() : 0;
         long done = Math.max(kept, copied.done());
-        if (done > 0 && ends.logStart() > done) {
-            rules.losses().lost(name, done, ends.logStart());
+        if (ends.logStart() > done) {
+            skippedTo = ends.logStart();
+            // The next cut has the output of the records that Kafka Streams has purged.
+            if (done > 0 && !(staging != null && topic.isRepartition())) {
+                rules.losses().lost(name, done, ends.logStart());
+            }
         }
         if (copied.recordsEnd() == 0) {
             cleaning.skipTo(ends.highWatermark());

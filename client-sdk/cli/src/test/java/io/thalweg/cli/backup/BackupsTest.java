@@ -8,9 +8,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.MemoryLog;
+import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.objectstore.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
@@ -67,6 +69,19 @@ final class BackupsTest {
 
         assertThatThrownBy(this::backUp).hasMessageContaining("may have missed tombstones");
         assertThat(backups.ids()).isEmpty();
+    }
+
+    @Test
+    void shouldNeedAnotherCutIfRecordsOfItsCutWereDeletedBeforeItsTurn() {
+        source.produce(5);
+        var decided =
+                new ClusterCut(0, Map.of(), Map.of(MemoryLog.NAME, new ClusterCut.Log(0, 6, 6, 1)), Map.of(), Map.of());
+        source.trim(4);
+        var lane =
+                new LogBackup(source, MemoryLog.NAME, store, "id", bytes -> {}, note -> {}, new TransferSizes(() -> 0));
+
+        assertThat(lane.copy(Cut.request(1, 0).with(ReaderPositions.NONE, decided)))
+                .isEqualTo(StepResult.OUTDATED);
     }
 
     @Test

@@ -26,17 +26,23 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /** {@link HiddenTopics} in a cluster at feature level 5. */
 final class ClusterHiddenTopics implements HiddenTopics {
     private static final Map<String, String> SETTINGS = Map.of("retention.ms", "-1", "retention.bytes", "-1");
 
+    private static final int DEFAULT_REPLICAS = 3;
+
     private final Admin admin;
+    private final Predicate<String> copied;
     private final SourceCluster cluster;
     private final Map<String, TopicShape> known = new ConcurrentHashMap<>();
 
-    ClusterHiddenTopics(ThalwegClient client) {
+    /** @param copied the topics whose replication factor a new topic must reach, up to the default of three */
+    ClusterHiddenTopics(ThalwegClient client, Predicate<String> copied) {
+        this.copied = copied;
         this.admin = client.admin();
         this.cluster = new SourceCluster(client);
     }
@@ -59,7 +65,7 @@ final class ClusterHiddenTopics implements HiddenTopics {
     public LogName open(String name, int partition, int partitions) {
         String topic = MirrorFence.TOPIC_PREFIX + name;
         if (find(name, partition).isEmpty() && !known.containsKey(name)) {
-            tolerate(admin.createTopic(new NewTopic(topic, partitions, 0, SETTINGS)), ErrorReason.TOPIC_EXISTS);
+            create(topic, partitions);
         }
         if (find(name, partition).isEmpty()) {
             try {
@@ -72,6 +78,32 @@ final class ClusterHiddenTopics implements HiddenTopics {
         return find(name, partition)
                 .orElseThrow(() -> RetryNotes.Side.TARGET.failure(
                         ErrorReason.TIMED_OUT, topic + " was deleted while it was opened"));
+    }
+
+    /** The brokers' default would leave a topic that is created during an outage with too few replicas. */
+    private void create(String topic, int partitions) {
+        int needed = cluster.logs().topics().stream()
+                .filter(each -> copied.test(each.name()))
+                .mapToInt(TopicSummary::replicas)
+                .max()
+                .orElse(1);
+        for (int replicas = DEFAULT_REPLICAS; ; replicas--) {
+            try {
+                tolerate(
+                        admin.createTopic(new NewTopic(topic, partitions, replicas, SETTINGS)),
+                        ErrorReason.TOPIC_EXISTS);
+                return;
+            } catch (ThalwegException e) {
+                if (e.reason() != ErrorReason.NOT_ENOUGH_BROKERS) {
+                    throw e;
+                }
+                if (replicas <= needed) {
+                    throw RetryNotes.Side.TARGET.failure(
+                            ErrorReason.NOT_ENOUGH_REPLICAS,
+                            "cannot create " + topic + " until " + replicas + " brokers are active");
+                }
+            }
+        }
     }
 
     @Override

@@ -61,7 +61,7 @@ public final class ClusterPromote implements Callable<Integer> {
                         "this cluster is below feature level 5, so it stores no cuts and cannot lock out mirrors",
                         "stop the mirror, and run `thalweg schema config --mode READWRITE` if it has copied schemas");
             }
-            var topics = new ClusterHiddenTopics(client);
+            var topics = new ClusterHiddenTopics(client, topic -> false);
             var register = new CutRegister(client.copying(), topics, System::currentTimeMillis);
             var standby = new ClusterStandby(client, report, force);
             if (undo) {
@@ -71,6 +71,7 @@ public final class ClusterPromote implements Callable<Integer> {
             List<StoredCut> cuts = new Promotion(
                             client.copying(), topics, register, standby, new TransferSizes(System::nanoTime))
                     .run(force);
+            standby.reportUncovered(cuts);
             standby.open();
             topics.deleteStaging();
             print(cuts, report);

@@ -78,6 +78,19 @@ record ClusterStandby(ThalwegClient client, CopyReport report, boolean force) im
         }
     }
 
+    /** Names the topics that a mirror has written, and that none of the cuts has. */
+    void reportUncovered(List<StoredCut> cuts) {
+        Map<String, UUID> others = topicIds();
+        cuts.forEach(cut -> others.keySet().removeAll(cut.topics()));
+        client.copying().positions(SourceCluster.CHECKPOINT_GROUPS + MirrorTarget.JOB, others).keySet().stream()
+                .map(TopicPartition::topic)
+                .filter(others::containsKey)
+                .forEach(
+                        topic -> report.note(
+                                "topic " + topic
+                                        + " is in no cut, because it was added later or deleted in the source; its copy may be incomplete"));
+    }
+
     /** Ends what mirrors have imposed on applications, and deletes the mirrors' progress. */
     void open() {
         Map<String, UUID> ids = topicIds();

@@ -123,6 +123,14 @@ public final class CutLedger {
                                 .allMatch(log -> log.content().end() <= stable.getOrDefault(log.name(), -1L)));
     }
 
+    /** Returns the topics whose first copy some mirror had not completed at the last commit. */
+    public List<String> announced() {
+        return register.known().cuts().stream()
+                .filter(cut -> cut.state() == StoredCut.State.ANNOUNCED)
+                .flatMap(cut -> cut.topics().stream())
+                .toList();
+    }
+
     /** Records that a promotion has nothing left to do for this cut. */
     public void applied(Cut cut) {
         register.update(state -> new StandbyState(

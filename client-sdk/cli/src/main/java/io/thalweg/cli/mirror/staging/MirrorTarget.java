@@ -14,9 +14,12 @@ import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.mirror.standby.MirrorFence;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.copy.LogName;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -54,7 +57,7 @@ public final class MirrorTarget implements CopyTarget {
         this.completions = completions;
         groups = new TargetGroups(client.copying(), cluster.logs(), TargetGroups.History.CONFIRMED, report);
         queues = new TargetQueues(client, cluster.logs(), true, report);
-        hidden = new ClusterHiddenTopics(client);
+        hidden = new ClusterHiddenTopics(client, topic -> cluster.logs().containsKey(new TopicPartition(topic, 0)));
         ledger = new SourceCluster(client).hasCuts()
                 ? new CutLedger(
                         new CutRegister(client.copying(), hidden, System::currentTimeMillis),
@@ -132,7 +135,20 @@ public final class MirrorTarget implements CopyTarget {
             checkpointsSaved = false;
             tidy();
             checkpointsSaved = true;
+            reportAbandoned();
         });
+    }
+
+    private void reportAbandoned() {
+        Set<String> others = new HashSet<>(ledger == null ? List.of() : ledger.announced());
+        cluster.logs().keySet().forEach(partition -> others.remove(partition.topic()));
+        if (!others.isEmpty()) {
+            client.copying().topics().stream()
+                    .map(TopicSummary::name)
+                    .filter(others::contains)
+                    .forEach(topic -> report.note("another run has not completed the first copy of topic " + topic
+                            + ", which prevents a promotion; let it finish, or delete the topic in the target"));
+        }
     }
 
     private void tidy() {
