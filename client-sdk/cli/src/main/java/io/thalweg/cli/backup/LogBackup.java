@@ -140,8 +140,9 @@ final class LogBackup implements CopyLane {
             if (!isInRange(() -> reads.run(maxBytes -> addNext(scan, maxBytes)))) {
                 // Retention has passed the reader, or a recovery has truncated the log.
                 requireAheadOfRetention();
+                scan.outOfRange(next);
                 startAt(source.ends(name));
-                scan.abandon();
+                scan.requireStart(tieredFrom);
             } else if (cleaned && hasLateHole) {
                 requireAheadOfTombstones();
                 startAt(source.ends(name));

@@ -67,6 +67,11 @@ public final class CutScan {
         outdated |= copyStart > range.start();
     }
 
+    /** The log lacks this offset. Abandons the cut, unless the offset was deleted before the cut was taken. */
+    public void outOfRange(long offset) {
+        outdated |= offset >= range.start();
+    }
+
     /** Returns false, and abandons the cut, if a cleaning or a recovery after the cut has changed these batches. */
     public boolean accepts(SourceRead read) {
         outdated |= cut != null

@@ -262,10 +262,10 @@ final class MirroredLog implements CopyLane {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;
             }
-            next = UNKNOWN;
             if (toward != null && staging != null) {
-                toward.scan().abandon();
+                toward.scan().outOfRange(next);
             }
+            next = UNKNOWN;
             return List.of();
         }
         if (toward != null && read.batches().isEmpty()) {

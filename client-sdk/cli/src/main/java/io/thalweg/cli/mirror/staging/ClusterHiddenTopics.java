@@ -71,6 +71,10 @@ final class ClusterHiddenTopics implements HiddenTopics {
             try {
                 Workers.await(admin.alterTopic(new TopicAlteration(topic, Map.of(), Set.of(), partitions)));
             } catch (RejectedException e) {
+                if (e.reason() == ErrorReason.NOT_ENOUGH_BROKERS) {
+                    throw RetryNotes.Side.TARGET.failure(
+                            ErrorReason.NOT_ENOUGH_REPLICAS, "cannot grow " + topic + ": " + e.getMessage());
+                }
                 // Another mirror may have added more partitions.
                 return find(name, partition).orElseThrow(() -> e);
             }
