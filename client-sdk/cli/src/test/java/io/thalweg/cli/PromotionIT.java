@@ -10,7 +10,6 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.share.SavedState;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
-import io.thalweg.client.api.producer.Compression;
 import java.nio.file.Path;
 import java.util.Base64;
 import java.util.List;
@@ -63,7 +62,7 @@ final class PromotionIT {
     }
 
     private static void failOver(CopiedCluster source, CopiedCluster target) {
-        source.produce("orders", 0, 10, Compression.NONE);
+        CommandRun.withInput("1\n2\n3\n", source.command("produce orders")).ended(0);
         new OpenTransaction(source.client(), "early", BOTH, "c").commit();
         try (var late = new OpenTransaction(source.client(), "late", "credits", "d")) {
             new OpenTransaction(source.client(), "early", BOTH, "e").commit();
