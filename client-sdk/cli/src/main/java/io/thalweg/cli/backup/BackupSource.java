@@ -154,6 +154,7 @@ final class BackupSource implements CopySource {
     /** The result has no logs, because a backup stages nothing: {@link #topics} has the excluded ranges. */
     @Override
     public Cut cover(Cut cut) {
+        SourceCluster.warnOfStandby(cut, notes);
         storeSchemas.run();
         GroupSettings settings = source.groupSettings(cut.positions().groups().keySet(), choice);
         return cut.with(cut.positions().withSettings(settings), cut.transactions());

@@ -117,6 +117,15 @@ public final class SourceCluster {
         return request.with(new ReaderPositions(groups, queues, GroupSettings.NONE), decided);
     }
 
+    /** Warns if a mirror has written topics of the cut, because copied batches do not show their transactions. */
+    public static void warnOfStandby(Cut cut, Consumer<String> notes) {
+        ClusterCut decided = cut.transactions();
+        if (decided != null && decided.positions().containsKey(CHECKPOINT_GROUPS + "mirror")) {
+            notes.accept(
+                    "the source is the target of a mirror, and is not promoted, so this copy can contain a part of a mirrored transaction");
+        }
+    }
+
     /** Whether these are exactly the chosen topics of a cut. A transaction may have written to a new partition. */
     public static boolean matches(Cut cut, Collection<TopicShape> topics, Predicate<String> chosen) {
         ClusterCut decided = cut.transactions();

@@ -195,6 +195,7 @@ final class Mirror implements CopySource {
 
     @Override
     public Cut cover(Cut cut) {
+        SourceCluster.warnOfStandby(cut, rules.continuous() ? report::note : rules.notes());
         // A continuous mirror relies on the gates of its logs, which are still running.
         if (!rules.continuous()) {
             target.cluster().saveCheckpoints();

@@ -146,7 +146,7 @@ final class MirroredLog implements CopyLane {
         return Optional.ofNullable(reached).filter(last -> last.cutNumber() == cut.number());
     }
 
-    /** The offsets of the latest cut that are not readable in the target. From any thread. */
+    /** The known offsets of the source that are not readable in the target. From any thread. */
     long lag() {
         return Math.max(
                 0,
@@ -160,6 +160,10 @@ final class MirroredLog implements CopyLane {
         long before = next;
         if (isReady() && !needsCut && !hasStaged()) {
             reads.run(maxBytes -> transfer(null, maxBytes));
+        } else if (goal == null
+                || rules.wallMillis().getAsLong() - goal.cut().requestedMillis() >= SILENT_WAIT_MILLIS) {
+            // The lag must grow while no cut arrives.
+            sourceEnd = source.ends(name).highWatermark();
         }
         return next > before;
     }
@@ -281,6 +285,7 @@ final class MirroredLog implements CopyLane {
         if (ends.logEnd() < toward.scan().end()) {
             toward.scan().abandon();
         }
+        sourceEnd = ends.highWatermark();
         boolean blocked = ends.offset() <= next && ends.offset() < ends.highWatermark();
         if (blocked
                 && notedOffset != next

@@ -89,7 +89,7 @@ public final class ClusterPromote implements Callable<Integer> {
                         "a promotion of this cluster has begun, but is not complete",
                         "complete it with `thalweg cluster promote` first");
             }
-            standby.open();
+            standby.deleteCheckpoints();
             topics.deleteStaging();
             topics.delete(CutRegister.TOPIC);
         }

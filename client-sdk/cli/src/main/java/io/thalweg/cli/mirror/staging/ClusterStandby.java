@@ -101,7 +101,15 @@ record ClusterStandby(ThalwegClient client, CopyReport report, boolean force) im
                         .forEach(partition -> release(
                                 queue.getKey(), new LogName(partition, requireNonNull(ids.get(partition.topic()))))));
         TargetSchemas.promote(client.schemas());
-        // A mirror that resumed would skip the transactions that the cut has excluded.
+        try {
+            deleteCheckpoints();
+        } catch (RejectedException e) {
+            report.note("the mirrors' progress is kept, which does not affect applications: " + e.getMessage());
+        }
+    }
+
+    /** A mirror that resumed would skip the transactions that the cut has excluded. */
+    void deleteCheckpoints() {
         ClusterHiddenTopics.tolerate(
                 client.admin().deleteGroup(SourceCluster.CHECKPOINT_GROUPS + MirrorTarget.JOB),
                 ErrorReason.GROUP_NOT_FOUND);
