@@ -97,7 +97,16 @@ public final class TierTakeover {
      */
     public Partition extend(Partition partition, LogStore logs, @Nullable StoredLog local) {
         var reader = new SegmentReader(store, keys, partition.uid());
-        return new RootExtension(partition, reader, logs, local).with(newer.getOrDefault(partition.uid(), List.of()));
+        Partition extended =
+                new RootExtension(partition, reader, logs, local).with(newer.getOrDefault(partition.uid(), List.of()));
+        long end = extended.tier().endOffset();
+        if (local != null && local.state().logStart() > end && hasSegmentsBeyond(extended)) {
+            throw new TierFailure(
+                    TierFailure.Kind.CORRUPT,
+                    "The segment at offset " + end + " under " + keys.partition(partition.uid())
+                            + " is missing or unreadable, and this disk no longer has its records. Restore the object. To give up the partition's tiered records instead, move the objects from that offset on out of the bucket.");
+        }
+        return extended;
     }
 
     /** Whether the bucket has segments beyond the partition's recovered root, which sweeps will delete. */

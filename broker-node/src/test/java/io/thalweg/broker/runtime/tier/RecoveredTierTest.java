@@ -2,15 +2,21 @@ package io.thalweg.broker.runtime.tier;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.app.SurvivorPlan;
+import io.thalweg.broker.log.LogState;
+import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.broker.tier.OwnerMarks;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierTakeover;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import java.time.Duration;
 import java.util.List;
@@ -74,6 +80,22 @@ final class RecoveredTierTest {
         assertThat(takeover.isInUse()).isFalse();
         old.settle(Duration.ZERO);
         assertThat(takeover.isInUse()).isTrue();
+    }
+
+    @Test
+    void shouldFailRatherThanGiveUpATierForOneUnreadableSegment() {
+        old.log.append(10);
+        old.settle(Duration.ZERO);
+        ClusterImage outdated = old.snapshot().image();
+        Partition partition = old.log.partition();
+        old.log.append(10);
+        old.broker.run(60);
+        bucket.objects().put(old.segments().get(1), new byte[1]);
+        var released = new StoredLog(
+                new LogId(1), new BatchSeed(7, 7, 0), new LogState(20, 20, 20), 20, 0, 0, List.of(), false, null);
+
+        assertThatThrownBy(() -> new TierTakeover(bucket, outdated).extend(partition, new MemoryLogStore(), released))
+                .hasMessageContaining("segment at offset 10");
     }
 
     private TieredProcess recover(ClusterImage stored) {
