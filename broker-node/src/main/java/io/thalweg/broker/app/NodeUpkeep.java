@@ -82,10 +82,10 @@ final class NodeUpkeep {
             return;
         }
         ClusterImage image = view.image();
-        Command raise = CoordinatorGrowth.raiseMinimum(image);
-        if (raise != null) {
-            LOG.info("Raising min.insync.replicas of {} to 2", TopicPlanner.COORDINATOR_TOPIC);
-            proposer.propose(raise);
+        Command minimum = CoordinatorGrowth.adjustMinimum(image, events.voters().brokerCount());
+        if (minimum != null) {
+            LOG.info("Adjusting min.insync.replicas of {} to the number of voters", TopicPlanner.COORDINATOR_TOPIC);
+            proposer.propose(minimum);
         }
         List<ReplicaMove> moves = CoordinatorGrowth.plan(image, events.voters().brokerCount());
         if (!moves.isEmpty()) {

@@ -144,7 +144,7 @@ final class QuorumRecoveryIT {
             }
             cluster.kill(2);
             cluster.set(2, Map.of("metadata.voters", cluster.asOnlyVoter(1)));
-            cluster.startAgain(2);
+            cluster.begin(2);
             long index = cluster.node(1).image().index();
             soon(() -> assertThat(cluster.node(1).image().index()).isGreaterThan(index + 1));
 

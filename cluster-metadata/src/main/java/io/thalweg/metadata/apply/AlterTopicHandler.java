@@ -36,17 +36,19 @@ final class AlterTopicHandler {
         if (topic == null) {
             return DeleteTopicHandler.notFound(command.topic());
         }
-        if (topic.internal() && !raisesMinimum(edit, command)) {
+        if (topic.internal() && !changesMinimum(edit, topic, command)) {
             return DeleteTopicHandler.internal(topic);
         }
         AlterTopicHandler handler = new AlterTopicHandler(edit, command, topic);
         return topic.config().altered(command.config(), command.reset()).fold(handler::alterTo, TopicSettings::refusal);
     }
 
-    /** The only change of an internal topic, which follows its growth to three replicas. */
-    private static boolean raisesMinimum(ImageEdit edit, Command.AlterTopic command) {
+    /** The only change of an internal topic, which follows the number of voters. */
+    private static boolean changesMinimum(ImageEdit edit, Topic topic, Command.AlterTopic command) {
         return edit.counters().featureLevel() >= FeatureLevel.QUORUM_RECOVERY
-                && command.config().equals(Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "2"))
+                && (command.config().equals(Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "2"))
+                        || (topic.version() > topic.createdIndex()
+                                && command.config().equals(Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "1"))))
                 && command.reset().isEmpty()
                 && command.added().isEmpty();
     }

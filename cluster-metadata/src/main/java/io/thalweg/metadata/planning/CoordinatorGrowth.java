@@ -52,20 +52,26 @@ public final class CoordinatorGrowth {
         return topic == null ? List.of() : new CoordinatorGrowth(image).plan(topic, Math.min(MAX_REPLICAS, voters));
     }
 
-    /** Returns the command that sets {@code min.insync.replicas=2} once three replicas are in sync, or null. */
-    public static @Nullable Command raiseMinimum(ClusterImage image) {
+    /**
+     * Returns the command that sets {@code min.insync.replicas=2} once three voters and replicas exist, or that undoes
+     * this when one voter is left, so that the cluster can shrink to one broker again. Null if neither is due.
+     */
+    public static @Nullable Command adjustMinimum(ClusterImage image, int voters) {
         Topic topic = image.topic(TopicPlanner.COORDINATOR_TOPIC);
-        if (topic == null
-                || topic.config().minInsyncReplicas() > 1
-                || image.counters().featureLevel() < FeatureLevel.QUORUM_RECOVERY) {
+        if (topic == null || image.counters().featureLevel() < FeatureLevel.QUORUM_RECOVERY) {
+
             return null;
         }
-        boolean grown = topic.partitions().stream()
-                .map(uid -> Objects.requireNonNull(image.partition(uid)))
-                .allMatch(each ->
-                        each.reassignment() == null && image.inSync(each).size() >= MAX_REPLICAS);
-        Map<String, String> config = Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "2");
-        return grown
+        boolean raised = topic.config().minInsyncReplicas() > 1;
+        boolean shrunk = raised && voters == 1 && topic.version() > topic.createdIndex();
+        boolean grown = !raised
+                && voters >= MAX_REPLICAS
+                && topic.partitions().stream()
+                        .map(uid -> Objects.requireNonNull(image.partition(uid)))
+                        .allMatch(each -> each.reassignment() == null
+                                && image.inSync(each).size() >= MAX_REPLICAS);
+        Map<String, String> config = Map.of(TopicConfig.MIN_INSYNC_REPLICAS, grown ? "2" : "1");
+        return grown || shrunk
                 ? new Command.AlterTopic(
                         topic.id(),
                         topic.version(),

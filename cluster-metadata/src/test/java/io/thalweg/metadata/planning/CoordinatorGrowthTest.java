@@ -1,10 +1,13 @@
 package io.thalweg.metadata.planning;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ReplicaMove;
+import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicId;
 import java.util.Collections;
 import java.util.List;
@@ -57,6 +60,26 @@ final class CoordinatorGrowthTest {
         assertThat(CoordinatorGrowth.initialReplicas(three, 3, 1)).as("grown").isEqualTo(3);
         assertThat(CoordinatorGrowth.initialReplicas(one, 1, 3)).as("shrunk").isOne();
         assertThat(CoordinatorGrowth.initialReplicas(three, 1, 1)).isOne();
+    }
+
+    @Test
+    void shouldRaiseTheMinimumAfterGrowthAndLowerItForOneVoter() {
+        RackedCluster cluster = withOneReplica("", "", "");
+        var edit = new ImageEdit(cluster.image(), cluster.image().index() + 1);
+        edit.counters(edit.counters().withFeatureLevel(FeatureLevel.QUORUM_RECOVERY));
+        cluster.metadata.restartFrom(edit.image());
+        cluster.metadata.accept(new Command.Reassign(CoordinatorGrowth.plan(cluster.image(), 3)));
+        assertThat(CoordinatorGrowth.adjustMinimum(cluster.image(), 3)).isNull();
+        cluster.finish();
+
+        for (int voters : List.of(3, 1)) {
+            cluster.metadata.accept(requireNonNull(CoordinatorGrowth.adjustMinimum(cluster.image(), voters)));
+            assertThat(cluster.image().partitions())
+                    .map(cluster.image()::minInsyncReplicas)
+                    .containsOnly(Math.min(voters, 2));
+            assertThat(CoordinatorGrowth.adjustMinimum(cluster.image(), voters)).isNull();
+            assertThat(CoordinatorGrowth.adjustMinimum(cluster.image(), 2)).isNull();
+        }
     }
 
     private static RackedCluster withOneReplica(String... racks) {
