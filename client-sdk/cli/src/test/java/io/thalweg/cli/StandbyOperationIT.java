@@ -148,6 +148,17 @@ final class StandbyOperationIT {
         login("app", "the second password").close();
 
         original.deleteUser("boss").join();
+        CommandRun.of(
+                        "mirror",
+                        "--until-end",
+                        "--timeout=2m",
+                        "--follow-access",
+                        "--from",
+                        target.name(),
+                        "--to",
+                        source.name())
+                .ended(4, "TOPIC_EXISTS");
+        assertThat(original.listUsers().join()).as("with swapped clusters").hasSize(2);
         mirror("--with-access").ended(0);
         assertThat(copy.listUsers().join()).hasSize(4);
         mirror("--follow-access").ended(0, "do not follow the source: ops");

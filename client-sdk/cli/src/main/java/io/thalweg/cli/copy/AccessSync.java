@@ -21,6 +21,9 @@ public interface AccessSync {
         QUICK
     }
 
+    /** Fails if the target is less secure than the source, or the user may not change its access. */
+    void check();
+
     /** @param keptUsers the users whose entries stay unchanged */
     void sync(Set<String> keptUsers, Round round);
 

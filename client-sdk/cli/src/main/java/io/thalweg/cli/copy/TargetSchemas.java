@@ -122,7 +122,8 @@ public final class TargetSchemas {
             return;
         }
         report.noteIfContinuous(
-                "the target accepts no new schemas from applications until a run with --until-end completes");
+                "the target accepts no new schemas from applications until a run with --until-end completes,"
+                        + " or until `thalweg cluster promote`");
         wanted.removeAll(missing);
         copied = wanted;
         copiedSubjects = subjects;

@@ -182,7 +182,7 @@ public final class MirrorCommand implements Callable<Integer> {
                 } else if (!standby.followsAccess()) {
                     access.reportOmitted();
                 }
-                AccessFollower follower = standby.followAccess(access, untilEnd, retries, terminal::note);
+                AccessFollower follower = standby.followAccess(access, tally, untilEnd, retries, terminal::note);
                 try (follower) {
                     return Outcome.of(
                             CopyRunner.run(new CopyMode(!untilEnd, 1), mirror, target, retries), tally, target);
@@ -221,7 +221,7 @@ public final class MirrorCommand implements Callable<Integer> {
                     : null;
             var mirror = new Mirror(source, target, options.withGroups(), schemas, topics, rules, report, tally);
             CopyMode mode = untilEnd ? CopyMode.ONCE : CopyMode.CONTINUOUS;
-            AccessFollower follower = standby.followAccess(reader, writer, untilEnd, retries, terminal::note);
+            AccessFollower follower = standby.followAccess(reader, writer, tally, untilEnd, retries, terminal::note);
             try (follower) {
                 return Outcome.of(CopyRunner.run(mode, mirror, target, retries), tally, target);
             }

@@ -64,6 +64,11 @@ public final class KafkaAccess implements AccessSync {
                         () -> notes.accept("Kafka has no ACLs to copy"));
     }
 
+    @Override
+    public void check() {
+        TargetAccess.check(target, AccessMode.ENFORCE, OTHERWISE);
+    }
+
     /** The target loses permissions before it gains any. */
     @Override
     public void sync(Set<String> keptUsers, Round round) {
@@ -76,6 +81,8 @@ public final class KafkaAccess implements AccessSync {
         if (round == Round.QUICK && bindings.equals(applied)) {
             return;
         }
+        // One call can outlast a short outage, and reach a Kafka that was installed again.
+        boolean emptied = applied != null && applied.size() > 1 && bindings.isEmpty();
         applied = null;
         TargetAccess.check(target, AccessMode.ENFORCE, OTHERWISE);
         var acls = new KafkaAcls(bindings);
@@ -85,7 +92,9 @@ public final class KafkaAccess implements AccessSync {
         wanted.addAll(acls.rules(Permission.ALLOW));
         Map<Permission, List<AccessRule>> removed = difference(present, wanted, keptUsers);
         Map<Permission, List<AccessRule>> added = difference(wanted, present, keptUsers);
-        if (round == Round.FIRST && !removed.isEmpty() && Collections.disjoint(new HashSet<>(present), wanted)) {
+        if ((round == Round.FIRST || emptied)
+                && !removed.isEmpty()
+                && Collections.disjoint(new HashSet<>(present), wanted)) {
             throw AccessSync.unrelated(
                     removed.values().stream().flatMap(List::stream).map(AccessRule::user));
         }

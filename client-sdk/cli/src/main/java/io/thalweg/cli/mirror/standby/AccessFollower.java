@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror.standby;
 
 import io.thalweg.cli.copy.AccessSync.Round;
 import io.thalweg.cli.copy.RetryNotes;
+import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import java.util.concurrent.Executors;
@@ -25,6 +26,10 @@ public final class AccessFollower implements AutoCloseable {
     private final RetryNotes retries;
     private final Consumer<String> notes;
     private long rounds;
+
+    /** During an outage, the source may have been installed again. */
+    private boolean failed;
+
     private @Nullable String rejection;
 
     AccessFollower(Consumer<Round> sync, RetryNotes retries, Consumer<String> notes) {
@@ -42,18 +47,24 @@ public final class AccessFollower implements AutoCloseable {
 
     void round() {
         try {
-            sync.accept(++rounds % THOROUGH_EVERY == 0 ? Round.THOROUGH : Round.QUICK);
+            Round due = ++rounds % THOROUGH_EVERY == 0 ? Round.THOROUGH : Round.QUICK;
+            sync.accept(failed ? Round.FIRST : due);
+            failed = false;
             retries.succeeded(this);
             if (rejection != null) {
                 rejection = null;
                 notes.accept("access is followed again");
             }
         } catch (RetriableException e) {
+            failed = true;
             retries.failed(this, e);
         } catch (RuntimeException e) {
+            failed = true;
             retries.succeeded(this);
             String side = e instanceof ThalwegException known ? known.details().get("cluster") : null;
-            String cause = (side == null ? "" : "in the " + side + ": ") + e.getMessage();
+            String cause = (side == null ? "" : "in the " + side + ": ")
+                    + e.getMessage()
+                    + (e instanceof CommandFailure own ? "; " + own.remedy() : "");
             if (!cause.equals(rejection) && !thread.isShutdown()) {
                 rejection = cause;
                 notes.accept("cannot follow access, so the target may lack revocations; retrying: " + cause);

@@ -12,6 +12,7 @@ import io.thalweg.proto.v1.ExportAccessResponse;
 import java.util.Base64;
 import java.util.HashSet;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
@@ -20,6 +21,9 @@ final class ClusterAccessSync implements AccessSync {
     private final ThalwegClient source;
     private final ThalwegClient target;
     private final Consumer<String> notes;
+
+    /** One call can outlast a short outage, and reach a source that was installed again. */
+    private final AtomicBoolean disconnected = new AtomicBoolean();
 
     private Set<String> reportedAsKept = Set.of();
 
@@ -30,6 +34,12 @@ final class ClusterAccessSync implements AccessSync {
         this.source = source;
         this.target = target;
         this.notes = notes;
+        source.addStateListener((state, cause) -> disconnected.compareAndSet(false, cause != null));
+    }
+
+    @Override
+    public void check() {
+        TargetAccess.check(target, new SourceCluster(source).access(OTHERWISE), OTHERWISE);
     }
 
     @Override
@@ -48,7 +58,7 @@ final class ClusterAccessSync implements AccessSync {
             kept.add(self);
         }
         var plan = FollowedAccess.of(original, present, kept);
-        if (round == Round.FIRST) {
+        if (disconnected.getAndSet(false) || round == Round.FIRST) {
             plan.requireRelated();
             TargetAccess.reportSkipped(target, exported, notes);
         }

@@ -16,6 +16,7 @@ public final class MirrorTally implements AutoCloseable {
     private final AtomicLong records = new AtomicLong();
     private long notedRecords;
     private boolean hasCut;
+    private Runnable onStart = () -> {};
 
     public MirrorTally(Terminal terminal, MirrorMetrics metrics, boolean continuous) {
         this.terminal = terminal;
@@ -23,7 +24,14 @@ public final class MirrorTally implements AutoCloseable {
         this.progress = continuous ? null : terminal.progress("mirror", -1);
     }
 
+    /** Runs the action once, after the topics are prepared and before any record is copied. */
+    void onStart(Runnable action) {
+        onStart = action;
+    }
+
     public void started(int topics) {
+        onStart.run();
+        onStart = () -> {};
         if (progress == null) {
             terminal.note("mirroring " + topics + " topics; if stopped, the next run resumes from the same position");
         }

@@ -83,12 +83,18 @@ public final class StandbyOptions {
 
     /** Does nothing without {@code --follow-access}. */
     public AccessFollower followAccess(
-            ThalwegClient source, ThalwegClient target, boolean untilEnd, RetryNotes retries, Consumer<String> notes) {
-        return followAccess(new ClusterAccessSync(source, target, notes), untilEnd, retries, notes);
+            ThalwegClient source,
+            ThalwegClient target,
+            MirrorTally tally,
+            boolean untilEnd,
+            RetryNotes retries,
+            Consumer<String> notes) {
+        return followAccess(new ClusterAccessSync(source, target, notes), tally, untilEnd, retries, notes);
     }
 
     /** The same for any source. */
-    public AccessFollower followAccess(AccessSync sync, boolean untilEnd, RetryNotes retries, Consumer<String> notes) {
+    public AccessFollower followAccess(
+            AccessSync sync, MirrorTally tally, boolean untilEnd, RetryNotes retries, Consumer<String> notes) {
         var follower = new AccessFollower(
                 round -> {
                     sync.sync(keptUsers, round);
@@ -97,7 +103,10 @@ public final class StandbyOptions {
                 retries,
                 notes);
         if (followAccess) {
-            follower.start(replaceAccess ? AccessSync.Round.THOROUGH : AccessSync.Round.FIRST, !untilEnd);
+            sync.check();
+            // Not before the target has accepted the topics, which it does not if the clusters are swapped.
+            tally.onStart(() ->
+                    follower.start(replaceAccess ? AccessSync.Round.THOROUGH : AccessSync.Round.FIRST, !untilEnd));
         }
         return follower;
     }

@@ -7,7 +7,6 @@ import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.client.api.ErrorReason;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.junit.jupiter.api.Test;
 
@@ -15,9 +14,10 @@ final class AccessFollowerTest {
     @Test
     void shouldReportARejectionOnceAndKeepTrying() {
         List<String> notes = new ArrayList<>();
-        var calls = new AtomicInteger();
+        List<Round> rounds = new ArrayList<>();
         Consumer<Round> sync = kind -> {
-            if (calls.incrementAndGet() < 3) {
+            rounds.add(kind);
+            if (rounds.size() < 3) {
                 throw RetryNotes.Side.SOURCE.failure(ErrorReason.FORBIDDEN, "not a super user");
             }
         };
@@ -28,6 +28,7 @@ final class AccessFollowerTest {
             }
         }
 
+        assertThat(rounds).containsExactly(Round.QUICK, Round.FIRST, Round.FIRST, Round.QUICK);
         assertThat(notes)
                 .satisfiesExactly(
                         note -> assertThat(note).endsWith("in the source: not a super user"),
