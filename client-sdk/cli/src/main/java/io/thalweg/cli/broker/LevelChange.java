@@ -85,7 +85,12 @@ record LevelChange(String name, String before, String after, String note) {
                                     "end",
                                     "beginning",
                                     "The queue also delivers the jobs from before its first read of that topic.")),
-            5, List.of());
+            5,
+                    List.of(new LevelChange(
+                            "min.insync.replicas of __coordinator after growth from one broker",
+                            "1",
+                            "2",
+                            "As in a cluster that began with three brokers, commits need two in-sync replicas.")));
 
     /** The brokers may be newer than this command line, which must not claim that their level changes nothing. */
     static final LevelChange UNKNOWN = new LevelChange(
