@@ -100,13 +100,23 @@ public final class TierTakeover {
         Partition extended =
                 new RootExtension(partition, reader, logs, local).with(newer.getOrDefault(partition.uid(), List.of()));
         long end = extended.tier().endOffset();
-        if (local != null && local.state().logStart() > end && hasSegmentsBeyond(extended)) {
+        if (local != null
+                && local.state().logStart() > end
+                && hasSegmentsBeyond(extended)
+                && !hasOnlyOneUpload(partition)) {
             throw new TierFailure(
                     TierFailure.Kind.CORRUPT,
                     "The segment at offset " + end + " under " + keys.partition(partition.uid())
                             + " is missing or unreadable, and this disk no longer has its records. Restore the object. To give up the partition's tiered records instead, move the objects from that offset on out of the bucket.");
         }
         return extended;
+    }
+
+    /** Retention can overtake an upload to an empty tier. If it is incomplete, the bucket has lost nothing. */
+    private boolean hasOnlyOneUpload(Partition partition) {
+        return partition.tier().isEmpty()
+                && newer.getOrDefault(partition.uid(), List.of()).stream()
+                        .allMatch(name -> name.version() == partition.tier().version() + 1);
     }
 
     /** Whether the bucket has segments beyond the partition's recovered root, which sweeps will delete. */

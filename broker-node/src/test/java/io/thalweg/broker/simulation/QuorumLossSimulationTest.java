@@ -1,5 +1,6 @@
 package io.thalweg.broker.simulation;
 
+import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
 import java.util.Map;
@@ -14,6 +15,11 @@ import org.junit.jupiter.api.Test;
 @Tag("simulator")
 final class QuorumLossSimulationTest {
     private static final int SEEDS = 20;
+
+    @Test
+    void shouldRecoverAfterRetentionHasOvertakenAnInterruptedUpload() {
+        assertThat(Simulation.runLosingQuorum(249, false).failure()).isNull();
+    }
 
     @Test
     void shouldContinueFromOneSurvivorWithOutdatedMetadata() {
