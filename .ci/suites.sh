@@ -43,11 +43,11 @@ integration() { # MODULES PATTERNS [MAVEN_OPTION...]
 class_names() { sed -n 's|.*/\(.*\)\.java$|\1|p' | sort -u; }
 
 # Starts a JVM only in the modules whose unit tests use the annotation.
-unit() { # TAGS ANNOTATION
+unit() { # TAGS ANNOTATION [EXCLUDED_CLASSES]
   local patterns
   patterns=$(git grep -l --untracked "^ *$2" -- '*/src/test/java/*.java' ':!*IT.java' |
     sed 's|.*/src/test/java/\(io/thalweg/[^/]*\)/.*|\1/**/*Test|' | sort -u | paste -sd, -)
-  suite "-Dthalweg.test.unit=$1" "-Dtest=$patterns" surefire:test@default-test
+  suite "-Dthalweg.test.unit=$1" "-Dtest=$patterns${3:+,!${3//,/,!}}" surefire:test@default-test
 }
 
 # Prints patterns for the *IT classes below a package that the other patterns do not select.
