@@ -106,6 +106,19 @@ public final class Backups {
         }
     }
 
+    /** The newest readable backup of a cluster, if any. */
+    @Nullable
+    Manifest newestOf(String clusterId) {
+        List<String> ids = ids();
+        for (int index = ids.size() - 1; index >= 0; index--) {
+            Manifest manifest = readable(ids.get(index)).orElse(null);
+            if (manifest != null && manifest.clusterId().equals(clusterId)) {
+                return manifest;
+            }
+        }
+        return null;
+    }
+
     /** The segments that are there now. */
     public Inventory inventory() {
         return new Inventory(store.list(DATA));

@@ -158,10 +158,11 @@ public final class ClusterBackup {
         for (int index = ids.size() - 1; index >= 0 && last == null; index--) {
             last = backups.readable(ids.get(index)).orElse(null);
         }
-        if (last != null) {
-            requireSameCluster(last);
+        if (last == null || last.clusterId().equals(clusterId)) {
+            return last;
         }
-        return last;
+        requireOwnTier(last);
+        return backups.newestOf(clusterId);
     }
 
     private Map<LogName, Manifest.Log> reusableLogs(@Nullable Manifest last, List<String> ids) {
@@ -173,7 +174,7 @@ public final class ClusterBackup {
                     .collect(Collectors.toMap(Manifest.Log::name, log -> log));
         }
         if (!ids.isEmpty()) {
-            terminal.note("the manifest of the last backup is damaged, so everything is copied");
+            terminal.note("the last backup is damaged or of another cluster, so everything is copied");
         }
         return Map.of();
     }
@@ -208,8 +209,10 @@ public final class ClusterBackup {
         }
     }
 
-    private void requireSameCluster(Manifest last) {
-        if (!last.clusterId().equals(clusterId)) {
+    /** A cluster that was installed again with its predecessor's settings shares that cluster's location. */
+    private void requireOwnTier(Manifest last) {
+        if (TieredCluster.find(backups, null).stream()
+                .noneMatch(tier -> tier.clusterId().equals(clusterId))) {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "WRONG_CLUSTER",

@@ -25,15 +25,22 @@ public record Pruning(List<String> kept, List<String> removed, Map<String, Long>
     /**
      * Fails if a backup that stays has a damaged manifest, which hides what it needs, or if the newest lacks a segment.
      *
-     * @param keep so many of the newest stay, at least 1
+     * @param keep so many of the newest of each cluster stay, at least 1
      * @param keepFrom and all from this time on
      */
     public static Pruning plan(Backups backups, int keep, Instant keepFrom) {
         List<String> ids = backups.someIds();
         String newest = Collections.max(ids);
-        int first = Math.max(0, ids.size() - keep);
-        while (first > 0 && !Backups.timeOf(ids.get(first - 1)).isBefore(keepFrom)) {
-            first--;
+        List<String> kept = new ArrayList<>();
+        List<String> removed = new ArrayList<>();
+        Map<String, Integer> counts = new HashMap<>();
+        String cluster = "";
+        for (int index = ids.size() - 1; index >= 0; index--) {
+            String id = ids.get(index);
+            cluster = backups.readable(id).map(Manifest::clusterId).orElse(cluster);
+            boolean stays = counts.merge(cluster, 1, Integer::sum) <= keep
+                    || !Backups.timeOf(id).isBefore(keepFrom);
+            (stays ? kept : removed).add(0, id);
         }
         Backups.Inventory inventory = backups.inventory();
         inventory.require(backups.manifest(newest));
@@ -42,13 +49,12 @@ public record Pruning(List<String> kept, List<String> removed, Map<String, Long>
             Matcher ours = SEGMENT_KEY.matcher(key);
             return !ours.matches() || ours.group(1).compareTo(newest) > 0;
         });
-        List<String> kept = ids.subList(first, ids.size());
         for (String id : kept) {
             Manifest manifest = backups.manifest(id);
             manifest.schemas().forEach(file -> unused.remove(file.key()));
             manifest.logs().forEach(log -> log.segments().forEach(each -> unused.remove(log.key(each))));
         }
-        return new Pruning(kept, ids.subList(0, first), unused);
+        return new Pruning(kept, removed, unused);
     }
 
     public long bytes() {

@@ -98,8 +98,8 @@ public final class RestoreSource {
             return new RestoreSource(backups, backup == null ? backups.manifest(null) : backup, null, false);
         }
         TieredCluster tier = tiers.get(0);
-        Manifest matching = backedUp.test(tier) ? backup : null;
-        if (tiers.size() > 1 || (tierId == null && backup != null && matching == null)) {
+        Manifest matching = backedUp.test(tier) ? backup : backups.newestOf(tier.clusterId());
+        if (tiers.size() > 1 || (tierId == null && backup != null && !backedUp.test(tier))) {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "WRONG_CLUSTER",

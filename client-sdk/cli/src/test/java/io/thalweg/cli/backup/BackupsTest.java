@@ -40,6 +40,7 @@ final class BackupsTest {
     private long tierEnd;
     private boolean hasJobs;
     private long now;
+    private String cluster = "c";
 
     @Test
     void shouldNotKeepAValueWhoseTombstoneExpiredDuringTheBackup() {
@@ -293,6 +294,22 @@ final class BackupsTest {
     }
 
     @Test
+    void shouldNotPruneTheLastBackupOfALostClusterForThoseOfItsSuccessor() {
+        growAndBackUp();
+        Manifest lost = growAndBackUp();
+        String records = source.text();
+        cluster = "successor";
+        source.expire();
+        growAndBackUp();
+        Manifest newest = growAndBackUp();
+
+        Pruning.plan(backups, 1, Instant.MAX).apply(backups);
+
+        assertThat(backups.ids()).containsExactly(lost.id(), newest.id());
+        assertThat(text(requireNonNull(backups.newestOf("c")))).isEqualTo(records);
+    }
+
+    @Test
     void shouldGiveUpABackupThatAnotherOneOvertook() {
         Manifest slow = draft();
         backUp();
@@ -329,7 +346,7 @@ final class BackupsTest {
         var shape = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of());
         return new Manifest(
                 id,
-                "c",
+                cluster,
                 Instant.EPOCH,
                 List.of(new Manifest.Topic(shape, List.of(log))),
                 Map.of(),
