@@ -15,6 +15,7 @@ import io.thalweg.broker.runtime.tier.UploadFigures;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionUid;
+import java.util.List;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -35,7 +36,10 @@ final class NodeTiering {
 
     /** Create it before the runtime, so that its threads end after the last pass. */
     NodeTiering(NodeSettings node, ImageView view, MetadataLink metadata, NodeThreads threads) {
-        settings = TierSettings.defaults(node.eraseAfter(), node.tierDeletionDelay());
+        settings = TierSettings.defaults(node.eraseAfter(), node.tierDeletionDelay())
+                .withLimits(
+                        node.tierLimits().uploadBytesPerSecond(),
+                        node.tierLimits().tailBytes());
         store = new EnabledTierStore(view::image, at -> buckets.open(at.place(), at.endpoint(), at.region()));
         Executor executor = threads.uninterruptedPool("tier-upload", TierSettings.PARALLEL_SEGMENTS);
         sweeper = new TierSweeper(
@@ -97,6 +101,10 @@ final class NodeTiering {
 
     TierSweeper sweeper() {
         return sweeper;
+    }
+
+    List<String> pressureWarnings() {
+        return uploads.pressureWarnings();
     }
 
     UploadFigures uploadFigures() {

@@ -12,6 +12,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
 import io.thalweg.proto.v1.TierStatistics;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -83,7 +84,9 @@ final class TierReports {
     }
 
     List<String> warnings() {
-        return health().warnings(freeBytes(), fillBytesPerMinute);
+        List<String> warnings = new ArrayList<>(health().warnings(freeBytes(), fillBytesPerMinute));
+        warnings.addAll(tiering.pressureWarnings());
+        return warnings;
     }
 
     private TierHealth health() {

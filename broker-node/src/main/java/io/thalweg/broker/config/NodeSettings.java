@@ -27,5 +27,6 @@ public record NodeSettings(
         Path dataDirectory,
         @Nullable Duration eraseAfter,
         Duration tierDeletionDelay,
+        TierLimits tierLimits,
         boolean directWrites,
         int transactionMaxTimeoutMillis) {}

@@ -197,6 +197,7 @@ public final class SettingCatalogue {
                     KafkaListenerKeys.CATALOGUE,
                     RegistrySettings.CATALOGUE,
                     RepairSettings.CATALOGUE,
+                    TierLimits.CATALOGUE,
                     MonitoringSettings.CATALOGUE,
                     ConsoleSettings.CATALOGUE,
                     SecurityCatalogue.ALL)

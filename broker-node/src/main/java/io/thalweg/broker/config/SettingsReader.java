@@ -38,6 +38,7 @@ final class SettingsReader {
                 folder(SettingCatalogue.DATA_DIR),
                 eraseAfter(),
                 duration(SettingCatalogue.TIER_DELETION_DELAY, Duration.ZERO, Duration.ofDays(7)),
+                new TierLimits(rate(TierLimits.UPLOAD_RATE), rate(TierLimits.TAIL_BYTES), rate(TierLimits.CACHE_BYTES)),
                 values.choice(SettingCatalogue.DIRECT_WRITES, new Boolean[] {true, false}),
                 transactionMaxTimeoutMillis());
         QuorumSettings quorum = new QuorumSettings(

@@ -19,11 +19,16 @@ public final class TokenBucket {
 
     /** Full at this time. */
     public TokenBucket(long bytesPerSecond, long nowMillis) {
+        this(bytesPerSecond, MILLIS_PER_SECOND / BURSTS_PER_SECOND, nowMillis);
+    }
+
+    /** Allows bursts of up to a second, for a caller that asks less often. */
+    public TokenBucket(long bytesPerSecond, long burstMillis, long nowMillis) {
         if (bytesPerSecond < BURSTS_PER_SECOND || bytesPerSecond > Long.MAX_VALUE / MILLIS_PER_SECOND) {
             throw new IllegalArgumentException("no rate: " + bytesPerSecond);
         }
         this.bytesPerSecond = bytesPerSecond;
-        this.fullMilliBytes = bytesPerSecond * (MILLIS_PER_SECOND / BURSTS_PER_SECOND);
+        this.fullMilliBytes = bytesPerSecond * Math.min(burstMillis, MILLIS_PER_SECOND);
         this.milliBytes = fullMilliBytes;
         this.filledMillis = nowMillis;
     }

@@ -55,6 +55,7 @@ final class TierJobs {
     private final TierPorts ports;
     private final Set<TierRule> brokenRules;
     private final SegmentLineage lineage;
+    private final UploadRate rate;
     private final List<Job> running = new ArrayList<>();
     private final List<CompletableFuture<?>> repairs = new ArrayList<>();
     private long runningBytes;
@@ -78,6 +79,7 @@ final class TierJobs {
         this.ports = ports;
         this.brokenRules = brokenRules;
         this.lineage = new SegmentLineage(ports.random());
+        this.rate = new UploadRate(settings);
     }
 
     /** The exception of a future that is done; null if it has succeeded. */
@@ -88,6 +90,7 @@ final class TierJobs {
 
     /** Frees the capacity of the finished jobs. */
     void poll(long nowMillis) {
+        rate.poll(nowMillis);
         repairs.removeIf(CompletableFuture::isDone);
         boolean outage = false;
         for (Job job : List.copyOf(running)) {
@@ -114,9 +117,15 @@ final class TierJobs {
                         < 2L * TierSettings.PARALLEL_SEGMENTS * settings.sizes().segmentBytes();
     }
 
+    /** Whether the rate limit allows another upload now. The bytes of every job count against that limit. */
+    boolean mayUpload() {
+        return rate.isOpen();
+    }
+
     /** Uploads segments. The result is complete only when every request has ended. */
     CompletableFuture<TierProposal> upload(TierKeys keys, Partition partition, LogicalLog log, Range range) {
-        long bytes = failedPasses > 0 ? Math.min(range.bytes(), settings.sizes().segmentBytes()) : range.bytes();
+        long bytes =
+                failedPasses > 0 ? Math.min(range.bytes(), settings.sizes().segmentBytes()) : rate.burst(range.bytes());
         Supplier<Upload> begin = () -> {
             SegmentReader reader = reader(keys, partition);
             var upload = new Upload(keys, partition, partition.tier(), reader, log, range);
@@ -233,7 +242,12 @@ final class TierJobs {
 
         /** Sends a few segments at a time, so that the other jobs get their turns. */
         CompletableFuture<TierProposal> sendAll() {
-            return send((long) PARALLEL_REPAIR_SEGMENTS * settings.sizes().segmentBytes())
+            long bytes = rate.burst(
+                    (long) PARALLEL_REPAIR_SEGMENTS * settings.sizes().segmentBytes());
+            long left =
+                    log.store().bytesBelow(log.id(), range.end()) - log.store().bytesBelow(log.id(), next);
+            return send(bytes)
+                    .thenCombine(rate.turn(Math.min(bytes, left)), (sent, granted) -> sent)
                     .thenComposeAsync(
                             sent -> next < range.end() ? sendAll() : CompletableFuture.completedFuture(sent),
                             ports.executor());
@@ -279,6 +293,7 @@ final class TierJobs {
     private <T> CompletableFuture<T> track(CompletableFuture<T> result, long bytes) {
         running.add(new Job(result, bytes));
         runningBytes += bytes;
+        rate.take(bytes);
         return result;
     }
 }

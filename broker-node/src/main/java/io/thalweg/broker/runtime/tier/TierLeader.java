@@ -38,6 +38,8 @@ final class TierLeader {
     private final JobMerges merges;
     private boolean merging;
     private boolean uploads;
+    private boolean early;
+    private boolean throttled;
     private long tierEnd;
     private long localStart;
     private boolean repairing;
@@ -95,6 +97,21 @@ final class TierLeader {
         return uploads ? backlog.bytes() : 0;
     }
 
+    /** The backlog, if it is large enough for a segment and is not being uploaded. */
+    long tailBytes() {
+        return change.isInProgress() || backlogBytes() < settings.minSegmentBytes() ? 0 : backlogBytes();
+    }
+
+    /** Makes the backlog due in the next step. */
+    void uploadEarly() {
+        early = true;
+    }
+
+    /** Whether the rate limit has delayed an upload since the last step began. */
+    boolean isThrottled() {
+        return throttled;
+    }
+
     /** Takes the finding of the {@link DamageScan}. Each finding causes at most one repair. */
     void onScan(@Nullable DamagedSegment damage) {
         scannedIsNew |= !Objects.equals(damage, scanned);
@@ -133,6 +150,8 @@ final class TierLeader {
         long now = time.monotonicMillis();
         unfinished.refresh(now);
         DueJob next = advance(image, keys, partition, led, time);
+        early = false;
+        throttled = false;
         TierProposal open = change.proposal();
         if (open != null && brokenRules.contains(TierRule.RELEASE_ONLY_BELOW_COMMITTED_TIER_END)) {
             led.release(open.root().endOffset());
@@ -247,14 +266,18 @@ final class TierLeader {
         long stableEnd = brokenRules.contains(TierRule.UPLOAD_ONLY_STABLE) ? Long.MAX_VALUE : log.stableEnd();
         // The tier end becomes the log start one day, and must not pass a consumer that has read every record.
         long end = Math.min(Math.min(stableEnd, led.durableEnd()), log.layout().recordsEnd());
-        long bytes = backlog.dueBytes(led, end, config.tier(), time);
+        long bytes = backlog.dueBytes(led, end, config.tier(), time, early);
         if (bytes == 0) {
             return null;
         }
         var range = new TierJobs.Range(logStart(partition, log.layout()), backlog.from(), end, bytes);
-        return dueChange(backlog.bytes(), time.monotonicMillis(), () -> {
+        return new DueJob(change.failures(), backlog.bytes(), () -> {
+            // Also if the upload must wait, so that the rate limit delays neither retention nor an erasure.
             lastExpiry = null;
-            return jobs.upload(keys, partition, log, range);
+            throttled = !jobs.mayUpload();
+            if (!throttled) {
+                change.start(jobs.upload(keys, partition, log, range), time.monotonicMillis());
+            }
         });
     }
 

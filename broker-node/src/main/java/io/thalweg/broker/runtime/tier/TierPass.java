@@ -57,6 +57,7 @@ public final class TierPass {
     private final TierPorts ports;
     private final Set<TierRule> brokenRules;
     private final TierJobs jobs;
+    private final PressureWarnings warnings = new PressureWarnings();
     private final Map<PartitionId, TierLeader> leaders = new LinkedHashMap<>();
     private final Set<PartitionUid> commitRequests = ConcurrentHashMap.newKeySet();
     private final Set<PartitionId> heldByJobs = ConcurrentHashMap.newKeySet();
@@ -99,6 +100,10 @@ public final class TierPass {
             if (heldByJobs.remove(led.id())) {
                 leader.onHeldByJobs();
             }
+            if (led.diskPressure()) {
+                Topic topic = Objects.requireNonNull(image.topic(partition.topic()));
+                warnings.onPressure(topic, partition, leader.isThrottled(), now);
+            }
             leader.onScan(listedDamage.get(partition.uid()));
             try {
                 due.addAll(leader.step(image, keys, partition, led, time));
@@ -113,6 +118,7 @@ public final class TierPass {
             }
         }
         propose(image);
+        warnings.expire(now);
         publish(image, now);
     }
 
@@ -155,6 +161,11 @@ public final class TierPass {
     /** The figures of the last pass. Thread-safe. */
     public UploadFigures figures() {
         return figures;
+    }
+
+    /** The settings that have conflicted with disk pressure in the last minutes. Thread-safe. */
+    public List<String> pressureWarnings() {
+        return warnings.current();
     }
 
     private TierLeader leaderOf(Partition partition) {

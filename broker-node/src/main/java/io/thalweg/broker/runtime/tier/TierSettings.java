@@ -11,13 +11,17 @@ import org.jspecify.annotations.Nullable;
  * @param passMillis the interval of {@link TierPass#run}; all other delays are multiples of it
  * @param eraseAfter how long deleted records may stay in the bucket; null for no limit
  * @param deletionDelay how long they should stay there, so that a deletion can be undone
+ * @param uploadBytesPerSecond 0 for no limit
+ * @param maxTailBytes with a continuous backup, the total backlog above which uploads start early; 0 for no limit
  */
 public record TierSettings(
         SegmentSizes sizes,
         long minSegmentBytes,
         long passMillis,
         @Nullable Duration eraseAfter,
-        Duration deletionDelay) {
+        Duration deletionDelay,
+        long uploadBytesPerSecond,
+        long maxTailBytes) {
 
     /** System property that replaces the segment size, for tests. */
     public static final String SEGMENT_BYTES_PROPERTY = "thalweg.tier.segment.bytes";
@@ -30,6 +34,21 @@ public record TierSettings(
 
     private static final int BLOCKS_PER_SEGMENT = 64;
     private static final long DEFAULT_PASS_MILLIS = 500;
+
+    /** Without a rate limit, and with tails of two segments. */
+    public TierSettings(
+            SegmentSizes sizes,
+            long minSegmentBytes,
+            long passMillis,
+            @Nullable Duration eraseAfter,
+            Duration deletionDelay) {
+        this(sizes, minSegmentBytes, passMillis, eraseAfter, deletionDelay, 0, 2L * sizes.segmentBytes());
+    }
+
+    public TierSettings withLimits(long uploadBytesPerSecond, long maxTailBytes) {
+        return new TierSettings(
+                sizes, minSegmentBytes, passMillis, eraseAfter, deletionDelay, uploadBytesPerSecond, maxTailBytes);
+    }
 
     /** The production settings, unless the system properties replace them. */
     public static TierSettings defaults(@Nullable Duration eraseAfter, Duration deletionDelay) {

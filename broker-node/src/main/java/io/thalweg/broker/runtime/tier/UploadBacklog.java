@@ -62,13 +62,13 @@ final class UploadBacklog {
     }
 
     /** How many bytes below {@code end} to upload now: whole segments, or else all of them, or 0. */
-    long dueBytes(LedPartition led, long end, TierConfig config, PassTime time) {
+    long dueBytes(LedPartition led, long end, TierConfig config, PassTime time, boolean early) {
         LogicalLog log = led.log();
         long segmentBytes = settings.sizes().segmentBytes();
         if (bytes < settings.minSegmentBytes() || end <= from) {
             return 0;
         }
-        boolean overdue = isOverdue(log, config, time) || led.diskPressure();
+        boolean overdue = isOverdue(log, config, time) || led.diskPressure() || early;
         if (bytes < segmentBytes && !overdue) {
             return 0;
         }

@@ -1,0 +1,66 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.broker.replication.sending.TokenBucket;
+import java.util.Queue;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentLinkedQueue;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Limits a broker's average upload rate by delaying the start of uploads. A request that has started is not slowed
+ * down, because it has a deadline. For the thread of the {@link TierPass}, except {@link #turn}.
+ */
+final class UploadRate {
+    private static final long BURST_MILLIS = 1_000;
+
+    private final long bytesPerSecond;
+    private final long segmentBytes;
+    private final Queue<Turn> turns = new ConcurrentLinkedQueue<>();
+    private @Nullable TokenBucket tokens;
+    private long nowMillis;
+
+    private record Turn(long bytes, CompletableFuture<Void> granted) {}
+
+    UploadRate(TierSettings settings) {
+        this.bytesPerSecond = settings.uploadBytesPerSecond();
+        this.segmentBytes = settings.sizes().segmentBytes();
+    }
+
+    /** Begins a pass. */
+    void poll(long nowMillis) {
+        this.nowMillis = nowMillis;
+        if (tokens == null && bytesPerSecond > 0) {
+            tokens = new TokenBucket(bytesPerSecond, BURST_MILLIS, nowMillis);
+        }
+        while (isOpen() && !turns.isEmpty()) {
+            Turn next = turns.remove();
+            take(next.bytes());
+            next.granted().complete(null);
+        }
+    }
+
+    boolean isOpen() {
+        return tokens == null || tokens.isOpen(nowMillis);
+    }
+
+    void take(long bytes) {
+        if (tokens != null) {
+            tokens.take(bytes);
+        }
+    }
+
+    /** How much of an upload to start at once: the whole segments that cover a second. */
+    long burst(long bytes) {
+        return bytesPerSecond == 0 ? bytes : Math.min(bytes, (bytesPerSecond / segmentBytes + 1) * segmentBytes);
+    }
+
+    /** Completes when a running job may send more, which is before any new job starts. One call per job at a time. */
+    CompletableFuture<Void> turn(long bytes) {
+        if (bytesPerSecond == 0) {
+            return CompletableFuture.completedFuture(null);
+        }
+        var turn = new Turn(bytes, new CompletableFuture<>());
+        turns.add(turn);
+        return turn.granted();
+    }
+}
