@@ -58,6 +58,12 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
                         !keys.contains(prefix(tierId) + WITHOUT_SCHEMAS));
     }
 
+    /** The index of the oldest catalog, or 0. The segments of earlier images may have been deleted. */
+    public static long oldestIndex(TierStore store, String tierId) {
+        List<String> catalogs = among(store.list(prefix(tierId), "", PAGE_KEYS));
+        return catalogs.isEmpty() ? 0 : indexOf(catalogs.get(0));
+    }
+
     /** The keys of complete catalogs. */
     static List<String> among(List<String> keys) {
         return keys.stream().filter(KEY.asMatchPredicate()).toList();

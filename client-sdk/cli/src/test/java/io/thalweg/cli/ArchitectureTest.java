@@ -13,6 +13,7 @@ final class ArchitectureTest implements ArchitectureRules {
         "io.thalweg.client",
         "io.thalweg.client.api..",
         "io.thalweg.broker.bucket",
+        "io.thalweg.broker.record",
         "io.thalweg.broker.rpc.access",
         "io.thalweg.broker.rpc.cluster",
         "io.thalweg.broker.tier",

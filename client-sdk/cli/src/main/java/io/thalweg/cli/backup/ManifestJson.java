@@ -53,6 +53,15 @@ final class ManifestJson {
     }
 
     static byte[] write(Manifest manifest) {
+        byte[] content = content(manifest);
+        return ByteBuffer.allocate(content.length + SEAL_BYTES)
+                .put(content)
+                .put(seal(content))
+                .array();
+    }
+
+    /** The first line alone. */
+    static byte[] content(Manifest manifest) {
         Map<String, Object> groups = new TreeMap<>();
         manifest.groups()
                 .forEach((group, positions) -> groups.put(
@@ -67,7 +76,7 @@ final class ManifestJson {
                 .byGroup()
                 .forEach((group, config) -> settings.put(group, Json.object("config", new TreeMap<>(config))));
         ExportedAccess access = manifest.access();
-        byte[] content = Json.text(Json.object(
+        return Json.text(Json.object(
                         "format",
                         format(manifest),
                         "id",
@@ -101,10 +110,6 @@ final class ManifestJson {
                                 ? null
                                 : Json.object("mode", access.mode().name(), "entries", access.encoded())))
                 .getBytes(UTF_8);
-        return ByteBuffer.allocate(content.length + SEAL_BYTES)
-                .put(content)
-                .put(seal(content))
-                .array();
     }
 
     private static byte[] seal(byte[] content) {
@@ -218,6 +223,17 @@ final class ManifestJson {
 
     /** The first line alone. */
     static Manifest parse(byte[] content) {
+        Manifest manifest = parseWithoutSegments(content);
+        require(
+                manifest.logs().stream()
+                        .allMatch(log ->
+                                log.start() == log.end() || !log.segments().isEmpty()),
+                "a log has no end offset");
+        return manifest;
+    }
+
+    /** Also accepts logs without segments, whose batches are in the packs of a {@link StoredCut}. */
+    static Manifest parseWithoutSegments(byte[] content) {
         var json = new Node(Json.parse(content, ManifestJson::compact));
         long format = json.number("format");
         require(format >= FORMAT && format <= EXTRAS_FORMAT, "it was written by a newer version of thalweg");
@@ -333,13 +349,14 @@ final class ManifestJson {
             reached = segment.to();
             segments.add(segment);
         }
-        require(reached == json.number("end"), "a log has no end offset");
+        long end = json.number("end");
+        require(segments.isEmpty() ? reached <= end : reached == end, "a log has no end offset");
         long start = json.number("start");
         // The backups of 0.3.0 have no such field.
         long tieredFrom = json.at("tieredFrom").value() == null ? start : json.number("tieredFrom");
         require(tieredFrom <= start, "the tiered records of a log begin after its start");
         return new Manifest.Log(
-                name, tieredFrom, start, reached, json.number("lastEpoch"), segments, excluded(json.at("excluded")));
+                name, tieredFrom, start, end, json.number("lastEpoch"), segments, excluded(json.at("excluded")));
     }
 
     private static NavigableMap<Long, Long> excluded(Node json) {

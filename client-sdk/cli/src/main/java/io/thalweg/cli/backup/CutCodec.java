@@ -1,0 +1,150 @@
+package io.thalweg.cli.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import com.google.protobuf.CodedInputStream;
+import com.google.protobuf.CodedOutputStream;
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.codec.ImageCodec;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.LinkedHashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.zip.Deflater;
+import java.util.zip.DeflaterOutputStream;
+import java.util.zip.InflaterInputStream;
+
+/** A {@link StoredCut} as bytes: a CRC-32C of the remainder, a format number, and the compressed components. Pure. */
+final class CutCodec {
+    private static final int FORMAT = 1;
+    private static final int HEADER_BYTES = 2 * Integer.BYTES;
+
+    private CutCodec() {}
+
+    static byte[] encode(StoredCut cut) {
+        var bytes = new ByteArrayOutputStream();
+        bytes.writeBytes(new byte[HEADER_BYTES]);
+        var deflater = new Deflater(Deflater.BEST_SPEED);
+        try (var compressed = new DeflaterOutputStream(bytes, deflater)) {
+            CodedOutputStream out = CodedOutputStream.newInstance(compressed);
+            write(cut, out);
+            out.flush();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        } finally {
+            deflater.end();
+        }
+        byte[] content = bytes.toByteArray();
+        ByteBuffer.wrap(content).putInt(Integer.BYTES, FORMAT).putInt(0, checksum(content));
+        return content;
+    }
+
+    private static int checksum(byte[] content) {
+        return Piece.checksum(content, Integer.BYTES, content.length - Integer.BYTES);
+    }
+
+    private static void write(StoredCut cut, CodedOutputStream out) throws IOException {
+        out.writeByteArrayNoTag(ManifestJson.content(cut.manifest()));
+        out.writeByteArrayNoTag(ImageCodec.head(cut.catalog().image()));
+        Map<String, Integer> numbers = new HashMap<>();
+        out.writeInt32NoTag(cut.packs().size());
+        for (Pack pack : cut.packs()) {
+            numbers.put(pack.name(), numbers.size());
+            out.writeStringNoTag(pack.name());
+            out.writeInt32NoTag(pack.bytes());
+            out.writeInt64NoTag(pack.writtenMillis());
+        }
+        out.writeInt32NoTag(cut.inherited().size());
+        for (String name : cut.inherited()) {
+            out.writeStringNoTag(name);
+        }
+        out.writeInt32NoTag(cut.schemas().size());
+        for (Map.Entry<String, Piece> part : cut.schemas().entrySet()) {
+            out.writeStringNoTag(part.getKey());
+            write(part.getValue(), numbers, out);
+        }
+        for (Manifest.Log log : cut.manifest().logs()) {
+            StoredCut.Tail tail = requireNonNull(cut.tails().get(log.name()));
+            out.writeInt32NoTag(tail.pieces().size());
+            for (Piece piece : tail.pieces()) {
+                write(piece, numbers, out);
+            }
+            out.writeInt64NoTag(tail.cleanedEnd());
+        }
+    }
+
+    private static void write(Piece piece, Map<String, Integer> packs, CodedOutputStream out) throws IOException {
+        out.writeInt32NoTag(requireNonNull(packs.get(piece.pack())));
+        out.writeInt32NoTag(piece.position());
+        out.writeInt32NoTag(piece.length());
+        out.writeFixed32NoTag(piece.crc());
+        out.writeInt64NoTag(piece.from());
+        out.writeInt64NoTag(piece.to());
+        out.writeBoolNoTag(piece.clipped());
+    }
+
+    static StoredCut decode(byte[] content, String tierId, CutId id) throws IOException {
+        ByteBuffer header = ByteBuffer.wrap(content);
+        require(content.length >= HEADER_BYTES && header.getInt() == checksum(content), "it fails its checksum");
+        require(header.getInt() == FORMAT, "it was written by a newer version of thalweg");
+        try (var bytes = new InflaterInputStream(new ByteArrayInputStream(content, HEADER_BYTES, header.remaining()))) {
+            return read(CodedInputStream.newInstance(bytes), tierId, id);
+        }
+    }
+
+    private static StoredCut read(CodedInputStream in, String tierId, CutId id) throws IOException {
+        Manifest manifest = ManifestJson.parseWithoutSegments(in.readByteArray());
+        require(manifest.id().equals(id.toString()), "it has the content of another cut");
+        var catalog = new Catalog(tierId, id.time().toEpochMilli(), ImageCodec.decode(in.readByteArray()));
+        List<Pack> packs = new ArrayList<>();
+        for (int left = in.readInt32(); left > 0; left--) {
+            packs.add(new Pack(in.readString(), in.readInt32(), in.readInt64()));
+        }
+        require(packs.stream().allMatch(pack -> pack.name().matches("[0-9a-f-]+")), "a pack has an invalid name");
+        List<String> inherited = new ArrayList<>();
+        for (int left = in.readInt32(); left > 0; left--) {
+            inherited.add(in.readString());
+        }
+        Map<String, Piece> schemas = new LinkedHashMap<>();
+        for (int left = in.readInt32(); left > 0; left--) {
+            schemas.put(in.readString(), piece(in, packs));
+        }
+        Map<LogName, StoredCut.Tail> tails = new HashMap<>();
+        for (Manifest.Log log : manifest.logs()) {
+            List<Piece> pieces = new ArrayList<>();
+            for (int left = in.readInt32(); left > 0; left--) {
+                pieces.add(piece(in, packs));
+            }
+            tails.put(log.name(), new StoredCut.Tail(pieces, in.readInt64()));
+        }
+        return new StoredCut(manifest, catalog, tails, schemas, packs, inherited);
+    }
+
+    private static Piece piece(CodedInputStream in, List<Pack> packs) throws IOException {
+        int pack = in.readInt32();
+        int position = in.readInt32();
+        int length = in.readInt32();
+        require(pack >= 0 && pack < packs.size() && position >= 0 && length > 0, "a piece is outside the packs");
+        return new Piece(
+                packs.get(pack).name(),
+                position,
+                length,
+                in.readFixed32(),
+                in.readInt64(),
+                in.readInt64(),
+                in.readBool());
+    }
+
+    private static void require(boolean met, String otherwise) throws IOException {
+        if (!met) {
+            throw new IOException(otherwise);
+        }
+    }
+}

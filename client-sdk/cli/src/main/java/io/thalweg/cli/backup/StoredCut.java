@@ -1,0 +1,38 @@
+package io.thalweg.cli.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.client.api.copy.LogName;
+import java.util.List;
+import java.util.Map;
+
+/**
+ * One cut of the continuous backup. It depends on its packs and on the tier's segments, but on no other cut.
+ *
+ * @param manifest its logs have no segments: the offsets from their start to their end are in the tails
+ * @param catalog has the tier roots, which were read before the cut was taken, and no schemas
+ * @param schemas the parts of the registry by their SHA-256, in the order in which they are imported
+ * @param packs those that the pieces reference
+ * @param inherited the names of the preceding cut's packs. No cut from this sequence on needs another older pack
+ */
+public record StoredCut(
+        Manifest manifest,
+        Catalog catalog,
+        Map<LogName, Tail> tails,
+        Map<String, Piece> schemas,
+        List<Pack> packs,
+        List<String> inherited) {
+
+    /**
+     * The part of a log that is not in the tier.
+     *
+     * @param pieces in the order of their offsets, which may have holes
+     * @param cleanedEnd the end of the compacted part of the log when the pieces were last read from the log start
+     */
+    public record Tail(List<Piece> pieces, long cleanedEnd) {}
+
+    public List<Piece> pieces(LogName log) {
+        return requireNonNull(tails.get(log)).pieces();
+    }
+}

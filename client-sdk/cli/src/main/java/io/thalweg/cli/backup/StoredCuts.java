@@ -1,0 +1,107 @@
+package io.thalweg.cli.backup;
+
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierStore;
+import io.thalweg.cli.copy.SchemaSource;
+import io.thalweg.metadata.codec.SchemaExport;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.proto.v1.ImportSchemasRequest;
+import java.io.IOException;
+import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Locale;
+import java.util.Optional;
+import java.util.function.BiConsumer;
+
+/** The objects of one tier's continuous backup. Thread-safe. Methods block, and throw {@link TierFailure}. */
+public record StoredCuts(TierStore store, String tierId) {
+    public static final int PAGE_KEYS = 1_000;
+
+    public String cutPrefix() {
+        return "continuous/" + tierId + "/cuts/";
+    }
+
+    public String packPrefix() {
+        return "continuous/" + tierId + "/packs/";
+    }
+
+    public String key(Pack pack) {
+        return packPrefix() + pack.name();
+    }
+
+    /** The cuts that can be restored, oldest first. */
+    public List<CutId> ids() {
+        List<CutId> listed = listFrom(0);
+        if (listed.isEmpty()) {
+            return listed;
+        }
+        CutId newest = listed.get(listed.size() - 1);
+        // The metadata protects the segments of the newest cut, and the catalogs protect those of the others.
+        long oldestIndex = Catalog.oldestIndex(store, tierId);
+        return listed.stream()
+                .filter(id ->
+                        id.equals(newest) || (id.sequence() >= newest.keptFrom() && id.imageIndex() >= oldestIndex))
+                .toList();
+    }
+
+    /** The last of these cuts that was taken at or before a time. */
+    public static Optional<CutId> asOf(List<CutId> ids, Instant time) {
+        return ids.stream().filter(id -> !id.time().isAfter(time)).reduce((earlier, later) -> later);
+    }
+
+    /** All cuts from a sequence on, including expired ones. */
+    public List<CutId> listFrom(long sequence) {
+        List<CutId> ids = new ArrayList<>();
+        String after = cutPrefix() + String.format(Locale.ROOT, "%012d", sequence);
+        while (true) {
+            List<String> page = store.list(cutPrefix(), after, PAGE_KEYS);
+            ids.addAll(among(page));
+            if (page.size() < PAGE_KEYS) {
+                return ids;
+            }
+            after = page.get(PAGE_KEYS - 1);
+        }
+    }
+
+    /** The complete cuts among keys with the {@link #cutPrefix}. */
+    public List<CutId> among(List<String> keys) {
+        return keys.stream()
+                .flatMap(key -> CutId.parse(key.substring(cutPrefix().length())).stream())
+                .toList();
+    }
+
+    public StoredCut read(CutId id) {
+        String key = cutPrefix() + id;
+        byte[] content = store.get(key);
+        try {
+            return CutCodec.decode(content, tierId, id);
+        } catch (IOException | IllegalArgumentException e) {
+            throw new TierFailure(TierFailure.Kind.CORRUPT, key + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /** Returns {@link Piece#batches}, with one request. */
+    public byte[] read(Piece piece) {
+        return piece.batches(store.get(packPrefix() + piece.pack(), piece.position(), piece.length()), 0);
+    }
+
+    public SchemaSource schemas(StoredCut cut) {
+        return parts -> cut.schemas().values().forEach(piece -> parts.accept(SchemaParts.decode(read(piece))));
+    }
+
+    /** Passes each stored part of an image's registry to a consumer, after its SHA-256. */
+    public static void encodeSchemas(ClusterImage image, BiConsumer<String, byte[]> parts) {
+        if (image.schemas().revision() > 0) {
+            SchemaExport.pages(image.schemas())
+                    .map(ImportSchemasRequest::toByteArray)
+                    .forEachOrdered(content -> parts.accept(ManifestJson.sha256(content), content));
+        }
+    }
+
+    /** Stores a cut whose packs exist. */
+    public void write(StoredCut cut) {
+        store.put(cutPrefix() + cut.manifest().id(), CutCodec.encode(cut));
+    }
+}

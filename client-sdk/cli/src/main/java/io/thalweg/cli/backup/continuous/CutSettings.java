@@ -1,0 +1,28 @@
+package io.thalweg.cli.backup.continuous;
+
+import io.thalweg.cli.copy.schedule.CopyMode;
+import java.time.Duration;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The limits of a {@link CutWriter}.
+ *
+ * @param keepMillis how long a cut is kept, unless it is the newest
+ * @param purgeMillis the age from which a pack is rewritten if it has any unused bytes
+ * @param packBytes the size of a full pack; all other sizes are proportional to it
+ * @param threads how many logs are read at a time
+ */
+public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int threads) {
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
+
+    /** @param undoMillis how long the tier keeps deleted segments */
+    public static CutSettings of(long undoMillis, @Nullable Duration eraseAfter) {
+        long purgeMillis = eraseAfter == null ? DAY_MILLIS : Math.min(DAY_MILLIS, eraseAfter.toMillis() / 5);
+        return new CutSettings(undoMillis, purgeMillis, 8 << 20, CopyMode.ONCE.threads());
+    }
+
+    /** The size of one read, and the size from which a piece is never merged. */
+    int pieceBytes() {
+        return packBytes / 8;
+    }
+}

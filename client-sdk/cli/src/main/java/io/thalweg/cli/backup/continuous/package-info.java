@@ -1,0 +1,5 @@
+/** Writes and deletes the cuts of the continuous backup. Design: docs/design/continuous-backup.md. */
+@NullMarked
+package io.thalweg.cli.backup.continuous;
+
+import org.jspecify.annotations.NullMarked;
