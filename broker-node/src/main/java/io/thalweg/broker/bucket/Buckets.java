@@ -2,10 +2,12 @@ package io.thalweg.broker.bucket;
 
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
+import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.objectstore.ObjectStore;
 import io.thalweg.objectstore.RequestLimits;
 import io.thalweg.objectstore.StoreLocation;
 import java.util.EnumMap;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.LongAdder;
@@ -41,12 +43,35 @@ public final class Buckets {
 
     /** Does no I/O and loads no AWS class. The requests report an invalid location or missing credentials. */
     public TierStore open(String place, String endpoint, String region) {
-        return new BucketStore(() -> connect(place, endpoint, region), this::counters);
+        return open(new TierLocation(place, endpoint, region));
     }
 
-    private ObjectStore connect(String place, String endpoint, String region) {
+    public TierStore open(TierLocation location) {
+        return new BucketStore(() -> connect(location), this::counters);
+    }
+
+    /** Variables with the prefix replace all other AWS variables, so that two sets of credentials never mix. */
+    static Map<String, String> variables(Map<String, String> environment, String prefix) {
+        Map<String, String> chosen = new HashMap<>();
+        environment.forEach((name, value) -> {
+            if (name.startsWith(prefix + "AWS_")) {
+                chosen.put(name.substring(prefix.length()), value);
+            }
+        });
+        boolean replaced = !chosen.isEmpty();
+        environment.forEach((name, value) -> {
+            if (!replaced || !name.startsWith("AWS_")) {
+                chosen.put(name, value);
+            }
+        });
+        return chosen;
+    }
+
+    private ObjectStore connect(TierLocation location) {
+        String place = location.place();
         try {
-            return new StoreLocation(place, endpoint, region).open(environment, null, RequestLimits.BROKER);
+            return new StoreLocation(place, location.endpoint(), location.region())
+                    .open(variables(environment, location.envPrefix()), null, RequestLimits.BROKER);
         } catch (IllegalArgumentException e) {
             throw new TierFailure(TierFailure.Kind.DENIED, "cannot open " + place + ": " + e.getMessage(), e);
         } catch (NoClassDefFoundError e) {

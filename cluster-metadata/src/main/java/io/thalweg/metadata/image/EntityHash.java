@@ -1,5 +1,6 @@
 package io.thalweg.metadata.image;
 
+import io.thalweg.metadata.model.BackupState;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
@@ -15,6 +16,7 @@ import io.thalweg.metadata.model.Recovery;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import io.thalweg.metadata.model.ReplicaFault;
 import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierMove;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import io.thalweg.metadata.model.Tiering;
@@ -237,10 +239,30 @@ final class EntityHash {
     static long of(Tiering tiering) {
         TierLocation location = tiering.location();
         EntityHash hash = new EntityHash(15).add(tiering.id()).add(tiering.catalogIndex());
-        return hash.add(location.place())
-                .add(location.endpoint())
-                .add(location.region())
-                .value();
+        hash.addLocation(location);
+        BackupState backup = tiering.backup();
+        if (!backup.equals(BackupState.NONE)) {
+            hash.add(backup.mode().name())
+                    .add(backup.sinceMillis())
+                    .add(backup.problem())
+                    .add(backup.index());
+            hash.add(backup.writer().broker()).add(backup.writer().term());
+            BackupState.Cut cut = backup.cut();
+            hash.add(cut.sequence()).add(cut.name()).add(cut.timeMillis()).add(cut.imageIndex());
+        }
+        TierMove move = tiering.move();
+        if (move != null) {
+            hash.add(move.switched() ? 1 : 0).add(move.index()).addLocation(move.other());
+            move.awaited().forEach(broker -> hash.add(broker.value()));
+        }
+        return hash.value();
+    }
+
+    private void addLocation(TierLocation location) {
+        add(location.place()).add(location.endpoint()).add(location.region());
+        if (!location.envPrefix().isEmpty()) {
+            add(location.envPrefix());
+        }
     }
 
     /** 0 until the first change, as in releases without a registry. */

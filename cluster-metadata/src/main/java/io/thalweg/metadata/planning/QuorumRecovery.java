@@ -76,7 +76,7 @@ public final class QuorumRecovery {
         partitions.forEach(each -> edit.put(recovery.marked(recovery.skipVersions(withSegments.apply(each)))));
         Tiering tiering = base.tiering();
         if (tiering != null) {
-            edit.tiering(new Tiering(tiering.location(), tiering.id(), edit.index()));
+            edit.tiering(tiering.withCatalogIndex(edit.index()).withoutWriter(edit.index()));
         }
         return edit.restored();
     }

@@ -89,7 +89,7 @@ public final class TierSweeper {
             return;
         }
         if (waiting == null
-                || waiting.index() <= tiering.catalogIndex()
+                || waiting.index() <= tiering.deletableIndex()
                 || brokenRules.contains(TierRule.DELETE_ONLY_BELOW_CATALOG)) {
             safe = waiting;
             waiting = image;

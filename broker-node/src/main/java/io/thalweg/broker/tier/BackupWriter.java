@@ -1,0 +1,34 @@
+package io.thalweg.broker.tier;
+
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BackupState;
+
+/**
+ * Writes the continuous backup during one {@link Term}. It is a client of the cluster, so it lives beside the command
+ * line. One thread calls its methods, and is interrupted when the term ends. The message of an exception appears in the
+ * cluster's health.
+ */
+public interface BackupWriter extends AutoCloseable {
+
+    /** Stores and commits a cut, and deletes what has expired. Called once per interval while the backup is on. */
+    void write() throws InterruptedException;
+
+    /** Deletes what has expired, and returns whether nothing is left. Called instead while the backup is off. */
+    boolean expire() throws InterruptedException;
+
+    /** A number that changes while a call does not hang. For any thread. */
+    long progress();
+
+    @Override
+    void close();
+
+    /** What the broker provides to its writer. The methods block, and throw {@link TierFailure}. */
+    interface Term {
+
+        /** An image that has every change before this call. Fails if the term has ended. */
+        ClusterImage currentImage();
+
+        /** Records a stored cut, unless the term has ended or the last cut has another sequence number. */
+        boolean commit(long previousSequence, BackupState.Cut next);
+    }
+}
