@@ -16,7 +16,7 @@ final class NodeTierSetup {
     static TierEnabler create(NodeMembership membership, NodeThreads threads) {
         TierProbes probes = new TierProbes(
                 membership.self(),
-                location -> new Buckets(System.getenv()).open(location.place(), location.endpoint(), location.region()),
+                new Buckets(System.getenv())::shared,
                 (peer, request, timeoutMillis) -> membership
                         .channels()
                         .call(peer, PeerTierServiceGrpc.getProbeTierMethod(), request, timeoutMillis),

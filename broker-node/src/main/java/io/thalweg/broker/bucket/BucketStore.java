@@ -4,6 +4,7 @@ import io.thalweg.broker.bucket.Buckets.Counters;
 import io.thalweg.broker.bucket.Buckets.Operation;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
+import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.objectstore.ObjectStore;
 import io.thalweg.objectstore.ObjectStoreException;
 import java.util.List;
@@ -21,11 +22,21 @@ final class BucketStore implements TierStore {
 
     private final Supplier<ObjectStore> opener;
     private final Function<Operation, Counters> counters;
+    private final Function<TierLocation, TierStore> others;
     private final AtomicReference<@Nullable ObjectStore> opened = new AtomicReference<>();
 
-    BucketStore(Supplier<ObjectStore> opener, Function<Operation, Counters> counters) {
+    BucketStore(
+            Supplier<ObjectStore> opener,
+            Function<Operation, Counters> counters,
+            Function<TierLocation, TierStore> others) {
         this.opener = opener;
         this.counters = counters;
+        this.others = others;
+    }
+
+    @Override
+    public TierStore at(TierLocation location) {
+        return others.apply(location);
     }
 
     @Override

@@ -10,6 +10,7 @@ import java.util.EnumMap;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.LongAdder;
 
 /** Opens the stores of one broker, and counts their requests. An immediate retry is not counted again. Thread-safe. */
@@ -25,7 +26,10 @@ public final class Buckets {
 
     record Counters(LongAdder requests, LongAdder failures, LongAdder bytes) {}
 
+    private static final int MAX_SHARED_STORES = 16;
+
     private final Map<String, String> environment;
+    private final Map<TierLocation, TierStore> shared = new ConcurrentHashMap<>();
     private final Map<Operation, Counters> counters = new EnumMap<>(Operation.class);
 
     /** @param environment the variables that select the credentials */
@@ -38,7 +42,21 @@ public final class Buckets {
 
     /** Adapts a store that a command has opened. The store's own exception is the cause of a {@link TierFailure}. */
     public static TierStore adapt(ObjectStore store) {
-        return new BucketStore(() -> store, new Buckets(Map.of())::counters);
+        return adapt(store, System.getenv());
+    }
+
+    /** @param environment selects the credentials for the origins of inherited segments */
+    public static TierStore adapt(ObjectStore store, Map<String, String> environment) {
+        var buckets = new Buckets(environment);
+        return new BucketStore(() -> store, buckets::counters, buckets::shared);
+    }
+
+    /** As {@link #open}, but reuses the connections and credentials of earlier calls. */
+    public TierStore shared(TierLocation location) {
+        if (shared.size() > MAX_SHARED_STORES) {
+            shared.clear();
+        }
+        return shared.computeIfAbsent(location, this::open);
     }
 
     /** Does no I/O and loads no AWS class. The requests report an invalid location or missing credentials. */
@@ -47,7 +65,7 @@ public final class Buckets {
     }
 
     public TierStore open(TierLocation location) {
-        return new BucketStore(() -> connect(location), this::counters);
+        return new BucketStore(() -> connect(location), this::counters, this::shared);
     }
 
     /** Variables with the prefix replace all other AWS variables, so that two sets of credentials never mix. */

@@ -14,6 +14,8 @@ import org.jspecify.annotations.Nullable;
  * <p>Uploaded records are final, but a recovery may elect a replica that lacks them or has other records in their
  * place. Such a replica copies its log to quarantine, and restarts it at the tier end before it leads. It takes its
  * producers from the uploaded batches: with other sequences, it would append a retried batch that is already uploaded.
+ *
+ * <p>The first leader of an attached partition starts its empty log at the tier end, without producers.
  */
 final class TierAlignment {
     /** The leader epoch for which the producers were requested; 0 for none. The tier end is fixed until it leads. */
@@ -28,6 +30,9 @@ final class TierAlignment {
         }
         ReplicaLog log = context.log();
         TierEnd end = context.view().tierEnd();
+        if (end.inherited() && log.logEnd() == 0) {
+            return restart(context, List.of());
+        }
         if (!precedesRecovery(context)) {
             return new StoppedState(
                     context,
@@ -49,6 +54,13 @@ final class TierAlignment {
         List<byte[]> rows = producers.rows();
         producers = null;
         requestedEpoch = 0;
+        return restart(context, rows);
+    }
+
+    private static LeaderState restart(ReplicaContext context, List<byte[]> rows) {
+        ReplicaLog log = context.log();
+        TierEnd end = context.view().tierEnd();
+        long epoch = context.leaderEpoch().value();
         log.producers().dropStaged();
         log.reset(end.offset(), new EpochOffset(epoch, end.offset(), end.chain()), epoch, rows, context.outbox());
         return leaderAfterTier(context);

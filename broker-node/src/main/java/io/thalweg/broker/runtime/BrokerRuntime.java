@@ -42,6 +42,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.image.ThrottledLinks;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
@@ -224,7 +225,11 @@ public final class BrokerRuntime implements AutoCloseable {
         if (tiering == null || store == null) {
             throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "The broker is starting.");
         }
-        return new SegmentReader(store, new TierKeys(tiering.id().toString()), uid);
+        Partition partition = image == null ? null : image.partition(uid);
+        if (partition == null) {
+            throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "The topic is being created or deleted.");
+        }
+        return SegmentReader.of(store, new TierKeys(tiering.id().toString()), partition);
     }
 
     private ColdReaders coldReaders(Consumer<Throwable> onFatal) {

@@ -15,7 +15,8 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
      * an object is archived, so the oldest segment is read too.
      */
     public @Nullable DamagedSegment lastIn(String afterKey, TierGarbage.Progress page) {
-        var reader = new SegmentReader(store, keys, uid).searching();
+        var reader =
+                SegmentReader.ofStored(store, keys, uid, root.inheritance()).searching();
         Set<String> listed = Set.copyOf(page.listed());
         String lastKey = page.afterKey();
         TierKeys.SegmentName start = keys.parse(afterKey);
@@ -26,7 +27,11 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
                 if (lastKey != null && key.compareTo(lastKey) > 0) {
                     return false;
                 }
+                // The adoption reports the segments that an origin lacks.
                 if (key.compareTo(afterKey) > 0
+                        && root.inheritance()
+                                .originsOf(segment.baseOffset(), segment.version())
+                                .isEmpty()
                         && segment.baseOffset() < segment.nextOffset()
                         && (!listed.contains(key) || segment.equals(root.first()))) {
                     suspects.addFirst(segment);
@@ -47,7 +52,8 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
         if (end <= root.startOffset()) {
             return null;
         }
-        var reader = new SegmentReader(store, keys, uid).searching();
+        var reader =
+                SegmentReader.ofStored(store, keys, uid, root.inheritance()).searching();
         TierFailure found =
                 SegmentCheck.of(root, reader, end - 1, root.endOffset(), 1).damage();
         return found instanceof DamagedSegment segment ? segment : null;

@@ -44,7 +44,13 @@ record RootExtension(
                         endChain(new TierLog(new TierRoot(last.version(), last.nextOffset(), 0, first, last), reader));
                 if (chain.isPresent()) {
                     return partition.tiered(
-                            new TierRoot(last.version(), last.nextOffset(), chain.getAsLong(), first, last),
+                            new TierRoot(
+                                    last.version(),
+                                    last.nextOffset(),
+                                    chain.getAsLong(),
+                                    first,
+                                    last,
+                                    partition.tier().inheritance()),
                             first.baseOffset());
                 }
             } catch (DamagedSegment ignored) {

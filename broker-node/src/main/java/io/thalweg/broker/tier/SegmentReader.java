@@ -1,5 +1,7 @@
 package io.thalweg.broker.tier;
 
+import io.thalweg.metadata.model.Inheritance;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
@@ -14,6 +16,7 @@ public final class SegmentReader implements TierParts {
     private final TierKeys keys;
     private final PartitionUid uid;
     private final Set<TierRule> brokenRules;
+    private final @Nullable InheritedBatches inherited;
 
     /** The results of searches, by the owner of the lost directory; null if this reader does not search. */
     private final @Nullable Map<TierSegment, TierDirectory> searched;
@@ -23,7 +26,7 @@ public final class SegmentReader implements TierParts {
     }
 
     public SegmentReader(TierStore store, TierKeys keys, PartitionUid uid, Set<TierRule> brokenRules) {
-        this(store, keys, uid, brokenRules, null);
+        this(store, keys, uid, brokenRules, null, null);
     }
 
     private SegmentReader(
@@ -31,12 +34,31 @@ public final class SegmentReader implements TierParts {
             TierKeys keys,
             PartitionUid uid,
             Set<TierRule> brokenRules,
+            @Nullable InheritedBatches inherited,
             @Nullable Map<TierSegment, TierDirectory> searched) {
         this.searched = searched;
         this.store = store;
         this.keys = keys;
         this.uid = uid;
         this.brokenRules = brokenRules;
+        this.inherited = inherited;
+    }
+
+    /** A reader that also finds the partition's inherited segments, and converts their batches. */
+    public static SegmentReader of(TierStore store, TierKeys keys, Partition partition) {
+        TierStore view = ofStored(store, keys, partition.uid(), partition.tier().inheritance()).store;
+        return new SegmentReader(view, keys, partition.uid(), Set.of(), InheritedBatches.of(partition), null);
+    }
+
+    /** A reader that finds inherited segments, but returns their batches as they are stored. */
+    public static SegmentReader ofStored(TierStore store, TierKeys keys, PartitionUid uid, Inheritance inheritance) {
+        return new SegmentReader(
+                inheritance.isAttached() ? new InheritedStore(store, keys, uid, inheritance) : store, keys, uid);
+    }
+
+    /** The store in which this reader finds all segments under the partition's own keys. */
+    TierStore store() {
+        return store;
     }
 
     /**
@@ -45,7 +67,7 @@ public final class SegmentReader implements TierParts {
      */
     @Override
     public SegmentReader searching() {
-        return new SegmentReader(store, keys, uid, brokenRules, new ConcurrentHashMap<>());
+        return new SegmentReader(store, keys, uid, brokenRules, inherited, new ConcurrentHashMap<>());
     }
 
     ListedSegments listed() {
@@ -123,11 +145,16 @@ public final class SegmentReader implements TierParts {
         if (brokenRules.contains(TierRule.VERIFY_BLOCK_CHECKSUM)) {
             return ByteBuffer.wrap(store.get(keys.segment(uid, segment), block.position(), block.length()));
         }
-        return read(segment, "a block", block.position(), block.length(), block.crc());
+        ByteBuffer stored = read(segment, "a block", block.position(), block.length(), block.crc());
+        return inherited == null ? stored : inherited.convert(block, stored);
     }
 
     @Override
     public @Nullable SegmentProducers producers(TierSegment segment) {
+        if (inherited != null && segment.nextOffset() <= inherited.endOffset()) {
+            // The stored ids mean other producers in this cluster.
+            return SegmentProducers.startingAt(0);
+        }
         String key = keys.segment(uid, segment);
         int position = SegmentCodec.trailerPosition(segment) + SegmentCodec.TRAILER_BYTES;
         try {
@@ -184,15 +211,19 @@ public final class SegmentReader implements TierParts {
         return keys.segment(new TierKeys.SegmentName(uid, link.baseOffset(), link.version(), link.nonce()));
     }
 
+    private String nameOf(String key) {
+        return store instanceof InheritedStore view ? view.describe(key) : key;
+    }
+
     private String describeHole(TierSegment hole) {
         TierSegment.Link last = hole.layout().previous();
-        String name = last.baseOffset() < hole.nextOffset() ? keyOf(last) : "under " + keys.partition(uid);
+        String name = last.baseOffset() < hole.nextOffset() ? nameOf(keyOf(last)) : "under " + keys.partition(uid);
         return "The object " + name + " with offsets up to " + (hole.nextOffset() - 1)
                 + " is missing or unreadable, or one before it is.";
     }
 
     private String describe(TierSegment segment, String problem) {
-        return "The object " + keys.segment(uid, segment) + " with offsets " + segment.baseOffset() + " to "
+        return "The object " + nameOf(keys.segment(uid, segment)) + " with offsets " + segment.baseOffset() + " to "
                 + (segment.nextOffset() - 1) + " " + problem + ".";
     }
 }

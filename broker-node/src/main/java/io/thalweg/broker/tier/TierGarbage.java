@@ -92,7 +92,8 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
 
     private Progress sweepBelow(
             long endOffset, PartitionUid uid, TierRoot root, TierRoot kept, String afterKey, int limit) {
-        var parts = new CachedDirectories(new SegmentReader(store, keys, uid), new HashMap<>(), new HashMap<>());
+        var parts = new CachedDirectories(
+                SegmentReader.ofStored(store, keys, uid, root.inheritance()), new HashMap<>(), new HashMap<>());
         var keptParts = new CachedDirectories(parts.parts(), parts.cache(), new HashMap<>());
         List<String> page = store.list(keys.partition(uid), afterKey, limit);
         String next = page.size() < limit ? null : page.get(page.size() - 1);

@@ -38,7 +38,7 @@ public record TierRepair(
         }
         TierSegment last = check.lastIntact();
         if (last == null && localStart <= logStart) {
-            return new TierRoot(root.version(), logStart, 0, null, null);
+            return new TierRoot(root.version(), logStart, 0, null, null, root.inheritance());
         }
         if (last == null) {
             last = released != null ? released : new TierLog(root, reader).segmentAt(localStart - 1);
@@ -51,7 +51,12 @@ public record TierRepair(
         // An erasure may have replaced the released segment.
         TierSegment first = requireNonNull(root.first());
         return new TierRoot(
-                root.version(), last.nextOffset(), 0, first, last.nextOffset() == first.nextOffset() ? first : last);
+                root.version(),
+                last.nextOffset(),
+                0,
+                first,
+                last.nextOffset() == first.nextOffset() ? first : last,
+                root.inheritance());
     }
 
     /** A shortened hole excludes the lost objects, so putting them back would no longer prove the earlier ones. */

@@ -2,7 +2,6 @@ package io.thalweg.broker.tier;
 
 import static java.util.Objects.requireNonNull;
 
-import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
@@ -15,7 +14,8 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.UUID;
+import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /** Reads a partition of a {@link Catalog} without a broker. Blocks, and throws {@link TierFailure}. For one thread. */
@@ -27,7 +27,7 @@ public final class TierReplay {
     private final TierKeys keys;
     private final Partition partition;
     private final TierLog log;
-    private final BatchSeed seed;
+    private final InheritedBatches inherited;
     private final long limit;
     private final Map<TierSegment, List<TierSegment>> unproven = new HashMap<>();
     private @Nullable TierSegment segment;
@@ -40,15 +40,13 @@ public final class TierReplay {
     /** @param limit caps {@link #endOffset}; the last chunk may extend beyond it */
     TierReplay(TierStore store, String tierId, Partition partition, long limit) {
         this.limit = limit;
-        this.store = store;
+
         this.keys = new TierKeys(tierId);
         this.partition = partition;
-        this.log = new TierLog(partition.tier(), new SegmentReader(store, keys, partition.uid()).searching());
-        UUID topic = partition.id().topic().value();
-        this.seed = new BatchSeed(
-                topic.getMostSignificantBits(),
-                topic.getLeastSignificantBits(),
-                partition.id().index());
+        SegmentReader reader = SegmentReader.of(store, keys, partition);
+        this.store = reader.store();
+        this.log = new TierLog(partition.tier(), reader.searching());
+        this.inherited = InheritedBatches.of(partition);
     }
 
     /** Consecutive batches. Gaps replace aborted and withheld batches, and the others are not transactional. */
@@ -66,6 +64,33 @@ public final class TierReplay {
 
     public long endOffset() {
         return Math.max(partition.trimmedTo(), Math.min(limit, log.root().endOffset()));
+    }
+
+    public Partition partition() {
+        return partition;
+    }
+
+    /** Returns why the first retained segment that a listing lacks cannot be read, or null if there is none. */
+    public @Nullable TierFailure missing() {
+        if (startOffset() >= endOffset()) {
+            return null;
+        }
+        var reader = new SegmentReader(store, keys, partition.uid());
+        Set<String> listed = reader.listed().between(log.root().startOffset(), endOffset()).stream()
+                .map(keys::segment)
+                .collect(Collectors.toSet());
+        try {
+            log.visit(startOffset(), each -> {
+                // The listing may be stale.
+                if (!listed.contains(keys.segment(partition.uid(), each))) {
+                    reader.verifyTrailer(each);
+                }
+                return each.nextOffset() < endOffset();
+            });
+            return null;
+        } catch (DamagedSegment damage) {
+            return damage;
+        }
     }
 
     public long bytes() {
@@ -90,7 +115,8 @@ public final class TierReplay {
                 throw new TierFailure(TierFailure.Kind.CORRUPT, "The object " + key + " fails its checksum.");
             }
             int number = 0;
-            for (RecordBatch batch : RecordBatches.of(stored.slice(position, block.length()))) {
+            for (RecordBatch batch :
+                    RecordBatches.of(inherited.convert(block, stored.slice(position, block.length())))) {
                 visible.add(block.isAborted(number++) || CompactionRecords.isWithheld(batch) ? gapFor(batch) : batch);
             }
         }
@@ -158,7 +184,7 @@ public final class TierReplay {
     }
 
     private RecordBatch gapFor(RecordBatch batch) {
-        RecordBatch gap = CopiedBatches.abortedGap(batch.baseOffset(), batch.nextOffset(), seed);
+        RecordBatch gap = CopiedBatches.abortedGap(batch.baseOffset(), batch.nextOffset(), inherited.seed());
         gap.stamp(batch.baseOffset(), batch.leaderEpoch(), 0);
         return gap;
     }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.tier;
 
+import io.thalweg.metadata.model.TierLocation;
 import java.nio.ByteBuffer;
 import java.util.Iterator;
 import java.util.List;
@@ -46,6 +47,9 @@ public interface TierStore {
     default void deleteAll(List<String> keys) {
         keys.forEach(this::delete);
     }
+
+    /** The store of another location, from which inherited segments are read. Does no I/O. */
+    TierStore at(TierLocation location);
 
     /** The content of an object, which need not fit in memory. */
     interface Body {

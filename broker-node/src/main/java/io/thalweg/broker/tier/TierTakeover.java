@@ -96,7 +96,7 @@ public final class TierTakeover {
      * @param local the survivor's log of the partition
      */
     public Partition extend(Partition partition, LogStore logs, @Nullable StoredLog local) {
-        var reader = new SegmentReader(store, keys, partition.uid());
+        var reader = SegmentReader.of(store, keys, partition);
         Partition extended =
                 new RootExtension(partition, reader, logs, local).with(newer.getOrDefault(partition.uid(), List.of()));
         long end = extended.tier().endOffset();

@@ -47,7 +47,7 @@ final class TierAlignmentTest {
     @ValueSource(longs = {1, 3, 5, 8})
     void shouldQuarantineAndRestartALogThatDoesNotContinueTheTier(long end) {
         fixture.replica.onLogStart(2);
-        fixture.tier(new TierEnd(end, OTHER_CHAIN, true, 0));
+        fixture.tier(new TierEnd(end, OTHER_CHAIN, true, 0, false));
 
         assertThat(fixture.recovered(1, 40)).contains(new ReplicaAction.Quarantine(2, 5, 40));
         assertThat(only(ReplicaAction.Quarantine.class, fixture.view(1, 40))).isEmpty();
@@ -72,7 +72,7 @@ final class TierAlignmentTest {
     @ParameterizedTest
     @ValueSource(booleans = {true, false})
     void shouldKeepALogThatContinuesTheTierOrWhoseTierHasExpired(boolean retained) {
-        fixture.tier(new TierEnd(3, retained ? chains[3] : OTHER_CHAIN, retained, 0));
+        fixture.tier(new TierEnd(3, retained ? chains[3] : OTHER_CHAIN, retained, 0, false));
 
         fixture.recovered(1, 40);
 
@@ -81,7 +81,7 @@ final class TierAlignmentTest {
 
     @Test
     void shouldStopIfTheQuarantineFails() {
-        fixture.tier(new TierEnd(8, OTHER_CHAIN, true, 0));
+        fixture.tier(new TierEnd(8, OTHER_CHAIN, true, 0, false));
         fixture.recovered(1, 40);
 
         fixture.replica.onQuarantineFailed("no space");
@@ -91,7 +91,7 @@ final class TierAlignmentTest {
 
     @Test
     void shouldStopIfNoRecoveryExplainsTheMissingRecords() {
-        fixture.tier(new TierEnd(8, OTHER_CHAIN, true, 0));
+        fixture.tier(new TierEnd(8, OTHER_CHAIN, true, 0, false));
 
         fixture.view(1, 40);
 
@@ -130,7 +130,7 @@ final class TierAlignmentTest {
     }
 
     private List<LeaderMessage> follow(int end) {
-        fixture.tier(new TierEnd(3, chains[3], true, 0));
+        fixture.tier(new TierEnd(3, chains[3], true, 0, false));
         fixture.view(1, 30);
         var follow = new FollowerMessage.Follow(
                 new LeaderEpoch(30), 0, end, end, end, end == 0 ? 0 : 30, chains[end], 0, ++attempts);

@@ -3,6 +3,7 @@ package io.thalweg.broker.simulation;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
+import io.thalweg.metadata.model.TierLocation;
 import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -99,6 +100,11 @@ final class SimBucket {
             byte[] first = everSent.computeIfAbsent(key, unused -> content);
             clock.in(0, () -> Oracle.require(Arrays.equals(first, content), "T4", () -> key + " gets two contents"));
             change(() -> stored.objects().put(key, content));
+        }
+
+        @Override
+        public TierStore at(TierLocation location) {
+            return stored.at(location);
         }
 
         @Override

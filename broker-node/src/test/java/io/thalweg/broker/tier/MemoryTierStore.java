@@ -1,5 +1,6 @@
 package io.thalweg.broker.tier;
 
+import io.thalweg.metadata.model.TierLocation;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -13,6 +14,7 @@ public class MemoryTierStore implements TierStore {
 
     private final NavigableMap<String, byte[]> objects = new ConcurrentSkipListMap<>();
     private final Map<Request, Integer> requests = new ConcurrentHashMap<>();
+    private final Map<TierLocation, TierStore> others = new ConcurrentHashMap<>();
     private volatile boolean down;
 
     /** The stored objects, which a test may change. */
@@ -23,6 +25,16 @@ public class MemoryTierStore implements TierStore {
     /** While the store is down, every request fails. */
     public void setDown(boolean down) {
         this.down = down;
+    }
+
+    /** Makes another store reachable. */
+    public void connect(TierLocation location, TierStore other) {
+        others.put(location, other);
+    }
+
+    @Override
+    public TierStore at(TierLocation location) {
+        return others.computeIfAbsent(location, unused -> new MemoryTierStore());
     }
 
     public int requests(Request kind) {

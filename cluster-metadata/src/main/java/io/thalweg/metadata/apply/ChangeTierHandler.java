@@ -66,6 +66,11 @@ record ChangeTierHandler(ImageEdit edit) implements TierChange.Handler<CommandRe
     }
 
     @Override
+    public CommandReply attach(TierChange.Attach change) {
+        return AttachTopicHandler.handle(edit, change);
+    }
+
+    @Override
     public CommandReply advance(TierChange.Advance change) {
         if (edit.tiering() == null) {
             return NOT_ENABLED;
@@ -116,6 +121,8 @@ record ChangeTierHandler(ImageEdit edit) implements TierChange.Handler<CommandRe
         boolean leavesGap = root.startOffset() > next.trimmedTo();
         // A sweep may already have deleted any object of an earlier version that the old root does not reference.
         boolean revives = last != null && last.version() != root.version() && !last.equals(old.last());
-        return regresses || leavesGap || revives ? RejectionReason.INVALID_REQUEST : null;
+        boolean disinherits = !root.inheritance()
+                .equals(old.inheritance().adopted(root.inheritance().adoptedTo()));
+        return regresses || leavesGap || revives || disinherits ? RejectionReason.INVALID_REQUEST : null;
     }
 }

@@ -113,7 +113,7 @@ final class CommandReader {
                 ModelReader.identity(message.getBroker()), ModelReader.security(message.getSecurity()));
     }
 
-    private static Command createTopic(io.thalweg.proto.v1.CreateTopic message) {
+    static Command.CreateTopic createTopic(io.thalweg.proto.v1.CreateTopic message) {
         return new Command.CreateTopic(
                 ModelReader.topicId(message.getTopicId()),
                 message.getName(),

@@ -82,13 +82,17 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
 
     @Override
     public io.thalweg.proto.v1.Command createTopic(Command.CreateTopic command) {
+        return message().setCreateTopic(creation(command)).build();
+    }
+
+    static io.thalweg.proto.v1.CreateTopic creation(Command.CreateTopic command) {
         io.thalweg.proto.v1.CreateTopic.Builder create = io.thalweg.proto.v1.CreateTopic.newBuilder()
                 .setName(command.name())
                 .setTopicId(ModelWriter.write(command.topic()))
                 .setInternal(command.internal())
                 .putAllConfig(command.config());
         command.replicas().forEach(replicas -> create.addPartitions(assignment(replicas)));
-        return message().setCreateTopic(create).build();
+        return create.build();
     }
 
     @Override

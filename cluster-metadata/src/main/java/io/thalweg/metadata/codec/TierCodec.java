@@ -2,6 +2,7 @@ package io.thalweg.metadata.codec;
 
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.command.TierProposal;
+import io.thalweg.metadata.model.Inheritance;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierLocation;
@@ -9,6 +10,7 @@ import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import io.thalweg.metadata.model.Tiering;
 import io.thalweg.proto.v1.AdvanceTier;
+import io.thalweg.proto.v1.AttachTopic;
 import io.thalweg.proto.v1.ChangeTier;
 import io.thalweg.proto.v1.StoredTierRoot;
 import io.thalweg.proto.v1.StoredTierSegment;
@@ -38,7 +40,10 @@ final class TierCodec {
         StoredTierRoot.Builder message = StoredTierRoot.newBuilder()
                 .setVersion(root.version())
                 .setEndOffset(root.endOffset())
-                .setEndChain(root.endChain());
+                .setEndChain(root.endChain())
+                .setInheritedEnd(root.inheritance().endOffset())
+                .setAdoptedTo(root.inheritance().adoptedTo());
+        root.inheritance().origins().forEach(origin -> message.addOrigins(TierSourceCodec.write(origin)));
         if (root.first() != null && root.last() != null) {
             message.setFirst(write(root.first())).setLast(write(root.last()));
         }
@@ -79,6 +84,10 @@ final class TierCodec {
                 Tiering tiering = tiering(message.getEnable());
                 yield new TierChange.Enable(tiering.location(), tiering.id());
             }
+            case ATTACH ->
+                new TierChange.Attach(
+                        CommandReader.createTopic(message.getAttach().getTopic()),
+                        TierSourceCodec.source(message.getAttach().getSource()));
             case ADVANCE -> advance(message.getAdvance());
             case COMMIT_CATALOG -> new TierChange.CommitCatalog(message.getCommitCatalog());
             case CHANGE_NOT_SET -> throw new IllegalArgumentException("no change that this version knows");
@@ -110,7 +119,13 @@ final class TierCodec {
                 message.getEndOffset(),
                 message.getEndChain(),
                 message.hasFirst() ? segment(message.getFirst()) : null,
-                message.hasLast() ? segment(message.getLast()) : null);
+                message.hasLast() ? segment(message.getLast()) : null,
+                new Inheritance(
+                        message.getInheritedEnd(),
+                        message.getAdoptedTo(),
+                        message.getOriginsList().stream()
+                                .map(TierSourceCodec::origin)
+                                .toList()));
     }
 
     private static TierSegment segment(StoredTierSegment message) {
@@ -146,6 +161,15 @@ final class TierCodec {
         public ChangeTier enable(TierChange.Enable change) {
             return ChangeTier.newBuilder()
                     .setEnable(write(new Tiering(change.location(), change.tierId(), 0)))
+                    .build();
+        }
+
+        @Override
+        public ChangeTier attach(TierChange.Attach change) {
+            return ChangeTier.newBuilder()
+                    .setAttach(AttachTopic.newBuilder()
+                            .setTopic(CommandWriter.creation(change.topic()))
+                            .setSource(TierSourceCodec.write(change.source())))
                     .build();
         }
 

@@ -2,6 +2,7 @@ package io.thalweg.metadata.command;
 
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierSource;
 import java.util.List;
 import java.util.UUID;
 
@@ -19,6 +20,8 @@ public sealed interface TierChange {
     interface Handler<R> {
         R enable(Enable change);
 
+        R attach(Attach change);
+
         R advance(Advance change);
 
         R commitCatalog(CommitCatalog change);
@@ -29,6 +32,14 @@ public sealed interface TierChange {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.enable(this);
+        }
+    }
+
+    /** Creates a topic whose partitions begin with the segments of another. It has no records that could be lost. */
+    record Attach(Command.CreateTopic topic, TierSource source) implements TierChange {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.attach(this);
         }
     }
 

@@ -10,6 +10,7 @@ import io.thalweg.metadata.model.BrokerSecurity;
 import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Holder;
+import io.thalweg.metadata.model.Inheritance;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Reassignment;
 import io.thalweg.metadata.model.Recovery;
@@ -17,6 +18,7 @@ import io.thalweg.metadata.model.RecoveryEvidence;
 import io.thalweg.metadata.model.ReplicaFault;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierMove;
+import io.thalweg.metadata.model.TierOrigin;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import io.thalweg.metadata.model.Tiering;
@@ -131,7 +133,7 @@ final class EntityHash {
         TierRoot root = partition.tier();
         if (root.version() != 0) {
             hash.add(root.version()).add(root.endOffset()).add(root.endChain());
-            hash.add(root.first()).add(root.last());
+            hash.add(root.first()).add(root.last()).add(root.inheritance());
         }
         Reassignment move = partition.reassignment();
         if (move != null) {
@@ -321,6 +323,21 @@ final class EntityHash {
             hash.add(subject.config().normalize().toString());
         }
         return hash.add(subject.revision()).value();
+    }
+
+    /** Brokers below feature level 5 know no inheritance, and must find the same digest. */
+    private void add(Inheritance inheritance) {
+        if (inheritance.endOffset() != 0) {
+            add(inheritance.endOffset()).add(inheritance.adoptedTo());
+        }
+        for (TierOrigin origin : inheritance.origins()) {
+            TierLocation location = origin.location();
+            add(location.place())
+                    .add(location.endpoint())
+                    .add(location.region())
+                    .add(location.envPrefix());
+            add(origin.tierId()).add(origin.uid().value()).add(origin.version());
+        }
     }
 
     private EntityHash add(@Nullable TierSegment segment) {

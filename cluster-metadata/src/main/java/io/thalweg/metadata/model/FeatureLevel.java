@@ -103,6 +103,9 @@ public final class FeatureLevel {
     /** Brokers take cuts with whole transactions. */
     public static final int CUTS = 5;
 
+    /** Topics that inherit the segments of another topic. */
+    public static final int ATTACHED_TOPICS = 5;
+
     /** Partitions that a quorum recovery has marked, and a raised minimum of in-sync coordinator replicas. */
     public static final int QUORUM_RECOVERY = 5;
 

@@ -17,7 +17,8 @@ public record TierRoot(
         long endOffset,
         long endChain,
         @Nullable TierSegment first,
-        @Nullable TierSegment last) {
+        @Nullable TierSegment last,
+        Inheritance inheritance) {
 
     /** The root of a partition that has never committed to the tier. */
     public static final TierRoot NONE = new TierRoot(0, 0, 0, null, null);
@@ -31,6 +32,18 @@ public record TierRoot(
             Require.that(last.nextOffset() == endOffset, "the last segment must end at the tier end");
             Require.atLeast(endOffset, first.nextOffset(), "tier end");
         }
+        inheritance = inheritance.adopted(first == null ? endOffset : first.baseOffset());
+    }
+
+    /** A root that has inherited nothing. */
+    public TierRoot(
+            long version, long endOffset, long endChain, @Nullable TierSegment first, @Nullable TierSegment last) {
+        this(version, endOffset, endChain, first, last, Inheritance.NONE);
+    }
+
+    /** The same version, with another inheritance. */
+    public TierRoot inheriting(Inheritance next) {
+        return new TierRoot(version, endOffset, endChain, first, last, next);
     }
 
     /** Whether the root has no segments. */
@@ -58,7 +71,7 @@ public record TierRoot(
     /** The next version, with other contents. */
     public TierRoot next(
             @Nullable TierSegment nextFirst, @Nullable TierSegment nextLast, long nextEnd, long nextChain) {
-        return new TierRoot(version + 1, nextEnd, nextChain, nextFirst, nextLast);
+        return new TierRoot(version + 1, nextEnd, nextChain, nextFirst, nextLast, inheritance);
     }
 
     /** The next version, without segments. */

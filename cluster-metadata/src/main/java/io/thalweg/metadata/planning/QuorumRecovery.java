@@ -104,7 +104,14 @@ public final class QuorumRecovery {
         return base.tiering() == null || (topic != null && !topic.supportsTiering())
                 ? partition
                 : partition.tiered(
-                        new TierRoot(version, root.endOffset(), root.endChain(), root.first(), root.last()), 0);
+                        new TierRoot(
+                                version,
+                                root.endOffset(),
+                                root.endChain(),
+                                root.first(),
+                                root.last(),
+                                root.inheritance()),
+                        0);
     }
 
     /** The logs that were created after the image, by topic and partition index. */

@@ -9,6 +9,7 @@ import io.thalweg.metadata.codec.VoterCodec;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply.Rejected;
 import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
@@ -168,7 +169,10 @@ public final class MetadataService extends MetadataServiceImplBase {
             return image.brokers().stream().map(Broker::id).collect(Collectors.toSet());
         }
         // A duplicate creation touches nothing, but its proposer also waits for the topic.
-        Stream<TopicId> topics = change instanceof Command.CreateTopic creation
+        Command inner = change instanceof Command.ChangeTier tier && tier.change() instanceof TierChange.Attach attach
+                ? attach.topic()
+                : change;
+        Stream<TopicId> topics = inner instanceof Command.CreateTopic creation
                 ? Stream.of(creation.topic())
                 : applied.changes().altered().stream();
         Stream<PartitionUid> ofTopics = topics.map((TopicId id) -> image.topic(id))

@@ -25,6 +25,7 @@ import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterGroupSettingsResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
+import io.thalweg.proto.v1.AttachTopicRequest;
 import io.thalweg.proto.v1.AwaitMirrorFenceRequest;
 import io.thalweg.proto.v1.AwaitMirrorFenceResponse;
 import io.thalweg.proto.v1.BrokerSecurityInfo;
@@ -203,6 +204,14 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         Replies.send(
                 log.tell(fenced(marked -> changes.apply(marked).create(request)), done -> Deeds.created(request, done)),
                 client);
+    }
+
+    @Override
+    public void attachTopic(AttachTopicRequest request, StreamObserver<CreateTopicResponse> client) {
+        var attachment = new TopicAttachment(tiering, request.getSource());
+        CreateTopicRequest topic = request.getTopic();
+        var created = fenced(marked -> changes.apply(marked).create(topic, attachment));
+        Replies.send(log.tell(created, done -> Deeds.created(topic, done)), client);
     }
 
     @Override

@@ -2,16 +2,24 @@ package io.thalweg.broker.rpc.admin;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.ByteString;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.tier.DamagedSegment;
+import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierLog;
 import io.thalweg.broker.tier.TierStore;
+import io.thalweg.metadata.codec.TierSourceCodec;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.Inheritance;
 import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierSource;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.PeerTierServiceGrpc;
@@ -71,24 +79,35 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
 
     /** Fails with the problem of one broker, unless all can use the location. */
     CompletableFuture<Void> check(TierLocation location, List<Broker> brokers, long nonce) {
-        ProbeTierRequest request = ProbeTierRequest.newBuilder()
-                .setLocation(EnableTieringRequest.newBuilder()
-                        .setLocation(location.place())
-                        .setEndpoint(location.endpoint())
-                        .setRegion(location.region()))
-                .setNonce(nonce)
-                .build();
+        ProbeTierRequest request = requestFor(location).setNonce(nonce).build();
         return attempt(request, store -> step("write", () -> store.put(marker(request), CONTENT)))
                 .thenCompose(problem -> verdict(self, location, problem))
                 .thenCompose(written -> {
-                    CompletableFuture<Void> all = CompletableFuture.allOf(brokers.stream()
-                            .map(broker -> ask(broker, request)
-                                    .thenCompose(problem -> verdict(broker.id(), location, problem)))
-                            .toArray(CompletableFuture<?>[]::new));
+                    CompletableFuture<Void> all = askAll(brokers, location, request);
                     return all.handle((done, failure) -> attempt(request, store -> store.delete(marker(request))))
                             .thenCompose(deletion -> deletion)
                             .thenCompose(ignored -> all);
                 });
+    }
+
+    /** Fails with the problem of one broker, unless all can read the source. Writes nothing. */
+    CompletableFuture<Void> checkReads(TierSource source, List<Broker> brokers) {
+        var request = requestFor(source.location()).setSource(ByteString.copyFrom(TierSourceCodec.encode(source)));
+        return askAll(brokers, source.location(), request.build());
+    }
+
+    private static ProbeTierRequest.Builder requestFor(TierLocation location) {
+        return ProbeTierRequest.newBuilder()
+                .setLocation(EnableTieringRequest.newBuilder()
+                        .setLocation(location.place())
+                        .setEndpoint(location.endpoint())
+                        .setRegion(location.region()));
+    }
+
+    private CompletableFuture<Void> askAll(List<Broker> brokers, TierLocation location, ProbeTierRequest request) {
+        return CompletableFuture.allOf(brokers.stream()
+                .map(broker -> ask(broker, request).thenCompose(problem -> verdict(broker.id(), location, problem)))
+                .toArray(CompletableFuture<?>[]::new));
     }
 
     @Override
@@ -97,7 +116,11 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
     }
 
     CompletableFuture<ProbeTierResponse> probe(ProbeTierRequest request) {
-        return attempt(request, store -> exercise(store, marker(request)))
+        Consumer<TierStore> requests = request.getSource().isEmpty()
+                ? store -> exercise(store, marker(request))
+                : store ->
+                        read(store, TierSourceCodec.decode(request.getSource().toByteArray()));
+        return attempt(request, requests)
                 .thenApply(problem ->
                         ProbeTierResponse.newBuilder().setProblem(problem).build());
     }
@@ -112,6 +135,23 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
                         "Broker " + broker.id() + " did not respond to the check of the location: "
                                 + failure.getMessage()))
                 .thenApply(ProbeTierResponse::getProblem);
+    }
+
+    /** Reads the newest segment, and the oldest that the source has not adopted from its own origins. */
+    private static void read(TierStore store, TierSource source) {
+        for (TierSource.Log log : source.logs()) {
+            Inheritance inheritance = log.root().inheritance();
+            var reader =
+                    SegmentReader.ofStored(store, new TierKeys(source.tierId().toString()), log.uid(), inheritance);
+            try {
+                reader.verifyTrailer(Objects.requireNonNull(log.root().last()));
+                if (inheritance.isAttached()) {
+                    reader.verifyTrailer(new TierLog(log.root(), reader).segmentAt(inheritance.adoptedTo()));
+                }
+            } catch (DamagedSegment damage) {
+                throw new TierFailure(damage.kind(), damage.problem(), damage);
+            }
+        }
     }
 
     private void exercise(TierStore store, String marker) {

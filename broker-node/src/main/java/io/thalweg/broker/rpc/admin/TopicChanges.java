@@ -55,7 +55,16 @@ final class TopicChanges {
         this.describer = describer;
     }
 
+    /** Turns a planned creation into the command to propose. */
+    interface Creation {
+        CompletableFuture<Command> command(ClusterImage image, Command.CreateTopic planned);
+    }
+
     CompletableFuture<CreateTopicResponse> create(CreateTopicRequest request) {
+        return create(request, (image, planned) -> CompletableFuture.completedFuture(planned));
+    }
+
+    CompletableFuture<CreateTopicResponse> create(CreateTopicRequest request, Creation creation) {
         return images.next().thenCompose(image -> {
             Topic existing = image.topic(request.getName());
             if (existing != null && !request.getValidateOnly() && isAsCreatedByThisCall(existing)) {
@@ -67,13 +76,16 @@ final class TopicChanges {
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
-            return create(image, request, plan);
+            Command.CreateTopic planned = withIdOfCall(plan.command());
+            return creation.command(image, planned)
+                    .thenCompose(proposal ->
+                            create(image, request, new TopicPlanning.Plan(planned, plan.warnings()), proposal));
         });
     }
 
     private CompletableFuture<CreateTopicResponse> create(
-            ClusterImage image, CreateTopicRequest request, TopicPlanning.Plan plan) {
-        Command.CreateTopic command = withIdOfCall(plan.command());
+            ClusterImage image, CreateTopicRequest request, TopicPlanning.Plan plan, Command proposal) {
+        Command.CreateTopic command = plan.command();
         CreateTopicResponse.Builder response = CreateTopicResponse.newBuilder()
                 .setPartitions(command.replicas().size())
                 .setReplicas(command.replicas().get(0).size())
@@ -85,7 +97,7 @@ final class TopicChanges {
         }
         response.setTopicId(ByteString.copyFrom(command.topic().toBytes()));
         return proposals
-                .accepted(command, true)
+                .accepted(proposal, true)
                 .thenApply(index -> response.setMetadataIndex(index).build());
     }
 

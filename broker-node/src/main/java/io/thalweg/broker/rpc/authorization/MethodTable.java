@@ -229,6 +229,12 @@ final class MethodTable {
                         .unless(request.getValidateOnly()),
                 response -> response.getMetadataIndex());
         change(
+                AdminServiceGrpc.getAttachTopicMethod(),
+                (caller, request) -> caller.requireFullExport(),
+                request -> topic(request.getTopic().getName())
+                        .unless(request.getTopic().getValidateOnly()),
+                response -> response.getMetadataIndex());
+        change(
                 AdminServiceGrpc.getAlterTopicMethod(),
                 AdminRights::alterTopic,
                 request -> topic(request.getName())

@@ -9,6 +9,9 @@ import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.broker.share.ShareState;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.TierSource;
+import io.thalweg.metadata.model.Topic;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
@@ -81,6 +84,7 @@ final class StateLoad {
         if (!positions.leased()) {
             throw Refusals.noLease();
         }
+        requireRestored(context.ports.image().get());
         busy = true;
         context.call(
                 () -> context.ports.states().takeOver(key, positions.leaderEpoch()),
@@ -90,6 +94,16 @@ final class StateLoad {
                     succeeded();
                 },
                 this::failed);
+    }
+
+    private void requireRestored(ClusterImage image) {
+        Topic topic = image.topic(key.partition().topic());
+        if (topic != null && topic.config().retentionMillis() == TierSource.RESTORING_RETENTION_MILLIS) {
+            throw new ShareException(
+                    ShareError.LIMIT_REACHED,
+                    "Queue " + key.group() + " waits for the restore of this topic. If it was interrupted, run it"
+                            + " again, or change the topic's retention.ms.");
+        }
     }
 
     private void findStart(ShareSettings settings, PartitionPositions positions) {

@@ -74,6 +74,11 @@ public final class EnabledTierStore implements TierStore {
     }
 
     @Override
+    public TierStore at(TierLocation location) {
+        return store().at(location);
+    }
+
+    @Override
     public byte[] get(String key) {
         return store().get(key);
     }

@@ -213,7 +213,7 @@ final class TierJobs {
     }
 
     private SegmentReader reader(TierKeys keys, Partition partition) {
-        return new SegmentReader(ports.store(), keys, partition.uid()).searching();
+        return SegmentReader.of(ports.store(), keys, partition).searching();
     }
 
     /** The segments of a root's next version. Blocks, so it runs on the executor, on one thread at a time. */

@@ -77,6 +77,7 @@ final class AuditIT {
      */
     private static final String GRPC_CHANGES = """
             CreateTopic          | name: "new"                               | done topic:new
+            AttachTopic          | topic { name: "attached" }                | failed topic:attached
             AlterTopic           | name: "new" partitions: 2                 | done topic:new partitions=2
             DeleteTopic          | name: "new" force: true                   | done topic:new force=true
             TrimPartition        | topic: "grpc"                             | done topic:grpc partition=0 offset=0

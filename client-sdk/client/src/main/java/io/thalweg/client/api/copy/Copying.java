@@ -2,6 +2,8 @@ package io.thalweg.client.api.copy;
 
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.admin.CreatedTopic;
+import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.List;
@@ -29,6 +31,17 @@ public interface Copying extends StoredLogs {
      */
     default Optional<ClusterCut> cut(Map<String, UUID> topics) {
         return Optional.empty();
+    }
+
+    /**
+     * Creates a topic that begins with the tiered records of another topic. Requires feature level 5, and the
+     * permission to enable tiering. Fails with {@code INVALID_CONFIG}, and creates nothing, if tiering is off or a
+     * broker cannot read those records.
+     *
+     * @param source a {@code StoredTierSource} of {@code metadata.proto}
+     */
+    default CreatedTopic attachTopic(NewTopic topic, byte[] source) {
+        throw new UnsupportedOperationException("attachTopic");
     }
 
     /** Lists the names of all groups. Fails instead of returning an incomplete list if a coordinator is unavailable. */

@@ -10,6 +10,7 @@ import io.thalweg.client.api.admin.ClusterHealth;
 import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.DegradedBroker;
 import io.thalweg.client.api.admin.FeatureLevels;
+import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.PartitionPositions;
 import io.thalweg.client.api.admin.QuorumDescription;
@@ -19,6 +20,7 @@ import io.thalweg.client.api.admin.VoterDescription;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.BrokerInfo;
 import io.thalweg.proto.v1.BrokerLoad;
+import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.CreateTopicResponse;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeFeaturesResponse;
@@ -41,6 +43,14 @@ final class AdminMapping {
     private static final PartitionPositions UNKNOWN = new PartitionPositions(-1, -1, -1, "the leader did not respond");
 
     private AdminMapping() {}
+
+    static CreateTopicRequest.Builder toRequest(NewTopic topic) {
+        return CreateTopicRequest.newBuilder()
+                .setName(topic.name())
+                .setPartitions(topic.partitions())
+                .setReplicas(topic.replicas())
+                .putAllConfig(topic.config());
+    }
 
     static CreatedTopic toCreated(CreateTopicResponse created) {
         return new CreatedTopic(

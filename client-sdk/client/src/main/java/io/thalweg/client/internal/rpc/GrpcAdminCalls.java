@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.rpc;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
@@ -40,6 +41,7 @@ import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterGroupSettingsResponse;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
+import io.thalweg.proto.v1.AttachTopicRequest;
 import io.thalweg.proto.v1.CancelReassignmentRequest;
 import io.thalweg.proto.v1.CancelReassignmentResponse;
 import io.thalweg.proto.v1.ChangeVotersRequest;
@@ -112,15 +114,21 @@ final class GrpcAdminCalls implements AdminCalls {
     @Override
     public CompletableFuture<Indexed<CreatedTopic>> createTopic(
             BrokerAddress broker, NewTopic topic, boolean validateOnly) {
-        CreateTopicRequest request = CreateTopicRequest.newBuilder()
-                .setName(topic.name())
-                .setPartitions(topic.partitions())
-                .setReplicas(topic.replicas())
-                .putAllConfig(topic.config())
-                .setValidateOnly(validateOnly)
-                .build();
+        CreateTopicRequest request =
+                AdminMapping.toRequest(topic).setValidateOnly(validateOnly).build();
         return UnaryCall.<CreateTopicResponse, Indexed<CreatedTopic>>start(
                 answer -> stub(broker).createTopic(request, answer),
+                created -> new Indexed<>(AdminMapping.toCreated(created), created.getMetadataIndex()));
+    }
+
+    @Override
+    public CompletableFuture<Indexed<CreatedTopic>> attachTopic(BrokerAddress broker, NewTopic topic, byte[] source) {
+        var request = AttachTopicRequest.newBuilder()
+                .setTopic(AdminMapping.toRequest(topic))
+                .setSource(ByteString.copyFrom(source))
+                .build();
+        return UnaryCall.<CreateTopicResponse, Indexed<CreatedTopic>>start(
+                answer -> stub(broker).attachTopic(request, new UnlessUnsupported<>(broker, "attaching", 5, answer)),
                 created -> new Indexed<>(AdminMapping.toCreated(created), created.getMetadataIndex()));
     }
 

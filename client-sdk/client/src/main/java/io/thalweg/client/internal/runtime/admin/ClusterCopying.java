@@ -6,7 +6,9 @@ import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.ListedOffset;
+import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
@@ -195,6 +197,13 @@ public final class ClusterCopying implements Copying {
                     }
                     return 0;
                 });
+    }
+
+    @Override
+    public CreatedTopic attachTopic(NewTopic topic, byte[] source) {
+        var created = await(core.changeOnAny(broker -> core.network().admin().attachTopic(broker, topic, source)));
+        core.changedAt(created.index());
+        return created.value();
     }
 
     @Override

@@ -78,6 +78,8 @@ public interface AdminCalls {
     /** Asks for page after page. */
     CompletableFuture<LagReport> describeLag(BrokerAddress broker, LagQuery query);
 
+    CompletableFuture<Indexed<CreatedTopic>> attachTopic(BrokerAddress broker, NewTopic topic, byte[] source);
+
     CompletableFuture<Map<Integer, PartitionTiers>> describeTiers(BrokerAddress broker, String topic);
 
     CompletableFuture<FeatureLevels> describeFeatures(BrokerAddress broker);
