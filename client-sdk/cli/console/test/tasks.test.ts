@@ -53,13 +53,18 @@ after(() => Promise.all([user?.leave(), cluster.stop()]));
 
 test("the overview tells of health, brokers, voters and traffic, and does not jump", async () => {
   await create("traffic");
-  await cluster.healthy();
+  // A warning has more lines than the summary, so it moves the page for a reason.
+  await soon(async () => {
+    const { problems, warnings } = await cluster.call("ConsoleService/CheckHealth");
+    assert.deepEqual([...problems, ...warnings], []);
+  });
   await user.open("");
   await user.seesIn("Health", "3 brokers active, all partitions have a leader");
   await user.seesIn("Voters", "metadata leader");
   await user.seesIn("Brokers", /\d [MGT]iB/);
   await user.seesIn("Records per second", /in0out0/);
-  assert.ok((await user.layoutShift()) < 0.02);
+  const { score, moved } = await user.layoutShift();
+  assert.ok(score < 0.02 && !moved.includes("BODY"), `layout shift of ${score} by ${moved}`);
   await produce("traffic", "a record");
   for (const chart of ["Records per second", "Bytes per second", "Produce latency"])
     await user.seesIn(chart, /peak [0.]*[1-9]/);
@@ -316,7 +321,7 @@ test("a partition names the transaction that holds it back, and an abort release
 
   await user.open("topics/invoices");
   await user.sees("An open transaction hides the newest records of 1 partition");
-  await user.sees("before");
+  await user.sees(/^before$/);
   assert.equal(await user.page.getByText(/^(uncommitted|after)$/).count(), 0);
   await user.follow("Partitions");
   await user.follow("from offset 1 by a transaction");
@@ -331,7 +336,7 @@ test("a partition names the transaction that holds it back, and an abort release
   await user.sees("Transaction of billing/1 aborted");
   await soon(async () => {
     await user.open("topics/invoices");
-    await user.sees("before");
+    await user.sees(/^before$/);
     assert.deepEqual(await user.page.getByText(/^(uncommitted|after)$/).allTextContents(), ["after"]);
   });
 });

@@ -162,6 +162,10 @@ export class Visitor {
     this.page.evaluate(() => {
       const observer = new PerformanceObserver(() => {});
       observer.observe({ type: "layout-shift", buffered: true });
-      return observer.takeRecords().reduce((total, entry) => total + entry.toJSON().value, 0);
+      const shifts = observer.takeRecords() as (PerformanceEntry & { value: number; sources: { node?: Node }[] })[];
+      return {
+        score: shifts.reduce((total, { value }) => total + value, 0),
+        moved: shifts.flatMap(({ sources }) => sources.map(({ node }) => node?.nodeName)),
+      };
     });
 }
