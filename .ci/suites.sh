@@ -50,6 +50,11 @@ unit() { # TAGS ANNOTATION [EXCLUDED_CLASSES]
   suite "-Dthalweg.test.unit=$1" "-Dtest=$patterns${3:+,!${3//,/,!}}" surefire:test@default-test
 }
 
+# At scale 1, the seeds of each simulation reach all of its rare events.
+simulate() { # SCALE PATTERNS
+  suite -pl broker-node -am "-Dtest=$2" '-Dthalweg.test.unit=!release' "-Dthalweg.simulation.scale=$1" surefire:test@simulator
+}
+
 # Prints patterns for the *IT classes below a package that the other patterns do not select.
 rest_of() { # PACKAGE PATTERNS...
   local IFS=, others
