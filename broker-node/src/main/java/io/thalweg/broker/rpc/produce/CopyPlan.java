@@ -11,6 +11,7 @@ import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.SharedBytes;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicConfig;
@@ -65,7 +66,7 @@ final class CopyPlan {
         var source = new BatchSeed(id.getLong(), id.getLong(), partition.index());
         var plan = new CopyPlan(partition, request.getExpectedLogEnd(), maxAppends);
         try {
-            plan.copy(RecordBatches.of(request.getBatches().asReadOnlyByteBuffer()), source, request.getFromOffset());
+            plan.copy(RecordBatches.of(SharedBytes.buffer(request.getBatches())), source, request.getFromOffset());
         } catch (MalformedBatchException e) {
             throw corrupt(new BatchProblem(BatchProblem.Cause.LENGTH_MISMATCH, String.valueOf(e.getMessage())));
         }

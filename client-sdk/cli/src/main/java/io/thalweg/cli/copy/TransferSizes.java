@@ -17,6 +17,7 @@ public final class TransferSizes {
     private static final int MIN_BYTES = 512 << 10;
     private static final int INITIAL_BYTES = 2 << 20;
     private static final int MAX_BYTES = 8 << 20;
+    private static final int MARGIN_BYTES = 64 << 10;
     private static final long TARGET_NANOS = 5_000_000_000L;
 
     private final AtomicInteger poolBytes = new AtomicInteger(MAX_BYTES - INITIAL_BYTES);
@@ -34,7 +35,17 @@ public final class TransferSizes {
     public final class OfLog {
         private int wantedBytes = INITIAL_BYTES;
 
+        /** In the last transfer that had records. */
+        private double bytesPerOffset = MAX_BYTES;
+
         private OfLog() {}
+
+        /** Like {@link #run}, for a caller that discards what lies beyond so many offsets. */
+        public void runWithin(long offsets, IntFunction<List<StoredBatch>> transfer) {
+            // With a margin, because a read that is too short costs a round trip.
+            double expectedBytes = offsets * bytesPerOffset * 1.05 + MARGIN_BYTES;
+            run(maxBytes -> transfer.apply((int) Math.min(maxBytes, expectedBytes)));
+        }
 
         /** @param transfer receives the size limit, and returns the batches that it has moved */
         public void run(IntFunction<List<StoredBatch>> transfer) {
@@ -44,9 +55,15 @@ public final class TransferSizes {
             long startNanos = nanos.getAsLong();
             wantedBytes = MIN_BYTES; // if the transfer fails
             try {
-                long moved = transfer.apply(ownBytes + borrowedBytes).stream()
-                        .mapToLong(StoredBatch::length)
+                List<StoredBatch> batches = transfer.apply(ownBytes + borrowedBytes);
+                long moved = batches.stream().mapToLong(StoredBatch::length).sum();
+                long records = batches.stream()
+                        .filter(batch -> !batch.control())
+                        .mapToLong(StoredBatch::records)
                         .sum();
+                if (records > 0) {
+                    bytesPerOffset = (double) moved / records;
+                }
                 long feasible = moved * TARGET_NANOS / Math.max(1, nanos.getAsLong() - startNanos);
                 // A short transfer says nothing about the link, and an idle log must leave the pool to the others.
                 wantedBytes =

@@ -192,7 +192,9 @@ final class MirroredLog implements CopyLane {
         }
         long before = next;
         if (next < scan.end()) {
-            reads.run(maxBytes -> transfer(current, maxBytes));
+            // Only plain records may pass the end of the cut.
+            long offsets = hasStaged() ? scan.end() - next : Long.MAX_VALUE;
+            reads.runWithin(offsets, maxBytes -> transfer(current, maxBytes));
         }
         if (next < scan.end() && !scan.isOutdated()) {
             return next > before ? StepResult.ADVANCED : StepResult.IDLE;

@@ -36,6 +36,18 @@ final class TransferSizesTest {
     }
 
     @Test
+    void shouldReadLittleMoreThanTheRemainingOffsets() {
+        for (long offsets : List.of(100L, 100L, Long.MAX_VALUE)) {
+            log.runWithin(offsets, maxBytes -> {
+                limitsKib.add(maxBytes >> 10);
+                return Collections.nCopies(100, KIB);
+            });
+        }
+
+        assertThat(limitsKib).containsExactly(2_048, 169, 2_048);
+    }
+
+    @Test
     void shouldShareThePoolAndReturnItAfterAFailure() {
         TransferSizes.OfLog other = sizes.forLog();
         transfer(log, 1, () -> transfer(other, 1, () -> {}));

@@ -90,10 +90,10 @@ final class GrpcCopyCalls implements CopyCalls {
         }
         return call(
                 leader,
-                FetchServiceGrpc.getFetchMethod(),
+                FetchMarshaller.UNARY,
                 request.build(),
                 answer -> new Fetched(
-                        ByteBuffer.wrap(answer.getBatches().toByteArray()),
+                        FetchMarshaller.batchesOf(answer),
                         answer.getTransactionNumbersList(),
                         answer.getCompactedEnd()));
     }

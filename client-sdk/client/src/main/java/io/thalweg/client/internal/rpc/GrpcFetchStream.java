@@ -1,8 +1,5 @@
 package io.thalweg.client.internal.rpc;
 
-import com.google.protobuf.ByteOutput;
-import com.google.protobuf.ByteString;
-import com.google.protobuf.UnsafeByteOperations;
 import io.grpc.CallOptions;
 import io.grpc.Channel;
 import io.grpc.stub.ClientCalls;
@@ -18,10 +15,7 @@ import io.thalweg.proto.v1.FetchEvent;
 import io.thalweg.proto.v1.FetchResponse;
 import io.thalweg.proto.v1.OpenPartition;
 import io.thalweg.stream.FrameArrays;
-import java.io.IOException;
-import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import org.jspecify.annotations.Nullable;
 
 /** A fetch stream on gRPC. The batches are used where protobuf has put them, without another copy. */
 final class GrpcFetchStream implements FetchStream {
@@ -36,7 +30,7 @@ final class GrpcFetchStream implements FetchStream {
         CallOptions options = CallOptions.DEFAULT.withOption(FrameArrays.OPTION, arrays);
         OutStream<FetchCommand, FetchEvent> stream =
                 new OutStream<>(event -> deliver(event, arrays, listener), () -> {}, listener::onClosed);
-        ClientCalls.asyncBidiStreamingCall(broker.newCall(FetchEvents.method(), options), stream);
+        ClientCalls.asyncBidiStreamingCall(broker.newCall(FetchMarshaller.STREAM, options), stream);
         return new GrpcFetchStream(stream);
     }
 
@@ -55,17 +49,7 @@ final class GrpcFetchStream implements FetchStream {
     }
 
     private static FetchedData toData(int subscription, FetchResponse response, FrameArrays arrays) {
-        ByteString batches = response.getBatches();
-        Window window = new Window();
-        try {
-            UnsafeByteOperations.unsafeWriteTo(batches, window);
-        } catch (IOException e) {
-            throw new UncheckedIOException(e);
-        }
-        byte[] bytes = window.bytes;
-        ByteBuffer content = bytes == null || window.length != batches.size()
-                ? ByteBuffer.wrap(batches.toByteArray())
-                : ByteBuffer.wrap(bytes, window.offset, window.length);
+        ByteBuffer content = FetchMarshaller.batchesOf(response);
         return new FetchedData(
                 subscription, response.getHighWatermark(), response.getUnverified(), content, arrays::recycle);
     }
@@ -105,41 +89,5 @@ final class GrpcFetchStream implements FetchStream {
     @Override
     public void close() {
         stream.close();
-    }
-
-    /** Sees where the bytes of a byte string lie. */
-    private static final class Window extends ByteOutput {
-        private byte @Nullable [] bytes;
-        private int offset;
-        private int length;
-
-        @Override
-        public void write(byte value) {
-            length++;
-        }
-
-        @Override
-        public void write(byte[] value, int from, int count) {
-            writeLazy(value, from, count);
-        }
-
-        @Override
-        public void writeLazy(byte[] value, int from, int count) {
-            bytes = value;
-            offset = from;
-            length = count;
-        }
-
-        @Override
-        public void write(ByteBuffer value) {
-            writeLazy(value);
-        }
-
-        @Override
-        public void writeLazy(ByteBuffer value) {
-            if (value.hasArray()) {
-                writeLazy(value.array(), value.arrayOffset() + value.position(), value.remaining());
-            }
-        }
     }
 }

@@ -37,7 +37,7 @@ import org.junit.jupiter.api.io.TempDir;
 final class StandbyAimsIT {
     private static final int SECONDS = Integer.getInteger("standby.seconds", 30);
     private static final int MEGABYTES = Integer.getInteger("standby.megabytes", 20);
-    private static final int WARM_UP_SECONDS = 10;
+    private static final int WARM_UP_SECONDS = 30;
     private static final int TICKS_PER_SECOND = 10;
     private static final int RECORD_BYTES = 10_000;
 

@@ -92,8 +92,7 @@ public final class ClusterCopying implements Copying {
     @Override
     public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
         CopyCalls.Fetched fetched = onLeader(log, leader -> calls.read(leader, log, offset, epochBefore, maxBytes));
-        return new SourceRead(
-                parse(log, fetched.batches().array(), fetched.transactionNumbers()), fetched.compactedEnd());
+        return new SourceRead(parse(log, fetched.batches(), fetched.transactionNumbers()), fetched.compactedEnd());
     }
 
     @Override
@@ -148,19 +147,21 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public List<StoredBatch> split(LogName log, byte[] batches) {
-        return stored(parse(log, batches, List.of()));
+        return stored(parse(log, ByteBuffer.wrap(batches), List.of()));
     }
 
     private static List<StoredBatch> stored(List<SourceBatch> batches) {
         return batches.stream().map(SourceBatch::batch).collect(Collectors.toCollection(ArrayList::new));
     }
 
-    private static List<SourceBatch> parse(LogName log, byte[] batches, List<Long> transactionNumbers) {
+    private static List<SourceBatch> parse(LogName log, ByteBuffer content, List<Long> transactionNumbers) {
+        int at = content.arrayOffset() + content.position();
+        int end = at + content.remaining();
+        byte[] batches = content.array();
         var seed = new BatchSeed(log.topicId(), log.partition().partition());
         List<SourceBatch> found = new ArrayList<>();
-        int at = 0;
-        while (at < batches.length) {
-            FetchedBatch batch = FetchedBatch.at(batches, at, batches.length, log.partition());
+        while (at < end) {
+            FetchedBatch batch = FetchedBatch.at(batches, at, end, log.partition());
             batch.verify(seed, log.partition());
             var stored = new StoredBatch(
                     batch.baseOffset(),
