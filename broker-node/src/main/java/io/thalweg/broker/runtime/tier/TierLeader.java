@@ -200,7 +200,10 @@ final class TierLeader {
         }
         uploads = image.uploadsToTier(topic)
                 && !log.layout().hasWithheld()
-                && (!UploadBacklog.expiresLocally(topic.config()) || led.diskPressure() || merges.isHeld());
+                && (!UploadBacklog.expiresLocally(topic.config())
+                        || led.diskPressure()
+                        || merges.isHeld()
+                        || Objects.requireNonNull(image.tiering()).backsUp());
         if (uploads || !root.isEmpty()) {
             backlog.measure(log, Math.max(logStart, gap ? storedStart : tierEnd));
         }

@@ -117,6 +117,9 @@ public final class TierPass {
                 job.start().run();
             }
         }
+        if (tiering.backsUp() && settings.maxTailBytes() > 0) {
+            shortenTails();
+        }
         propose(image);
         warnings.expire(now);
         publish(image, now);
@@ -178,6 +181,20 @@ public final class TierPass {
             leaders.put(partition.id(), leader);
         }
         return leader;
+    }
+
+    /** A restore of the continuous backup appends every tail, so their sum bounds its duration. */
+    private void shortenTails() {
+        long excess = leaders.values().stream().mapToLong(TierLeader::tailBytes).sum() - settings.maxTailBytes();
+        if (excess <= 0) {
+            return;
+        }
+        List<TierLeader> largest = new ArrayList<>(leaders.values());
+        largest.sort(Comparator.comparingLong(TierLeader::tailBytes).reversed());
+        for (int i = 0; excess > 0; i++) {
+            largest.get(i).uploadEarly();
+            excess -= largest.get(i).tailBytes();
+        }
     }
 
     private void propose(ClusterImage image) {
