@@ -27,6 +27,7 @@ final class DiskWatch implements DiskSpace {
     private final LongSupplier space;
     private final LongSupplier used;
     private final LongSupplier size;
+    private volatile LongSupplier cacheBytes = () -> 0;
     private volatile long freeBytes;
     private volatile boolean nearlyFull;
     private volatile boolean tooFullToFollow;
@@ -42,6 +43,11 @@ final class DiskWatch implements DiskSpace {
         this.used = used;
         this.size = size;
         look();
+    }
+
+    /** A cache shrinks as the disk fills, and must not displace local records. */
+    void exemptFromPressure(LongSupplier bytes) {
+        cacheBytes = bytes;
     }
 
     /** Looks now. */
@@ -71,7 +77,8 @@ final class DiskWatch implements DiskSpace {
         tooFullToFollow = noFollowing;
         // The total size would include blocks that the file system reserves.
         long pressureBytes = Math.max(0, used.getAsLong() + free - APPEND_BYTES) / 100 * PRESSURE_FREE_PERCENT;
-        underPressure = noAppends || isBelow(free - APPEND_BYTES, pressureBytes, underPressure);
+        underPressure =
+                noAppends || isBelow(free - APPEND_BYTES + cacheBytes.getAsLong(), pressureBytes, underPressure);
     }
 
     private static boolean isBelow(long free, long limit, boolean before) {

@@ -318,6 +318,7 @@ final class NodeBuilder {
         MemoryMeters.register(metrics, "store", storage::memoryBytes, storage.memoryLimitBytes());
         LaneMeters.register(metrics, "hot", () -> runtime.bytesUnderWay(Lane.HOT), () -> peers.heldBytes(Lane.HOT));
         LaneMeters.register(metrics, "bulk", () -> runtime.bytesUnderWay(Lane.BULK), () -> peers.heldBytes(Lane.BULK));
+        runtime.remoteReads().spillTo(NodeTierCache.start(settings.node(), disk, threads, assembly, metrics));
         assembly.add("runtime", runtime, runtime::close);
         events.connect(runtime);
         groups.connect(runtime.access());

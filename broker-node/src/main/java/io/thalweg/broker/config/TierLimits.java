@@ -7,7 +7,7 @@ public record TierLimits(long uploadBytesPerSecond, long tailBytes, long cacheBy
 
     static final String UPLOAD_RATE = "tier.upload.bytes.per.second";
     static final String TAIL_BYTES = "tier.tail.bytes";
-    static final String CACHE_BYTES = "tier.cache.bytes";
+    static final String CACHE_BYTES = "tier.disk.cache.bytes";
 
     static final List<Setting> CATALOGUE = List.of(
             new Setting(

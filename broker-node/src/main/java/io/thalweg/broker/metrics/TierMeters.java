@@ -44,6 +44,10 @@ public final class TierMeters {
         counter("thalweg.tier.damaged.reads", "Reads that found a missing or corrupt object", reads::damagedReads);
     }
 
+    public void diskCache(LongSupplier bytes) {
+        gauge("thalweg.tier.disk.cache.bytes", "Disk space of the cache for reads from the bucket", bytes::getAsLong);
+    }
+
     public void sweeps(LongSupplier failures, LongSupplier damagedPartitions) {
         gauge(
                 "thalweg.tier.damaged.partitions",

@@ -44,6 +44,18 @@ final class DiskWatchTest {
         assertThat(reserved.underPressure()).isFalse();
     }
 
+    @Test
+    void shouldNotReportPressureThatOnlyTheCacheCauses() {
+        DiskWatch cached = new DiskWatch(() -> freeMebibytes << 20, () -> (100_000 - freeMebibytes) << 20, () -> 0);
+        freeMebibytes = 50_000;
+        cached.look();
+        cached.exemptFromPressure(() -> 3_000L << 20);
+        freeMebibytes = 28_000;
+        cached.look();
+
+        assertThat(cached.underPressure()).isFalse();
+    }
+
     private void assertStops(long mebibytes, boolean appends, boolean following) {
         freeMebibytes = mebibytes;
         watch.look();

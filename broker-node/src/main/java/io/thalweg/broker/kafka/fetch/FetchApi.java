@@ -20,7 +20,7 @@ final class FetchApi implements ApiTable.Handler<FetchRequestData> {
     private static final long CLEANUP_SECONDS = 10;
 
     /** What a connection keeps between its fetches. */
-    private record ConnectionState(SessionSlot slot, ReadAhead ahead, RecentRedirects redirects) {}
+    private record ConnectionState(SessionSlot slot, ReadAhead ahead, RecentRedirects redirects, TierTurns tier) {}
 
     private final KafkaParts parts;
     private final LedPartitions led;
@@ -59,14 +59,15 @@ final class FetchApi implements ApiTable.Handler<FetchRequestData> {
                         call.caller().accessIndex(), request.isolationLevel(), rack.reviewPeriod()));
         ReadMode mode = Isolation.mode(request.isolationLevel());
         state.ahead().onAsked();
-        var context =
-                new PartitionFetch.Context(parts, led, state.ahead(), rack.isLocal() ? mode.orFollower() : mode, rack);
+        var context = new PartitionFetch.Context(
+                parts, led, state.ahead(), rack.isLocal() ? mode.orFollower() : mode, rack, state.tier());
         return new PendingFetch(context, request, call, state.slot(), use).start();
     }
 
     private ConnectionState open(KafkaConnection connection) {
         SessionSlot slot = new SessionSlot(sessions);
         connection.onClose(slot::close);
-        return new ConnectionState(slot, new ReadAhead(readAhead), new RecentRedirects(later));
+        return new ConnectionState(
+                slot, new ReadAhead(readAhead), new RecentRedirects(later), new TierTurns(parts.nanos()));
     }
 }

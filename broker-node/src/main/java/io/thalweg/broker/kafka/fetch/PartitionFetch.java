@@ -36,13 +36,15 @@ final class PartitionFetch {
     private static final int MOST_EMPTY_READS = 32;
 
     /** What the partitions of a request share. */
-    record Context(KafkaParts parts, LedPartitions led, ReadAhead ahead, ReadMode mode, ConsumerRack rack) {}
+    record Context(
+            KafkaParts parts, LedPartitions led, ReadAhead ahead, ReadMode mode, ConsumerRack rack, TierTurns tier) {}
 
     private final KafkaParts parts;
     private final LedPartitions led;
     private final ReadAhead ahead;
     private final ReadMode mode;
     private final ConsumerRack rack;
+    private final TierTurns tier;
     private final SessionPartition wanted;
     private final PartitionData answer;
     private @Nullable Topic topic;
@@ -57,6 +59,9 @@ final class PartitionFetch {
     /** The load from the disk for which the last read would have had to wait. */
     private @Nullable CompletionStage<Void> diskLoad;
 
+    /** The end of the block from object storage that the last read has finished, if it has. */
+    private long blockEnd = Long.MAX_VALUE;
+
     /** Where the client stands after the answer. */
     private long nextOffset;
 
@@ -67,6 +72,7 @@ final class PartitionFetch {
         this.ahead = context.ahead();
         this.mode = context.mode();
         this.rack = context.rack();
+        this.tier = context.tier();
         this.wanted = wanted;
         // Clients do not accept null for the records.
         this.answer = new PartitionData()
@@ -172,9 +178,17 @@ final class PartitionFetch {
         }
     }
 
+    boolean readsTier() {
+        return isResolved() && !hasFailed() && isInTier(wanted.fetchOffset());
+    }
+
+    private boolean isInTier(long offset) {
+        return offset < parts.partitions().localStart(id()).orElse(0);
+    }
+
     private boolean awaitsTier() throws LedPartitions.Refused {
         long offset = wanted.fetchOffset();
-        return offset < parts.partitions().localStart(id()).orElse(0) && read(offset, 1, ByteBuffer::allocate) == null;
+        return isInTier(offset) && read(offset, 1, ByteBuffer::allocate) == null;
     }
 
     /** The stored size of the batch that the client gets next; 0 if there is none. */
@@ -219,6 +233,9 @@ final class PartitionFetch {
                 return DOES_NOT_FIT;
             }
             nextOffset = batches.sentEnd();
+            if (nextOffset >= blockEnd) {
+                tier.endTurn(id());
+            }
             if (!batches.isEmpty()) {
                 // More may have been committed since the positions were looked at.
                 reportEnds(positions());
@@ -257,10 +274,10 @@ final class PartitionFetch {
         return nextOffset > wanted.fetchOffset();
     }
 
-    /** What the client will ask for next; null at the end, or if the batches are larger than it asks for. */
+    /** What the client will ask for next; null at the end, in the tier, or if the batches exceed its limit. */
     EarlyRead.@Nullable Range rest() {
         boolean oversized = answer.records().sizeInBytes() > wanted.maxBytes();
-        return hasFailed() || isRedirected() || oversized || nextOffset >= reportedEnd()
+        return hasFailed() || isRedirected() || oversized || nextOffset >= reportedEnd() || isInTier(nextOffset)
                 ? null
                 : new EarlyRead.Range(id(), nextOffset, Math.max(1, wanted.maxBytes()), mode);
     }
@@ -273,6 +290,9 @@ final class PartitionFetch {
                 break;
             }
             batches.add(read);
+            if (read.nextOffset() == blockEnd) {
+                break;
+            }
         }
         if (tierFailure != null && batches.nextOffset() <= wanted.fetchOffset()) {
             throw led.refused(RefusalMapper.failure(tierFailure, id(), parts.hints()));
@@ -296,19 +316,25 @@ final class PartitionFetch {
     /** Returns null if object storage or the disk has not supplied the batches. */
     private @Nullable CommittedBatches read(long offset, int maxBytes, IntFunction<ByteBuffer> memory)
             throws LedPartitions.Refused {
+        boolean tiered = isInTier(offset);
+        if (tiered && !tier.window().admits(id())) {
+            return null;
+        }
         Outcome<CommittedBatches> outcome =
                 parts.partitions().read(id(), offset, OptionalLong.empty(), maxBytes, memory, mode);
         if (outcome instanceof Outcome.Refused<CommittedBatches> refused
                 && refused.refusal() instanceof Refusal.ByTier) {
+            tier.window().onRefused(id(), refused.refusal());
             if (refused.refusal() instanceof Refusal.TierUnavailable failure) {
                 tierFailure = failure;
-            } else if (refused.refusal() instanceof Refusal.Loading loading
-                    && offset >= parts.partitions().localStart(id()).orElse(0)) {
+            } else if (refused.refusal() instanceof Refusal.Loading loading && !isInTier(offset)) {
                 diskLoad = loading.progress();
             }
             return null;
         }
-        return led.found(outcome, id());
+        CommittedBatches found = led.found(outcome, id());
+        blockEnd = tiered && !found.midBlock() ? found.nextOffset() : Long.MAX_VALUE;
+        return found;
     }
 
     /** Only a leader that surely leads says that an offset is beyond the log: a newer one's may be longer. */

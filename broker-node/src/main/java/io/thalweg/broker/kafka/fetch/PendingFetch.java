@@ -153,11 +153,16 @@ final class PendingFetch {
             return;
         }
         addActivePartitions();
+        context.tier().advance(partitions.values());
         boolean throttled = throttle.waitNanos() > 0;
         long room = call.connection().roomForAnswers();
         boolean heldBack = throttled || room <= -RESERVE_BYTES || (room <= 0 && startsWithLargeBatch());
         if ((waitIsOver || isReady(heldBack)) && complete(heldBack ? 0 : mostBytes(room))) {
             return;
+        }
+        if (context.tier().advance(partitions.values())) {
+            // A stalled load has given up its place.
+            task.signal();
         }
         if (throttled) {
             throttle.later(task::signal);

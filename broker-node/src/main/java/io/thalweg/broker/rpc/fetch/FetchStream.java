@@ -12,8 +12,10 @@ import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.CommittedFiles;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.access.TierWindow;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
+import io.thalweg.broker.tier.SegmentSizes;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
@@ -86,6 +88,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private final Map<Integer, FetchSubscription> subscriptions = new HashMap<>();
     private final Set<FetchSubscription> turns = new LinkedHashSet<>();
     private final ByteCredit credit = new ByteCredit();
+    private final TierWindow<FetchSubscription> tier = new TierWindow<>();
     private final TopicCheck rights;
     private long accessIndex;
 
@@ -192,7 +195,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
             Iterator<FetchSubscription> first = turns.iterator();
             FetchSubscription next = first.next();
             first.remove();
-            if (!redirect(next)) {
+            if (!redirect(next) && mayRead(next)) {
                 push(next);
             }
         }
@@ -202,12 +205,25 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     /** Asked before each message, and at least once a round. If only the quota says no, its timer signals. */
     private boolean mayPush() {
         endForbidden();
+        if (credit.isLeft() && !tier.isEmpty()) {
+            int blockBytes = SegmentSizes.DEFAULT.blockBytes();
+            turns.addAll(tier.advance(credit.upTo(throttle.portion(TierWindow.MAX_SIZE * blockBytes)) / blockBytes));
+        }
         boolean wanted = credit.isLeft() && !turns.isEmpty() && !cancelled && client.isReady();
         if (wanted && throttle.waitNanos() > 0) {
             throttle.later(task::signal);
             return false;
         }
         return wanted && responses.admits(deferredBytes, onRoom);
+    }
+
+    private boolean mayRead(FetchSubscription subscription) {
+        if (subscription.offset()
+                < parts.partitions().localStart(subscription.partition()).orElse(0)) {
+            return tier.admits(subscription);
+        }
+        tier.remove(subscription);
+        return true;
     }
 
     /** After a change of rules or mode, ends the subscriptions that are no longer allowed. The others go on. */
@@ -312,6 +328,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         if (subscription != null) {
             subscription.close();
             turns.remove(subscription);
+            tier.remove(subscription);
             allSubscriptions.closed(1);
         }
     }
@@ -371,6 +388,9 @@ final class FetchStream implements StreamObserver<FetchCommand> {
                                 CommittedBatches data = readable(subscription, stored, bytes, memory);
                                 if (!defer(subscription, data.bytes())) {
                                     send(subscription, data, memory);
+                                    if (!stored.midBlock() && data.nextOffset() == stored.nextOffset()) {
+                                        tier.remove(subscription);
+                                    }
                                 }
                             },
                             refusal -> refuse(subscription, refusal));
@@ -400,6 +420,7 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     }
 
     private void refuse(FetchSubscription subscription, Refusal refusal) {
+        tier.onRefused(subscription, refusal);
         if (refusal instanceof Refusal.Loading) {
             // The end of the load wakes the subscription.
             return;

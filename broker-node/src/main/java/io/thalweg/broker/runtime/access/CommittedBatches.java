@@ -12,6 +12,7 @@ import java.util.List;
  *     committed there yet. In a compacted log offsets may be missing before, between and inside them
  * @param nextOffset where to read on
  * @param lastStableOffset as {@link PartitionPositions#lastStableOffset}
+ * @param midBlock whether the next read continues in the same block from object storage
  */
 public record CommittedBatches(
         List<ByteBuffer> batches,
@@ -19,9 +20,21 @@ public record CommittedBatches(
         long highWatermark,
         long logStart,
         long leaderEpoch,
-        long lastStableOffset) {
+        long lastStableOffset,
+        boolean midBlock) {
     public CommittedBatches {
         batches = List.copyOf(batches);
+    }
+
+    /** From the local log. */
+    public CommittedBatches(
+            List<ByteBuffer> batches,
+            long nextOffset,
+            long highWatermark,
+            long logStart,
+            long leaderEpoch,
+            long lastStableOffset) {
+        this(batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, false);
     }
 
     /** Of a partition without open transactions. */
@@ -34,6 +47,10 @@ public record CommittedBatches(
     public CommittedBatches with(List<ByteBuffer> otherBatches, long otherNextOffset) {
         return new CommittedBatches(
                 otherBatches, otherNextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset);
+    }
+
+    public CommittedBatches withMidBlock(boolean value) {
+        return new CommittedBatches(batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, value);
     }
 
     /** Bytes in all buffers. */

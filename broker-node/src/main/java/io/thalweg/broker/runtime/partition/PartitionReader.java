@@ -17,6 +17,7 @@ import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.remote.RemoteLog;
+import io.thalweg.broker.runtime.remote.RemoteReads;
 import io.thalweg.broker.runtime.remote.TierEstimates;
 import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailSlice;
@@ -201,10 +202,11 @@ public final class PartitionReader {
     /** Uploaded batches are final, so the leadership need not be checked again. */
     private Outcome<CommittedBatches> fromTier(
             Published now, Request request, long end, IntFunction<ByteBuffer> memory) {
-        return environment
-                .remote()
-                .read(remoteLog(now), request.offset(), end, request.maxBytes(), request.mode(), memory)
-                .map(slice -> data(now, List.of(slice.batches()), slice.nextOffset()));
+        RemoteLog log = remoteLog(now);
+        RemoteReads remote = environment.remote();
+        return remote.read(log, request.offset(), end, request.maxBytes(), request.mode(), memory)
+                .map(slice -> data(now, List.of(slice.batches()), slice.nextOffset())
+                        .withMidBlock(slice.nextOffset() < end && remote.continuesBlock(log, slice)));
     }
 
     private RemoteLog remoteLog(Published now) {

@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.remote;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.tier.TierDirectory;
 import io.thalweg.broker.tier.TierFailure;
+import java.nio.ByteBuffer;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Iterator;
@@ -10,6 +11,7 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -18,10 +20,13 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A load reserves its memory before it starts, and its result is pinned until it has been read. Loads without room
  * wait in order. So more readers than fit into the cache take turns, instead of evicting each other's unread data.
+ * Results that have been read to their end are evicted first, so that a fast reader does not displace a slow one.
  */
 final class LoadCache {
     /** The longest time for which a result is protected from eviction. */
     static final long PIN_MILLIS = 5_000;
+    /** The same while the disk cache takes what is evicted. */
+    static final long SHORT_PIN_MILLIS = 1_000;
     /** How long a partly read result waits for its reader to return. */
     static final long PARTIAL_PIN_MILLIS = 250;
     /** After this time, requests that hold up other work stop waiting for a load. */
@@ -31,6 +36,9 @@ final class LoadCache {
 
     /** How long a directory with a hole is used before the bucket is searched again. */
     static final long SEARCH_MILLIS = 10_000;
+
+    /** After this time without a read, a result is evicted as early as a finished one. */
+    private static final long ABANDONED_MILLIS = 60_000;
 
     static final int MAX_QUEUED = 20_000;
     private static final int ENTRY_BYTES = 512;
@@ -75,12 +83,16 @@ final class LoadCache {
         final long bytes;
         final long atMillis;
         final long lifetimeMillis;
-        long pinMillis = PIN_MILLIS;
+        long pinMillis;
+        long readMillis;
+        boolean finished;
 
-        Loaded(Object result, long bytes, long atMillis) {
+        Loaded(Object result, long bytes, long atMillis, long pinMillis) {
+            this.pinMillis = pinMillis;
             this.result = result;
             this.bytes = bytes;
             this.atMillis = atMillis;
+            this.readMillis = atMillis;
             boolean incomplete = result instanceof TierDirectory directory && directory.hasHole();
             this.lifetimeMillis =
                     result instanceof TierFailure ? RETRY_MILLIS : incomplete ? SEARCH_MILLIS : Long.MAX_VALUE;
@@ -90,6 +102,7 @@ final class LoadCache {
     private final RemotePorts ports;
     private final long capacityBytes;
     private final int maxRunning;
+    private volatile @Nullable DiskCache disk;
 
     // Guarded by this:
     private final Map<Object, Loaded> loaded = new LinkedHashMap<>(16, 0.75f, true);
@@ -104,6 +117,17 @@ final class LoadCache {
         this.maxRunning = maxRunning;
     }
 
+    /** Moves evicted buffers to the disk, and looks there before each load. */
+    void spillTo(DiskCache cache) {
+        disk = cache;
+    }
+
+    /** Whether a buffer that is evicted now is likely to reach the disk. */
+    boolean spills() {
+        DiskCache cache = disk;
+        return cache != null && cache.isWritable();
+    }
+
     /**
      * Returns the value, which stays pinned briefly unless the caller calls {@link #unpin}.
      *
@@ -116,6 +140,8 @@ final class LoadCache {
             Loaded found = find(load.key());
             if (found != null) {
                 found.pinMillis = Math.min(PIN_MILLIS, now() - found.atMillis + PARTIAL_PIN_MILLIS);
+                found.readMillis = now();
+                found.finished = false;
                 if (found.result instanceof TierFailure failure) {
                     throw failure;
                 }
@@ -130,14 +156,14 @@ final class LoadCache {
         throw miss;
     }
 
-    /** Loads a value in advance, if half of the cache stays available for other loads. */
+    /** Loads a value in advance, if a quarter of the cache stays available for other loads. */
     void prefetch(Load load) {
         synchronized (this) {
-            boolean busy = !queued.isEmpty() || pending.size() >= maxRunning * 2 / 3;
+            boolean busy = !queued.isEmpty() || pending.size() >= maxRunning * 5 / 6;
             if (busy
                     || find(load.key()) != null
                     || pending.containsKey(load.key())
-                    || !couldFree(sizeOf(load) + capacityBytes / 2)) {
+                    || !couldFree(sizeOf(load) + capacityBytes / 4)) {
                 return;
             }
             enqueue(load);
@@ -145,11 +171,13 @@ final class LoadCache {
         startLoads();
     }
 
-    void unpin(Object key) {
+    /** @param finished whether no reader is expected to return */
+    void unpin(Object key, boolean finished) {
         synchronized (this) {
             Loaded found = loaded.get(key);
             if (found != null) {
                 found.pinMillis = 0;
+                found.finished = finished;
             }
         }
         startLoads();
@@ -181,38 +209,54 @@ final class LoadCache {
 
     private void startLoads() {
         List<Pending> started = new ArrayList<>();
+        Map<Object, Loaded> evicted = new LinkedHashMap<>();
         boolean startsTimer;
         synchronized (this) {
             while (!queued.isEmpty()
                     && pending.size() - queued.size() < maxRunning
-                    && reserve(sizeOf(queued.element().load))) {
+                    && reserve(sizeOf(queued.element().load), evicted)) {
                 started.add(queued.remove());
             }
             startsTimer = !ticking && !pending.isEmpty();
             ticking |= startsTimer;
         }
+        evicted.forEach(this::spill);
         started.forEach(next -> ports.loaders().execute(() -> run(next)));
         if (startsTimer) {
             ports.later().execute(this::tick);
         }
     }
 
-    /** Evicts the least recently used results. A value that is larger than the cache is admitted alone. */
-    private boolean reserve(long bytes) {
-        long needed = Math.min(bytes, capacityBytes);
+    /** A value that is larger than the cache is admitted alone. */
+    private boolean reserve(long bytes, Map<Object, Loaded> evicted) {
+        long limit = Math.max(0, capacityBytes - bytes);
         long now = now();
-        for (Iterator<Loaded> all = loaded.values().iterator(); usedBytes + needed > capacityBytes; ) {
-            if (!all.hasNext()) {
-                return false;
-            }
-            Loaded next = all.next();
-            if (now - next.atMillis >= next.pinMillis) {
-                all.remove();
-                usedBytes -= next.bytes;
-            }
+        evict(limit, next -> next.finished || now - next.readMillis >= ABANDONED_MILLIS, evicted);
+        evict(limit, next -> now - next.atMillis >= next.pinMillis, evicted);
+        if (usedBytes > limit) {
+            return false;
         }
         usedBytes += bytes;
         return true;
+    }
+
+    /** Evicts the least recently used of the eligible results. */
+    private void evict(long limitBytes, Predicate<Loaded> eligible, Map<Object, Loaded> evicted) {
+        for (var all = loaded.entrySet().iterator(); usedBytes > limitBytes && all.hasNext(); ) {
+            Map.Entry<Object, Loaded> next = all.next();
+            if (eligible.test(next.getValue())) {
+                evicted.put(next.getKey(), next.getValue());
+                usedBytes -= next.getValue().bytes;
+                all.remove();
+            }
+        }
+    }
+
+    private void spill(Object key, Loaded evicted) {
+        DiskCache cache = disk;
+        if (cache != null && evicted.result instanceof ByteBuffer block) {
+            cache.offer(key, block, evicted.atMillis, evicted.finished);
+        }
     }
 
     private boolean couldFree(long bytes) {
@@ -227,19 +271,22 @@ final class LoadCache {
 
     private void run(Pending running) {
         Load load = running.load;
+        DiskCache cache = disk;
         Object result;
         try {
-            result = load.loader().get();
+            ByteBuffer spilled = cache == null ? null : cache.read(load.key());
+            result = spilled == null ? load.loader().get() : spilled;
         } catch (TierFailure failure) {
             result = failure;
         } catch (RuntimeException | LinkageError | OutOfMemoryError e) {
             result = new TierFailure(TierFailure.Kind.UNAVAILABLE, e.toString(), e);
         }
+        long pinMillis = result instanceof ByteBuffer && spills() ? SHORT_PIN_MILLIS : PIN_MILLIS;
         synchronized (this) {
             long bytes = result instanceof TierFailure ? Math.min(sizeOf(load), 16 * ENTRY_BYTES) : sizeOf(load);
             usedBytes += bytes - sizeOf(load);
             pending.remove(load.key());
-            loaded.put(load.key(), new Loaded(result, bytes, now()));
+            loaded.put(load.key(), new Loaded(result, bytes, now(), pinMillis));
         }
         running.progress.complete(null);
         load.wake().run();
@@ -262,6 +309,7 @@ final class LoadCache {
             reviewed = reviewQueue(now);
         }
         late.forEach(next -> next.progress.complete(null));
+        late.forEach(next -> next.load.wake().run());
         reviewed.forEach(next -> next.load.wake().run());
         startLoads();
     }

@@ -46,7 +46,8 @@ import org.slf4j.LoggerFactory;
 public final class RemoteReads {
     public static final int MAX_LOADS = 32;
 
-    static final int READ_AHEAD_BLOCKS = 16;
+    /** A batch that is due this long after its append has scheduled jobs, which a queue reads again. */
+    private static final long SCHEDULED_MILLIS = 5_000;
 
     private static final Logger LOG = LoggerFactory.getLogger(RemoteReads.class);
     private static final int MAX_INDEX_LOADS = 8;
@@ -65,6 +66,7 @@ public final class RemoteReads {
     private final Set<TierRule> brokenRules;
     private final LoadCache blocks;
     private final LoadCache indexes;
+    private final SequentialReaders readers = new SequentialReaders();
     private final AtomicLong damagedReads = new AtomicLong();
     private volatile @Nullable Damage lastDamage;
     private volatile long logAtMillis = Long.MIN_VALUE;
@@ -89,6 +91,11 @@ public final class RemoteReads {
         this.indexes = new LoadCache(ports, cacheBytes / 4, MAX_INDEX_LOADS);
     }
 
+    /** Keeps the blocks that do not fit into the heap in this cache. */
+    public void spillTo(DiskCache disk) {
+        blocks.spillTo(disk);
+    }
+
     /**
      * Reads at least one batch, from the one that contains an offset to the end of its block at most.
      *
@@ -104,7 +111,9 @@ public final class RemoteReads {
             List<RecordBatch> taken = new ArrayList<>();
             long storedBytes = 0;
             int number = 0;
+            boolean scheduled = false;
             for (RecordBatch batch : RecordBatches.of(parts.block(segment, block))) {
+                scheduled |= batch.maxCreateTimeMillis() > batch.appendTimeMillis() + SCHEDULED_MILLIS;
                 boolean aborted = block.isAborted(number++) && !brokenRules.contains(TierRule.FILTER_ABORTED_IN_TIER);
                 if (batch.nextOffset() > offset) {
                     storedBytes += batch.length();
@@ -117,11 +126,30 @@ public final class RemoteReads {
             LogSlice slice = copy(taken, mode, memory);
             // A read of one byte only tests for data, and the real read follows.
             if (slice.nextOffset() == block.nextOffset() && maxBytes > 1) {
-                blocks.unpin(new Key(log, segment, block.position()));
-                parts.readAhead(block.nextOffset(), end);
+                blocks.unpin(new Key(log, segment, block.position()), !scheduled);
+                parts.readAhead(
+                        block.nextOffset(),
+                        end,
+                        readers.onFinished(log.uid(), block, ports.millis().getAsLong()));
+            } else if (maxBytes > 1 && blocks.spills()) {
+                blocks.unpin(new Key(log, segment, block.position()), false);
             }
             return slice;
         });
+    }
+
+    /** Whether the block of a slice that was just read has more batches. */
+    public boolean continuesBlock(RemoteLog log, LogSlice slice) {
+        CachedParts parts = new CachedParts(log);
+        long last = slice.nextOffset() - 1;
+        try {
+            return parts.index(new TierLog(log.root(), parts).segmentAt(last))
+                            .blockAt(last)
+                            .nextOffset()
+                    > slice.nextOffset();
+        } catch (LoadCache.Miss | TierFailure evicted) {
+            return false;
+        }
     }
 
     /**
@@ -294,7 +322,7 @@ public final class RemoteReads {
             TierBlock block = index(segment).blockAt(offset);
             ByteBuffer batches = block(segment, block);
             if (block.nextOffset() <= position) {
-                blocks.unpin(new Key(log, segment, block.position()));
+                blocks.unpin(new Key(log, segment, block.position()), true);
             }
             for (RecordBatch batch : RecordBatches.of(batches)) {
                 if (batch.nextOffset() > offset) {
@@ -304,11 +332,11 @@ public final class RemoteReads {
             throw new TierFailure(TierFailure.Kind.CORRUPT, "The block of offset " + offset + " ends before it");
         }
 
-        void readAhead(long from, long end) {
+        void readAhead(long from, long end, int blockCount) {
             try {
                 TierSegment segment = null;
                 long offset = from;
-                for (int count = 0; count < READ_AHEAD_BLOCKS && offset < end; count++) {
+                for (int count = 0; count < blockCount && offset < end; count++) {
                     if (segment == null || offset >= segment.nextOffset()) {
                         segment = new TierLog(log.root(), this).segmentAt(offset);
                     }

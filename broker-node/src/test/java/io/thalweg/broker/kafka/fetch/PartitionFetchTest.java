@@ -100,7 +100,8 @@ final class PartitionFetchTest {
                 new LedPartitions(parts),
                 null,
                 ReadMode.KAFKA_UNCOMMITTED_FROM_ANY,
-                new ConsumerRack(parts, "kafka", "", null));
+                new ConsumerRack(parts, "kafka", "", null),
+                null);
         var wanted =
                 new SessionPartition(new SessionPartition.Key(new SessionPartition.TopicKey("t", Uuid.ZERO_UUID), 0));
         wanted.update(new FetchPartition().setFetchOffset(offset).setCurrentLeaderEpoch(-1));

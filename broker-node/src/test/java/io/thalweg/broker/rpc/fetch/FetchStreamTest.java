@@ -53,6 +53,7 @@ import java.util.Deque;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ScheduledExecutorService;
@@ -441,6 +442,7 @@ final class FetchStreamTest {
                 yield (Subscription) () -> subscribed--;
             }
             case "readReplica" -> "a".equals(arguments[1]) ? inRack : null;
+            case "localStart" -> OptionalLong.empty();
             case "openFiles" -> {
                 fileAttempts++;
                 yield null;

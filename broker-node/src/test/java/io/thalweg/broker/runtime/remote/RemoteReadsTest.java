@@ -18,6 +18,7 @@ import io.thalweg.broker.runtime.access.LoadPending;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.storage.folder.UnlinkedFile;
 import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.broker.tier.SegmentLineage;
@@ -28,6 +29,7 @@ import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,6 +39,7 @@ import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -105,6 +108,58 @@ final class RemoteReadsTest {
         }
 
         assertThat(waiting).isEmpty();
+        assertThat(requests()).isEqualTo(100 + 25 + 7);
+    }
+
+    @Test
+    void shouldKeepTheBlocksOfSlowReadersAndTheReadAheadOfAFastOne() {
+        long[] slow = {0, 32, 64, 96};
+        for (int step = 0; step <= 4; step += 2) {
+            for (long start : slow) {
+                long offset = start + step;
+                await(() -> read(offset));
+            }
+            advance(1_000);
+        }
+
+        int roundTrips = 0;
+        for (long offset = 128; offset < END && roundTrips < END; ) {
+            if (read(offset) instanceof Outcome.Found<LogSlice> found) {
+                offset = found.value().nextOffset();
+            } else {
+                roundTrips++;
+                advance(30);
+                runLoads();
+            }
+        }
+
+        assertThat(roundTrips).as("for 68 blocks and 17 indexes").isLessThanOrEqualTo(30);
+        for (long start : slow) {
+            assertThat(read(start + 6)).isInstanceOf(Outcome.Found.class);
+        }
+    }
+
+    @Test
+    void shouldDownloadEachBlockOnceForAScanAndRandomReads(@TempDir Path directory) {
+        var ports = new DiskCache.Ports(
+                () -> new UnlinkedFile(directory.resolve("cache")),
+                Runnable::run,
+                Runnable::run,
+                () -> 1L << 40,
+                () -> millis);
+        try (var disk = new DiskCache(ports, 1 << 30, null)) {
+            reads.spillTo(disk);
+            for (int offset : IntStream.concat(IntStream.range(0, END), new Random(1).ints(2_000, 0, END))
+                    .toArray()) {
+                assertThat(RecordBatches.of(await(() -> read(offset)).batches())
+                                .iterator()
+                                .next()
+                                .bytes())
+                        .isEqualTo(batch(offset).bytes());
+                advance(10);
+            }
+        }
+
         assertThat(requests()).isEqualTo(100 + 25 + 7);
     }
 
