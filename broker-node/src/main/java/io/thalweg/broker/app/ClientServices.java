@@ -220,6 +220,16 @@ final class ClientServices {
         return admin(PEER);
     }
 
+    /** What the continuous backup reads besides {@link #adminForPeers}. */
+    List<BindableService> forBackup() {
+        return List.of(
+                cluster(PEER),
+                fetch(PEER),
+                groups(PEER),
+                NodeQueueAdmin.service(sources, queues, clock.wallMillis()),
+                statistics.cuts().forClients());
+    }
+
     BindableService tierForPeers() {
         return sources.tierEnabler().probes();
     }

@@ -30,6 +30,8 @@ import io.thalweg.broker.net.http.HttpEndpoints;
 import io.thalweg.broker.net.http.WebConsole;
 import io.thalweg.broker.net.registry.RegistryPort;
 import io.thalweg.broker.net.tls.TlsAcceptor;
+import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.peer.BackupGate;
 import io.thalweg.broker.rpc.peer.PeerMethods;
 import io.thalweg.broker.rpc.rest.RestApi;
 import io.thalweg.metadata.app.VoterNetwork;
@@ -159,7 +161,7 @@ final class Listeners {
         return new VoterNetwork(peer -> dialler.builder(peer).build(), tls.raft());
     }
 
-    Server openPeerPort(List<BindableService> services) throws StartRefusal {
+    Server openPeerPort(List<BindableService> services, ImageView view, NodeSecurity security) throws StartRefusal {
         HostPort bind = settings.peer().bind();
         GrpcPorts.Port port = new GrpcPorts.Port(
                 bind,
@@ -172,7 +174,9 @@ final class Listeners {
         try {
             List<BindableService> served =
                     services.stream().map(PeerMethods::of).toList();
-            Server server = GrpcPorts.open(port, peers.loops(), served, List.of(fence));
+            var gate =
+                    new BackupGate(view::image, fence, security.authorization().interceptor());
+            Server server = GrpcPorts.open(port, peers.loops(), served, List.of(gate));
             return assembly.add("peer port", server, () -> {
                 server.shutdownNow();
                 port.connections().closeAll();

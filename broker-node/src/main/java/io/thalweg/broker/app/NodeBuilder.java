@@ -163,7 +163,7 @@ final class NodeBuilder {
         var authorization = security.authorization();
         var services = new ClientServices(
                 sources, coordinators, queues, authorization, census, statistics, clock, readers, fileMoves, timer);
-        Server peerPort = listeners.openPeerPort(peerServices(peers, transactions, services, voter));
+        Server peerPort = listeners.openPeerPort(peerServices(peers, transactions, services, voter), view, security);
         ClientPort clientPort = listeners.openClientPort(services, security, clock.nanos());
         HttpEndpoints httpPort = listeners.openHttpPort(state, consoleSite(clientPort));
         NodePorts bound = boundPorts(clientPort, peerPort, httpPort);
@@ -178,6 +178,7 @@ final class NodeBuilder {
                 .start(timer);
         membership.startUpkeep(state, view, events, voter);
         NodeRereplication.start(settings.repair(), sources, statistics, state, threads, clock);
+        NodeBackup.start(settings, sources, tiering, threads, assembly);
         startSession(session, voter);
         preloadDescriptors(readers);
 
@@ -439,6 +440,7 @@ final class NodeBuilder {
         all.add(services.adminForPeers());
         all.addAll(services.reportsForPeers());
         all.add(services.tierForPeers());
+        all.addAll(services.forBackup());
         all.addAll(voter.peerServices());
         return all;
     }

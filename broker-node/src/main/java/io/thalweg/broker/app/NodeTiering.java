@@ -7,11 +7,13 @@ import io.thalweg.broker.runtime.BrokerRuntime;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.tier.CatalogPass;
 import io.thalweg.broker.runtime.tier.EnabledTierStore;
+import io.thalweg.broker.runtime.tier.MovePass;
 import io.thalweg.broker.runtime.tier.TierPass;
 import io.thalweg.broker.runtime.tier.TierPorts;
 import io.thalweg.broker.runtime.tier.TierSettings;
 import io.thalweg.broker.runtime.tier.TierSweeper;
 import io.thalweg.broker.runtime.tier.UploadFigures;
+import io.thalweg.broker.tier.ObjectCopies;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionUid;
@@ -32,6 +34,7 @@ final class NodeTiering {
     private final TierPass uploads;
     private final CatalogPass catalogs;
     private final TierSweeper sweeper;
+    private final MovePass moves;
     private volatile LongSupplier earliestMillis = () -> 0;
 
     /** Create it before the runtime, so that its threads end after the last pass. */
@@ -40,7 +43,7 @@ final class NodeTiering {
                 .withLimits(
                         node.tierLimits().uploadBytesPerSecond(),
                         node.tierLimits().tailBytes());
-        store = new EnabledTierStore(view::image, at -> buckets.open(at.place(), at.endpoint(), at.region()));
+        store = new EnabledTierStore(view::image, buckets::shared);
         Executor executor = threads.uninterruptedPool("tier-upload", TierSettings.PARALLEL_SEGMENTS);
         sweeper = new TierSweeper(
                 node.broker(), store, threads.pool("tier-sweep", 2), settings, this::requestCommit, Set.of());
@@ -60,6 +63,19 @@ final class NodeTiering {
                         0,
                         settings.passMillis(),
                         TimeUnit.MILLISECONDS);
+        var copies = new ObjectCopies(
+                threads.pool("tier-copy", ObjectCopies.THREADS),
+                Runtime.getRuntime().maxMemory() / 8,
+                uploads::turn);
+        moves = new MovePass(
+                node.broker(),
+                settings.passMillis(),
+                view::image,
+                buckets::shared,
+                metadata,
+                catalogs::ownsTier,
+                copies);
+        threads.timer("tier-move").scheduleWithFixedDelay(this::move, 0, settings.passMillis(), TimeUnit.MILLISECONDS);
         ScheduledExecutorService timer = threads.timer("tier-timer");
         timer.scheduleWithFixedDelay(
                 () -> sweep(view.image()), settings.passMillis(), settings.passMillis(), TimeUnit.MILLISECONDS);
@@ -69,6 +85,13 @@ final class NodeTiering {
         uploads.requestRepairs(sweeper.damage());
         sweeper.standIn(catalogs.committedLast());
         sweeper.run(image, TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+    }
+
+    private void move() {
+        boolean more = true;
+        while (more && !Thread.currentThread().isInterrupted()) {
+            more = moves.run(TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
+        }
     }
 
     private void requestCommit(PartitionUid uid) {
@@ -109,5 +132,21 @@ final class NodeTiering {
 
     UploadFigures uploadFigures() {
         return catalogs.explain(uploads.figures());
+    }
+
+    String moveStatus() {
+        return moves.status();
+    }
+
+    boolean ownsTier() {
+        return catalogs.ownsTier();
+    }
+
+    TierSettings settings() {
+        return settings;
+    }
+
+    long earliestMillis() {
+        return earliestMillis.getAsLong();
     }
 }

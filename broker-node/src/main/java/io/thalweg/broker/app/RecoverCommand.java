@@ -9,6 +9,7 @@ import io.thalweg.broker.runtime.tier.TierSettings;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.RecoveryFile;
 import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.app.StoppedVoter;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.StoredMetadata;
@@ -188,8 +189,7 @@ final class RecoverCommand {
 
     private SurvivorPlan plan(NodeStorage storage, ClusterImage image, List<Integer> lost, int steps) {
         var disk = new SurvivorPlan.Disk(self, storage.previousEpoch().value(), storage.store(), storage.recovered());
-        var bucket = new EnabledTierStore(
-                () -> image, at -> new Buckets(System.getenv()).open(at.place(), at.endpoint(), at.region()));
+        TierStore bucket = EnabledTierStore.forRecovery(image, new Buckets(System.getenv())::shared);
         return new SurvivorPlan(
                 image, disk, lost.stream().map(BrokerId::new).collect(Collectors.toSet()), bucket, steps);
     }

@@ -4,9 +4,12 @@ import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.TierMeters;
 import io.thalweg.broker.runtime.BrokerRuntime;
+import io.thalweg.broker.runtime.tier.BackupHealth;
 import io.thalweg.broker.runtime.tier.TierHealth;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BackupState;
+import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
@@ -45,6 +48,7 @@ final class TierReports {
     void start(MetricsRegistry metrics, ScheduledExecutorService timer) {
         var meters = new TierMeters(metrics);
         meters.state(() -> image.get().tiering() != null, this::remoteBytes, this::health);
+        meters.backup(this::backup);
         meters.reads(runtime.remoteReads());
         meters.sweeps(
                 tiering::deletionFailures, () -> tiering.sweeper().damage().size());
@@ -86,7 +90,20 @@ final class TierReports {
     List<String> warnings() {
         List<String> warnings = new ArrayList<>(health().warnings(freeBytes(), fillBytesPerMinute));
         warnings.addAll(tiering.pressureWarnings());
+        // All brokers know the same about the backup.
+        if (image.get().brokers().stream()
+                .filter(Broker::active)
+                .limit(1)
+                .anyMatch(first -> first.id().equals(self))) {
+            backup().warning().ifPresent(warnings::add);
+        }
+        Optional.of(tiering.moveStatus()).filter(status -> !status.isEmpty()).ifPresent(warnings::add);
         return warnings;
+    }
+
+    private BackupHealth backup() {
+        Tiering enabled = image.get().tiering();
+        return new BackupHealth(enabled == null ? BackupState.NONE : enabled.backup(), System.currentTimeMillis());
     }
 
     private TierHealth health() {

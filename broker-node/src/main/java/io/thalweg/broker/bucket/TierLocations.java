@@ -16,7 +16,8 @@ public final class TierLocations {
      *
      * @throws IllegalArgumentException if the location is invalid or incomplete
      */
-    public static TierLocation resolve(TierLocation requested, Map<String, String> environment) {
+    public static TierLocation resolve(TierLocation requested, Map<String, String> variables) {
+        Map<String, String> environment = Buckets.variables(variables, requested.envPrefix());
         var location = new StoreLocation(requested.place(), requested.endpoint(), requested.region());
         if (location.isBucket()) {
             String region = orVariable(location.region(), environment, "AWS_REGION", "AWS_DEFAULT_REGION");
@@ -30,7 +31,7 @@ public final class TierLocations {
                     + " absolute path of a directory that all brokers share");
         }
         StoreLocation canonical = location.resolved(Map.of());
-        return new TierLocation(canonical.place(), canonical.endpoint(), canonical.region());
+        return new TierLocation(canonical.place(), canonical.endpoint(), canonical.region(), requested.envPrefix());
     }
 
     private static String awsEndpoint(String region) {

@@ -3,6 +3,7 @@ package io.thalweg.broker.metrics;
 import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
 import io.thalweg.broker.runtime.remote.RemoteReads;
+import io.thalweg.broker.runtime.tier.BackupHealth;
 import io.thalweg.broker.runtime.tier.TierHealth;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -37,6 +38,17 @@ public final class TierMeters {
                 "thalweg.tier.catalog.overdue.seconds",
                 "Time for which a due catalog has not been written",
                 () -> (double) health.get().catalogOverdueMillis() / MILLIS_PER_SECOND);
+    }
+
+    public void backup(Supplier<BackupHealth> health) {
+        gauge(
+                "thalweg.backup.enabled",
+                "1 if the continuous backup is on",
+                () -> health.get().enabled() ? 1 : 0);
+        gauge(
+                "thalweg.backup.age.seconds",
+                "Age of the continuous backup, which is what a loss of the cluster would lose",
+                () -> (double) health.get().ageMillis() / MILLIS_PER_SECOND);
     }
 
     public void reads(RemoteReads reads) {

@@ -25,6 +25,9 @@ public interface BackupWriter extends AutoCloseable {
     /** What the broker provides to its writer. The methods block, and throw {@link TierFailure}. */
     interface Term {
 
+        /** The tier's location. Requests fail once the broker knows that the term has ended. */
+        TierStore store();
+
         /** An image that has every change before this call. Fails if the term has ended. */
         ClusterImage currentImage();
 

@@ -5,6 +5,7 @@ import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayDeque;
 import java.util.Deque;
+import java.util.List;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -15,10 +16,14 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
      * an object is archived, so the oldest segment is read too.
      */
     public @Nullable DamagedSegment lastIn(String afterKey, TierGarbage.Progress page) {
+        return lastIn(afterKey, page.afterKey(), page.listed());
+    }
+
+    /** @param lastKey null if the page is the last */
+    public @Nullable DamagedSegment lastIn(String afterKey, @Nullable String lastKey, List<String> page) {
         var reader =
                 SegmentReader.ofStored(store, keys, uid, root.inheritance()).searching();
-        Set<String> listed = Set.copyOf(page.listed());
-        String lastKey = page.afterKey();
+        Set<String> listed = Set.copyOf(page);
         TierKeys.SegmentName start = keys.parse(afterKey);
         Deque<TierSegment> suspects = new ArrayDeque<>();
         try {

@@ -17,6 +17,7 @@ import io.thalweg.metadata.model.Topic;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -25,8 +26,9 @@ import org.jspecify.annotations.Nullable;
  */
 record ChangeTierHandler(ImageEdit edit) implements TierChange.Handler<CommandReply> {
 
-    private static final CommandReply NOT_ENABLED =
-            CommandReply.rejected(RejectionReason.INVALID_REQUEST, "tiering is not enabled");
+    private static final CommandReply NOT_ENABLED = CommandReply.rejected(
+            RejectionReason.INVALID_REQUEST,
+            "tiering is not enabled; run `thalweg cluster tiering enable LOCATION` first");
 
     static CommandReply handle(ImageEdit edit, Command.ChangeTier command) {
         if (edit.counters().featureLevel() < FeatureLevel.TIERING) {
@@ -43,8 +45,8 @@ record ChangeTierHandler(ImageEdit edit) implements TierChange.Handler<CommandRe
         } else if (!tiering.location().equals(change.location())) {
             return CommandReply.rejected(
                     RejectionReason.INVALID_REQUEST,
-                    "tiering is already enabled with " + tiering.location() + ", and cannot be changed to "
-                            + change.location());
+                    "tiering is already enabled with " + tiering.location() + "; to change that to " + change.location()
+                            + ", run `thalweg cluster tiering move`, or set the chart's tiering.move=true");
         }
         return CommandReply.done();
     }
@@ -60,7 +62,7 @@ record ChangeTierHandler(ImageEdit edit) implements TierChange.Handler<CommandRe
                     RejectionReason.INVALID_REQUEST, "there is no image with index " + change.imageIndex() + " yet");
         }
         if (change.imageIndex() > tiering.catalogIndex()) {
-            edit.tiering(new Tiering(tiering.location(), tiering.id(), change.imageIndex()));
+            edit.tiering(tiering.withCatalogIndex(change.imageIndex()));
         }
         return CommandReply.done();
     }
@@ -124,5 +126,44 @@ record ChangeTierHandler(ImageEdit edit) implements TierChange.Handler<CommandRe
         boolean disinherits = !root.inheritance()
                 .equals(old.inheritance().adopted(root.inheritance().adoptedTo()));
         return regresses || leavesGap || revives || disinherits ? RejectionReason.INVALID_REQUEST : null;
+    }
+
+    @Override
+    public CommandReply setBackup(TierChange.SetBackup change) {
+        return alter(tiering -> tiering.setBackup(change));
+    }
+
+    @Override
+    public CommandReply claimBackup(TierChange.ClaimBackup change) {
+        return alter(tiering -> tiering.claimBackup(change));
+    }
+
+    @Override
+    public CommandReply reportBackup(TierChange.ReportBackup change) {
+        return alter(tiering -> tiering.reportBackup(change));
+    }
+
+    @Override
+    public CommandReply commitCut(TierChange.CommitCut change) {
+        return alter(tiering -> tiering.commitCut(change));
+    }
+
+    @Override
+    public CommandReply move(TierChange.Move change) {
+        return alter(tiering -> tiering.move(change));
+    }
+
+    @Override
+    public CommandReply advanceMove(TierChange.AdvanceMove change) {
+        return alter(tiering -> tiering.advanceMove(change));
+    }
+
+    private CommandReply alter(Function<TieringEdit, CommandReply> change) {
+        if (edit.counters().featureLevel() < FeatureLevel.CONTINUOUS_BACKUP) {
+            return FinaliseFeaturesHandler.notFinalised(
+                    "a continuous backup or a move of the tier", FeatureLevel.CONTINUOUS_BACKUP);
+        }
+        Tiering tiering = edit.tiering();
+        return tiering == null ? NOT_ENABLED : change.apply(new TieringEdit(edit, tiering));
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.command;
 
+import io.thalweg.metadata.model.BackupState;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierSource;
@@ -25,6 +26,18 @@ public sealed interface TierChange {
         R advance(Advance change);
 
         R commitCatalog(CommitCatalog change);
+
+        R setBackup(SetBackup change);
+
+        R claimBackup(ClaimBackup change);
+
+        R reportBackup(ReportBackup change);
+
+        R commitCut(CommitCut change);
+
+        R move(Move change);
+
+        R advanceMove(AdvanceMove change);
     }
 
     /** Enables tiering. If it is already enabled with this location, the first tier id stays. */
@@ -60,6 +73,54 @@ public sealed interface TierChange {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.commitCatalog(this);
+        }
+    }
+
+    /** Turns the continuous backup on or off. */
+    record SetBackup(boolean enabled) implements TierChange {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.setBackup(this);
+        }
+    }
+
+    /** Begins a writer's term, unless the backup's state has changed since the claimant saw it. */
+    record ClaimBackup(BackupState.Writer writer, long seenIndex) implements TierChange {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.claimBackup(this);
+        }
+    }
+
+    /** Renews or ends a term. An end without a problem says that a disabled backup has no objects left. */
+    record ReportBackup(String term, String problem, boolean ended) implements TierChange {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.reportBackup(this);
+        }
+    }
+
+    /** Records a stored cut. */
+    record CommitCut(String term, long previousSequence, BackupState.Cut cut) implements TierChange {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.commitCut(this);
+        }
+    }
+
+    /** Begins a move. The current location cancels one. */
+    record Move(TierLocation target) implements TierChange {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.move(this);
+        }
+    }
+
+    /** Records that a broker writes to both locations. Broker 0 switches the move, or ends a switched one. */
+    record AdvanceMove(long index, int broker) implements TierChange {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.advanceMove(this);
         }
     }
 }

@@ -109,6 +109,9 @@ public final class FeatureLevel {
     /** Partitions that a quorum recovery has marked, and a raised minimum of in-sync coordinator replicas. */
     public static final int QUORUM_RECOVERY = 5;
 
+    /** The continuous backup, and moves of the tier. */
+    public static final int CONTINUOUS_BACKUP = 5;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 5;
 

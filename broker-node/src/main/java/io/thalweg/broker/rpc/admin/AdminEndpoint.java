@@ -23,6 +23,7 @@ import io.thalweg.proto.v1.AlterBrokerRatesRequest;
 import io.thalweg.proto.v1.AlterBrokerRatesResponse;
 import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterGroupSettingsResponse;
+import io.thalweg.proto.v1.AlterTieringRequest;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.AttachTopicRequest;
@@ -49,6 +50,8 @@ import io.thalweg.proto.v1.DescribePartitionsRequest;
 import io.thalweg.proto.v1.DescribePartitionsResponse;
 import io.thalweg.proto.v1.DescribeReplicasRequest;
 import io.thalweg.proto.v1.DescribeReplicasResponse;
+import io.thalweg.proto.v1.DescribeTieringRequest;
+import io.thalweg.proto.v1.DescribeTieringResponse;
 import io.thalweg.proto.v1.DescribeTopicRequest;
 import io.thalweg.proto.v1.DescribeTopicResponse;
 import io.thalweg.proto.v1.DescribeVotersRequest;
@@ -332,6 +335,20 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     public void enableTiering(EnableTieringRequest request, StreamObserver<EnableTieringResponse> client) {
         Replies.send(
                 log.tell(fenced(marked -> tiering.enable(request, images, marked)), Deeds::tieringEnabled), client);
+    }
+
+    @Override
+    public void describeTiering(DescribeTieringRequest request, StreamObserver<DescribeTieringResponse> client) {
+        Replies.send(CompletableFuture.completedFuture(TierEnabler.describe(view.image())), client);
+    }
+
+    @Override
+    public void alterTiering(AlterTieringRequest request, StreamObserver<DescribeTieringResponse> client) {
+        Replies.send(
+                log.tell(
+                        fenced(marked -> tiering.alter(request, images, marked)),
+                        done -> Deeds.tieringAltered(request)),
+                client);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.proto.v1.AlterTieringRequest;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.CancelReassignmentRequest;
@@ -87,6 +88,12 @@ final class Deeds {
         return done.getChanged()
                 ? "Tiering to " + done.getLocation() + " enabled with tier id " + done.getTierId()
                 : null;
+    }
+
+    static String tieringAltered(AlterTieringRequest request) {
+        return request.hasMove()
+                ? "Move of the tier to " + request.getMove().getLocation() + " requested"
+                : "Continuous backup " + (request.getBackup() ? "enabled" : "disabled");
     }
 
     static String votersChanged(ChangeVotersRequest request) {

@@ -3,16 +3,20 @@ package io.thalweg.broker.rpc.admin;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.tier.MoveMarks;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BackupState;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.proto.v1.AlterTieringRequest;
+import io.thalweg.proto.v1.DescribeTieringResponse;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.EnableTieringResponse;
 import java.util.ArrayList;
@@ -22,10 +26,10 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
-import org.jspecify.annotations.Nullable;
+import java.util.stream.Stream;
 
 /**
- * Enables tiering after every active broker has tested the location. Thread-safe, never blocks.
+ * Enables or moves the tier after every active broker has tested the location. Thread-safe, never blocks.
  *
  * @param resolver returns the canonical location with this broker's defaults; throws {@code IllegalArgumentException}
  */
@@ -42,38 +46,113 @@ public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolve
                                 .thenApply(after -> response(before, after, index))));
     }
 
+    CompletableFuture<DescribeTieringResponse> alter(
+            AlterTieringRequest request, FreshImages images, MetadataChanges proposals) {
+        return images.next()
+                .thenCompose(image -> switch (request.getChangeCase()) {
+                    case BACKUP ->
+                        propose(
+                                image,
+                                new TierChange.SetBackup(request.getBackup()),
+                                CompletableFuture::allOf,
+                                proposals);
+                    case MOVE ->
+                        locate(request.getMove(), request.getEnvPrefix(), image)
+                                .thenCompose(target -> propose(
+                                        image, new TierChange.Move(target), () -> prepare(image, target), proposals));
+                    case CHANGE_NOT_SET ->
+                        TierEnabler.<Long>invalid("The request has no change that this broker knows.");
+                })
+                .thenCompose(index -> images.next().exceptionallyCompose(MetadataChanges::unconfirmed))
+                .thenApply(TierEnabler::describe);
+    }
+
+    static DescribeTieringResponse describe(ClusterImage image) {
+        var response = DescribeTieringResponse.newBuilder()
+                .setNowMillis(image.timeMillis())
+                .setMetadataIndex(image.index());
+        Tiering tiering = image.tiering();
+        if (tiering == null) {
+            return response.build();
+        }
+        if (tiering.move() != null) {
+            TierLocation next = Objects.requireNonNullElse(tiering.target(), tiering.location());
+            response.setNextLocation(next.place()).setNextEndpoint(next.endpoint());
+        }
+        BackupState.Writer writer = tiering.backup().writer();
+        return response.setLocation(tiering.location().place())
+                .setEndpoint(tiering.location().endpoint())
+                .setTierId(tiering.id().toString())
+                .setBackupEnabled(tiering.backsUp())
+                .setBackupWriter(writer.term().isEmpty() ? 0 : writer.broker())
+                .setCutMillis(tiering.backup().cut().timeMillis())
+                .build();
+    }
+
+    private CompletableFuture<Void> prepare(ClusterImage image, TierLocation target) {
+        Tiering tiering = Objects.requireNonNull(image.tiering());
+        if (target.equals(tiering.location()) || target.equals(tiering.target())) {
+            return CompletableFuture.allOf();
+        }
+        if (target.endpoint().equals(tiering.location().endpoint())
+                && target.place().startsWith(tiering.location().place() + "/")) {
+            return invalid("The new location is inside the old one, and would be deleted with it. Choose another.");
+        }
+        return check(image, target)
+                .thenCompose(checked -> probes.run(
+                        target, store -> new MoveMarks(store, tiering.id().toString()).prepare(tiering.location())));
+    }
+
+    private CompletableFuture<Void> check(ClusterImage image, TierLocation location) {
+        return probes.check(
+                location,
+                image.brokers().stream().filter(Broker::active).toList(),
+                ids.get().getLeastSignificantBits());
+    }
+
     private CompletableFuture<Long> propose(
             ClusterImage image, EnableTieringRequest request, MetadataChanges proposals) {
-        TierLocation location;
-        try {
-            location = locate(request, image.tiering());
-        } catch (IllegalArgumentException e) {
-            return CompletableFuture.failedFuture(
-                    new RejectedException(Failure.invalid(String.valueOf(e.getMessage()))));
-        }
-        UUID id = ids.get();
-        Command command = new TierChange.Enable(location, id).command();
+        return locate(request, "", image)
+                .thenCompose(location -> propose(
+                        image, new TierChange.Enable(location, ids.get()), () -> check(image, location), proposals));
+    }
+
+    private static CompletableFuture<Long> propose(
+            ClusterImage image, TierChange change, Supplier<CompletableFuture<Void>> probe, MetadataChanges proposals) {
+        Command command = change.command();
         // The trial also keeps the probe and the command from brokers of an older release.
         if (CommandApply.apply(image, command, image.index() + 1).reply() instanceof CommandReply.Rejected rejected) {
             return CompletableFuture.failedFuture(new RejectedException(Replies.failure(rejected)));
         }
-        List<Broker> active = image.brokers().stream().filter(Broker::active).toList();
-        return probes.check(location, active, id.getLeastSignificantBits())
-                .thenCompose(checked -> proposals.accepted(command, false));
+        return probe.get().thenCompose(checked -> proposals.accepted(command, false));
     }
 
-    /** In a repeated call, an omitted endpoint or region is the stored one, whatever this broker's defaults are. */
-    private TierLocation locate(EnableTieringRequest request, @Nullable Tiering tiering) {
-        var requested = new TierLocation(request.getLocation(), request.getEndpoint(), request.getRegion());
-        if (tiering != null) {
-            TierLocation stored = tiering.location();
-            if (List.of(stored.place(), stored.place() + "/").contains(requested.place())
-                    && List.of(stored.endpoint(), "").contains(requested.endpoint())
-                    && List.of(stored.region(), "").contains(requested.region())) {
-                return stored;
-            }
+    /** In a repeated call, an omitted option is the stored one, whatever this broker's defaults are. */
+    private CompletableFuture<TierLocation> locate(EnableTieringRequest request, String envPrefix, ClusterImage image) {
+        Tiering tiering = image.tiering();
+        try {
+            var requested =
+                    new TierLocation(request.getLocation(), request.getEndpoint(), request.getRegion(), envPrefix);
+            Stream<TierLocation> known = tiering == null
+                    ? Stream.of()
+                    : Stream.concat(Stream.of(tiering.location()), Stream.ofNullable(tiering.target()));
+            return CompletableFuture.completedFuture(known.filter(stored -> matches(stored, requested))
+                    .findFirst()
+                    .orElseGet(() -> resolver.apply(requested)));
+        } catch (IllegalArgumentException e) {
+            return invalid(String.valueOf(e.getMessage()));
         }
-        return resolver.apply(requested);
+    }
+
+    private static boolean matches(TierLocation stored, TierLocation requested) {
+        return List.of(stored.place(), stored.place() + "/").contains(requested.place())
+                && List.of(stored.endpoint(), "").contains(requested.endpoint())
+                && List.of(stored.region(), "").contains(requested.region())
+                && List.of(stored.envPrefix(), "").contains(requested.envPrefix());
+    }
+
+    private static <T> CompletableFuture<T> invalid(String message) {
+        return CompletableFuture.failedFuture(new RejectedException(Failure.invalid(message)));
     }
 
     private static EnableTieringResponse response(ClusterImage before, ClusterImage after, long index) {

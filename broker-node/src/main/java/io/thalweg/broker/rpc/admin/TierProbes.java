@@ -96,8 +96,14 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
         return askAll(brokers, source.location(), request.build());
     }
 
+    /** Makes requests on this broker only, and fails with their problem. */
+    CompletableFuture<Void> run(TierLocation location, Consumer<TierStore> requests) {
+        return attempt(requestFor(location).build(), requests).thenCompose(problem -> verdict(self, location, problem));
+    }
+
     private static ProbeTierRequest.Builder requestFor(TierLocation location) {
         return ProbeTierRequest.newBuilder()
+                .setEnvPrefix(location.envPrefix())
                 .setLocation(EnableTieringRequest.newBuilder()
                         .setLocation(location.place())
                         .setEndpoint(location.endpoint())
@@ -190,7 +196,7 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
 
     /** Returns the problem, or an empty text. A task that times out in the executor's queue never runs. */
     private CompletableFuture<String> attempt(ProbeTierRequest request, Consumer<TierStore> requests) {
-        return CompletableFuture.supplyAsync(() -> problemOf(request.getLocation(), requests), executor)
+        return CompletableFuture.supplyAsync(() -> problemOf(request, requests), executor)
                 .completeOnTimeout(
                         "no response within " + timeoutMillis
                                 + " ms; check the endpoint, the network and the source of the broker's credentials",
@@ -198,10 +204,11 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
                         TimeUnit.MILLISECONDS);
     }
 
-    private String problemOf(EnableTieringRequest location, Consumer<TierStore> requests) {
+    private String problemOf(ProbeTierRequest request, Consumer<TierStore> requests) {
+        EnableTieringRequest location = request.getLocation();
         try {
-            requests.accept(stores.apply(
-                    new TierLocation(location.getLocation(), location.getEndpoint(), location.getRegion())));
+            requests.accept(stores.apply(new TierLocation(
+                    location.getLocation(), location.getEndpoint(), location.getRegion(), request.getEnvPrefix())));
             return "";
         } catch (TierFailure | IllegalArgumentException e) {
             return String.valueOf(e.getMessage());

@@ -337,6 +337,23 @@ final class MethodTable {
                 AdminRights::alterCluster,
                 request -> CLUSTER.with("level", request.getLevel()),
                 response -> 0);
+        tiering();
+    }
+
+    private void tiering() {
+        read(AdminServiceGrpc.getDescribeTieringMethod(), AdminRights::describeCluster);
+        change(
+                AdminServiceGrpc.getAlterTieringMethod(),
+                (caller, request) -> caller.requireFullExport(),
+                request -> request.hasMove()
+                        ? CLUSTER.with(
+                                        "location",
+                                        withoutUserInfo(request.getMove().getLocation()))
+                                .with(
+                                        "endpoint",
+                                        withoutUserInfo(request.getMove().getEndpoint()))
+                        : CLUSTER.with("backup", request.getBackup()),
+                response -> response.getMetadataIndex());
         change(
                 AdminServiceGrpc.getEnableTieringMethod(),
                 (caller, request) -> caller.requireFullExport(),

@@ -16,7 +16,7 @@ import java.util.Set;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** What brokers call on each other. The peer port serves nothing else, whatever its services could do. */
+/** What brokers call on each other. The peer port serves nothing else, except through the {@link BackupGate}. */
 public final class PeerMethods {
     private static final Set<String> NAMES = Stream.of(
                     ReplicationServiceGrpc.getSyncMethod(),
@@ -53,7 +53,8 @@ public final class PeerMethods {
         ServerServiceDefinition.Builder part =
                 ServerServiceDefinition.builder(whole.getServiceDescriptor().getName());
         whole.getMethods().stream()
-                .filter(method -> NAMES.contains(method.getMethodDescriptor().getFullMethodName()))
+                .filter(method -> NAMES.contains(method.getMethodDescriptor().getFullMethodName())
+                        || BackupGate.serves(method.getMethodDescriptor()))
                 .forEach(part::addMethod);
         return part::build;
     }

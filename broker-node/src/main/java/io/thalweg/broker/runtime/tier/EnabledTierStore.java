@@ -1,110 +1,151 @@
 package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.MoveMarks;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.Tiering;
+import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** The store at the image's location, which is unknown at startup and never changes once it is set. Thread-safe. */
+/** The store at the image's location. While the tier moves, it changes both locations. Thread-safe. */
 public final class EnabledTierStore implements TierStore {
 
     private final Supplier<ClusterImage> image;
     private final Function<TierLocation, TierStore> open;
-    private @Nullable TierStore opened;
 
     /** An object beside the catalogs, which is cheaper to find again than a listing of a whole day's catalogs. */
-    private volatile String witness = "";
+    private final Map<TierLocation, String> witnesses = new ConcurrentHashMap<>();
 
-    /** Creates the store; {@code open} must do no I/O. */
+    /** Creates the store; {@code open} is called for each request, and must do no I/O. */
     public EnabledTierStore(Supplier<ClusterImage> image, Function<TierLocation, TierStore> open) {
         this.image = image;
         this.open = open;
     }
 
-    private synchronized TierStore store() {
-        if (opened == null) {
-            Tiering tiering = image.get().tiering();
-            if (tiering == null) {
-                throw new TierFailure(
-                        TierFailure.Kind.UNAVAILABLE, "This broker does not know the tier's location yet.");
-            }
-            opened = open.apply(tiering.location());
+    /** The store that has the tier of an old image now. A move in progress copies the changes later. Blocks. */
+    public static TierStore forRecovery(ClusterImage image, Function<TierLocation, TierStore> open) {
+        Tiering tiering = image.tiering();
+        List<TierLocation> path = new ArrayList<>();
+        TierLocation next = tiering == null ? null : tiering.location();
+        while (tiering != null && next != null && !path.contains(next)) {
+            path.add(next);
+            next = new MoveMarks(open.apply(next), tiering.id().toString()).movedTo();
         }
-        return opened;
+        return new EnabledTierStore(() -> image, any -> open.apply(path.get(path.size() - 1)));
+    }
+
+    private Tiering tiering() {
+        Tiering tiering = image.get().tiering();
+        if (tiering == null) {
+            throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "This broker does not know the tier's location yet.");
+        }
+        return tiering;
+    }
+
+    @Override
+    public TierStore at(TierLocation location) {
+        return open.apply(tiering().location()).at(location);
+    }
+
+    /** Reads the image again after each request, because a move may have begun and listed the key meanwhile. */
+    private void change(Consumer<TierLocation> request) {
+        List<TierLocation> done = new ArrayList<>();
+        while (true) {
+            Tiering tiering = tiering();
+            TierLocation next = done.contains(tiering.location()) ? tiering.target() : tiering.location();
+            if (next == null || done.contains(next)) {
+                return;
+            }
+            request.accept(next);
+            done.add(next);
+        }
+    }
+
+    /** The caller may already have an image from after the switch. */
+    private <T> T read(Function<TierStore, T> request) {
+        Tiering tiering = tiering();
+        try {
+            return request.apply(open.apply(tiering.location()));
+        } catch (TierFailure e) {
+            TierLocation target = tiering.target();
+            if (target == null || e.kind() != TierFailure.Kind.MISSING) {
+                throw e;
+            }
+            return request.apply(open.apply(target));
+        }
     }
 
     @Override
     public void put(String key, Body body) {
-        requireMounted();
-        store().put(key, body);
+        change(location -> {
+            requireMounted(location);
+            open.apply(location).put(key, body);
+        });
     }
 
     /** A write to an empty mount point would succeed, and all replicas would then release the records. */
-    private void requireMounted() {
-        Tiering tiering = image.get().tiering();
-        if (tiering == null
-                || tiering.catalogIndex() == 0
-                || tiering.location().place().startsWith("s3://")
-                || exists(witness)) {
+    private void requireMounted(TierLocation location) {
+        Tiering tiering = tiering();
+        TierStore store = open.apply(location);
+        if (tiering.catalogIndex() == 0
+                || location.place().startsWith("s3://")
+                || exists(store, witnesses.getOrDefault(location, ""))) {
             return;
         }
         String catalogs = Catalog.prefix(tiering.id().toString());
-        List<String> listed = store().list(catalogs, "", 1);
+        List<String> listed = store.list(catalogs, "", 1);
         if (listed.isEmpty()) {
             throw new TierFailure(
                     TierFailure.Kind.UNAVAILABLE,
-                    tiering.location() + " has no catalog of this cluster. Mount the shared directory on this broker."
+                    location + " has no catalog of this cluster. Mount the shared directory on this broker."
                             + " If its contents are lost, create the empty file " + catalogs + "mounted in it.");
         }
-        witness = listed.get(0);
+        witnesses.put(location, listed.get(0));
     }
 
-    private boolean exists(String key) {
+    private static boolean exists(TierStore store, String key) {
         try {
-            return !key.isEmpty() && store().get(key, 0, 1).length > 0;
+            return !key.isEmpty() && store.get(key, 0, 1).length > 0;
         } catch (TierFailure e) {
             return false;
         }
     }
 
     @Override
-    public TierStore at(TierLocation location) {
-        return store().at(location);
-    }
-
-    @Override
     public byte[] get(String key) {
-        return store().get(key);
+        return read(store -> store.get(key));
     }
 
     @Override
     public byte[] get(String key, long position, int length) {
-        return store().get(key, position, length);
+        return read(store -> store.get(key, position, length));
     }
 
     @Override
     public List<String> list(String prefix, String afterKey, int limit) {
-        return store().list(prefix, afterKey, limit);
+        return read(store -> store.list(prefix, afterKey, limit));
     }
 
     @Override
     public void delete(String key) {
-        store().delete(key);
+        change(location -> open.apply(location).delete(key));
     }
 
     @Override
     public void deleteAll(List<String> keys) {
-        store().deleteAll(keys);
+        change(location -> open.apply(location).deleteAll(keys));
     }
 
     @Override
     public long size(String key) {
-        return store().size(key);
+        return read(store -> store.size(key));
     }
 }

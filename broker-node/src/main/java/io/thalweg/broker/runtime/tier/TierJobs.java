@@ -296,4 +296,8 @@ final class TierJobs {
         rate.take(bytes);
         return result;
     }
+
+    CompletableFuture<Void> turn(long bytes) {
+        return rate.turn(bytes);
+    }
 }

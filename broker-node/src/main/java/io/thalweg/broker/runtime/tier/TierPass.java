@@ -161,6 +161,11 @@ public final class TierPass {
         heldByJobs.add(partition);
     }
 
+    /** Completes when the upload rate allows another sender these bytes. Thread-safe. */
+    public CompletableFuture<Void> turn(long bytes) {
+        return jobs.turn(bytes);
+    }
+
     /** The figures of the last pass. Thread-safe. */
     public UploadFigures figures() {
         return figures;

@@ -33,6 +33,7 @@ public final class BrokerCommands {
                 "tiering",
                 "Keep older records in object storage.",
                 new TieringEnable(terminal),
+                new TieringMove(terminal),
                 new TieringStatus(terminal));
     }
 

@@ -14,6 +14,7 @@ import io.thalweg.client.api.admin.BrokerDescription;
 import io.thalweg.client.api.admin.BrokerState;
 import io.thalweg.client.api.admin.ClusterDescription;
 import io.thalweg.client.api.admin.ClusterHealth;
+import io.thalweg.client.api.admin.TieringState;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
@@ -86,6 +87,12 @@ public final class HealthCheck implements Callable<Integer> {
                 && health.problems().isEmpty()
                 && addresses.problems().isEmpty()) {
             warnings.addAll(QueueHealth.check(admin, notes));
+        }
+        if (description.metadataLeader() != 0) {
+            TieringView.find(admin)
+                    .filter(TieringState::backupEnabled)
+                    .map(TieringView::backup)
+                    .ifPresent(notes::add);
         }
         return new Findings(
                 new ClusterHealth(description, health.problems(), health.brokersAsked(), warnings), problems, notes);

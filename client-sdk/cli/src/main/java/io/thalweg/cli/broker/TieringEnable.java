@@ -1,31 +1,27 @@
 package io.thalweg.cli.broker;
 
-import io.thalweg.cli.connection.Invocation;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.option.TierOptions;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.EnabledTiering;
-import java.util.Map;
+import io.thalweg.client.api.admin.TieringState;
+import java.util.List;
 import java.util.concurrent.Callable;
-import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
-import picocli.CommandLine.Model.CommandSpec;
 import picocli.CommandLine.Option;
 import picocli.CommandLine.Parameters;
-import picocli.CommandLine.Spec;
 
 /** {@code thalweg cluster tiering enable}. */
 @Command(
         name = "enable",
         description = "Move older records to object storage. Each broker first tests the location with its own"
-                + " credentials. The location cannot be changed later.")
+                + " credentials. Tiering cannot be disabled later.")
 final class TieringEnable implements Callable<Integer> {
     private final Terminal terminal;
-
-    @Spec
-    private @Nullable CommandSpec command;
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
@@ -33,23 +29,14 @@ final class TieringEnable implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
-    @Parameters(
-            paramLabel = "LOCATION",
-            description = "s3://BUCKET[/PATH], or the absolute path of a directory that all brokers share")
+    @Parameters(paramLabel = "LOCATION", description = TierOptions.LOCATION)
     private String location = "";
 
-    @Option(
-            names = "--s3-endpoint",
-            paramLabel = "URL",
-            description = "the S3 server, as the brokers reach it (default: AWS_ENDPOINT_URL_S3 or AWS_ENDPOINT_URL,"
-                    + " here or on the broker, or else AWS in the region)")
-    private @Nullable String endpoint;
+    @Mixin
+    private final TierOptions tier = new TierOptions();
 
-    @Option(
-            names = "--s3-region",
-            paramLabel = "NAME",
-            description = "the bucket's region (default: AWS_REGION or AWS_DEFAULT_REGION, here or on the broker)")
-    private @Nullable String region;
+    @Option(names = "--if-not-enabled", description = "skip the test if the tier is at this location, or moving to it")
+    private boolean ifNotEnabled;
 
     TieringEnable(Terminal terminal) {
         this.terminal = terminal;
@@ -58,11 +45,7 @@ final class TieringEnable implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("cluster-tiering")) {
-            EnabledTiering tiering = cluster.await(client.admin()
-                    .enableTiering(
-                            location,
-                            endpoint == null ? variable("AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL") : endpoint,
-                            region == null ? variable("AWS_REGION", "AWS_DEFAULT_REGION") : region));
+            EnabledTiering tiering = enable(client.admin());
             if (!output.json()) {
                 tiering.warnings().forEach(terminal::note);
             }
@@ -71,11 +54,20 @@ final class TieringEnable implements Callable<Integer> {
         return 0;
     }
 
-    private String variable(String name, String fallback) {
-        Map<String, String> environment =
-                location.startsWith("s3://") ? Invocation.of(command).environment() : Map.of();
-        String value = environment.getOrDefault(name, "");
-        return value.isBlank() ? environment.getOrDefault(fallback, "") : value;
+    private EnabledTiering enable(Admin admin) {
+        String endpoint = tier.endpoint(location);
+        TieringState state = ifNotEnabled ? TieringView.find(admin).orElse(null) : null;
+        if (state != null
+                && (isAt(state.location(), state.endpoint()) || isAt(state.nextLocation(), state.nextEndpoint()))) {
+            return new EnabledTiering(state.location(), state.endpoint(), state.tierId(), false, List.of());
+        }
+        return cluster.await(admin.enableTiering(location, endpoint, tier.region(location)));
+    }
+
+    private boolean isAt(String place, String endpoint) {
+        return !place.isEmpty()
+                && List.of(place, place + "/").contains(location)
+                && List.of(endpoint, "").contains(tier.endpoint(location));
     }
 
     private static Object json(EnabledTiering tiering) {

@@ -8,6 +8,7 @@ import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.admin.TieringState;
 import io.thalweg.client.api.admin.statistics.ClusterStatistics;
 import io.thalweg.client.api.admin.statistics.StoreStatistics;
 import io.thalweg.client.api.admin.statistics.TierStatistics;
@@ -67,7 +68,8 @@ final class TieringStatus implements Callable<Integer> {
                 broker.tier().ifPresent(tier -> rows.add(new Row(broker.brokerId(), localBytes, tier)));
             });
             List<String> warnings = warnings(statistics, rows);
-            output.print(terminal, () -> json(rows, warnings), () -> text(rows, warnings));
+            Optional<TieringState> state = TieringView.find(client.admin());
+            output.print(terminal, () -> json(rows, state, warnings), () -> text(rows, state, warnings));
         }
         return 0;
     }
@@ -82,14 +84,23 @@ final class TieringStatus implements Callable<Integer> {
         return warnings;
     }
 
-    private static Object json(List<Row> rows, List<String> warnings) {
+    private static Object json(List<Row> rows, Optional<TieringState> state, List<String> warnings) {
         Optional<TierStatistics> any = rows.stream().map(Row::tier).findFirst();
         return Json.object(
-                "enabled", any.isPresent(),
-                "location", any.map(TierStatistics::location).orElse(null),
-                "tierId", any.map(TierStatistics::tierId).orElse(null),
-                "brokers", rows.stream().map(TieringStatus::json).toList(),
-                "warnings", warnings);
+                "enabled",
+                any.isPresent(),
+                "location",
+                any.map(TierStatistics::location).orElse(null),
+                "tierId",
+                any.map(TierStatistics::tierId).orElse(null),
+                "brokers",
+                rows.stream().map(TieringStatus::json).toList(),
+                "movingTo",
+                state.map(TieringView::movingTo).orElse(null),
+                "backup",
+                state.map(TieringView::backupJson).orElse(null),
+                "warnings",
+                warnings);
     }
 
     private static Object json(Row row) {
@@ -107,7 +118,7 @@ final class TieringStatus implements Callable<Integer> {
                 "requests", requests);
     }
 
-    private static String text(List<Row> rows, List<String> warnings) {
+    private static String text(List<Row> rows, Optional<TieringState> state, List<String> warnings) {
         if (rows.isEmpty()) {
             return "tiering is off; enable it with `thalweg cluster tiering enable s3://BUCKET/PATH`\n";
         }
@@ -119,6 +130,8 @@ final class TieringStatus implements Callable<Integer> {
         TierStatistics any = rows.get(0).tier();
         var text =
                 new StringBuilder("tiering to " + any.location() + " (tier id " + any.tierId() + ")\n" + table.text());
+        state.map(TieringView::movingTo).ifPresent(target -> text.append("moving to " + target + "\n"));
+        state.ifPresent(known -> text.append(TieringView.backup(known)).append('\n'));
         warnings.forEach(warning -> text.append("WARNING: ").append(warning).append('\n'));
         return text.toString();
     }

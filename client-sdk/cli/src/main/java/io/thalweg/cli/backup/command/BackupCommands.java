@@ -15,6 +15,8 @@ public final class BackupCommands {
         return CommandGroup.of(
                 "backup",
                 DESCRIPTION,
+                new BackupEnable(terminal),
+                new BackupDisable(terminal),
                 new BackupCreate(terminal),
                 new BackupList(terminal),
                 new BackupVerify(terminal),

@@ -193,6 +193,35 @@ public interface Admin {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("enableTiering"));
     }
 
+    /** Describes the tier's location, a move in progress, and the continuous backup. */
+    default CompletableFuture<TieringState> describeTiering() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("describeTiering"));
+    }
+
+    /**
+     * Turns on the continuous backup to the tier's location, without waiting for its first copy. Requires tiering,
+     * feature level 5, and the same permission as {@link #enableTiering}.
+     */
+    default CompletableFuture<TieringState> enableBackup() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("enableBackup"));
+    }
+
+    /** Turns off the continuous backup. The brokers delete its objects after {@code tier.deletion.delay}. */
+    default CompletableFuture<TieringState> disableBackup() {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("disableBackup"));
+    }
+
+    /**
+     * Begins to move the tier to another bucket or endpoint; the current location cancels a move. Requires feature
+     * level 5. The test, the permission and the first three arguments are those of {@link #enableTiering}.
+     *
+     * @param envPrefix at the new location, a broker's AWS variables with this prefix replace those without it
+     */
+    default CompletableFuture<TieringState> moveTier(
+            String location, String endpoint, String region, String envPrefix) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("moveTier"));
+    }
+
     /** Describes the voters of the metadata quorum, as currently seen by the metadata leader. */
     CompletableFuture<QuorumDescription> describeVoters();
 

@@ -34,6 +34,7 @@ import io.thalweg.client.api.admin.trim.PartitionTrim;
 import io.thalweg.client.internal.runtime.port.AdminCalls;
 import io.thalweg.client.internal.runtime.port.AdminCalls.Indexed;
 import io.thalweg.client.internal.runtime.port.QueueAdminCalls;
+import io.thalweg.client.internal.runtime.port.TieringCalls;
 import io.thalweg.client.internal.runtime.port.TransactionAdminCalls;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.AdminServiceGrpc.AdminServiceStub;
@@ -343,6 +344,11 @@ final class GrpcAdminCalls implements AdminCalls {
         return UnaryCall.<DescribeFeaturesResponse, FeatureLevels>start(
                 answer -> stub(broker).describeFeatures(DescribeFeaturesRequest.getDefaultInstance(), answer),
                 AdminMapping::toFeatures);
+    }
+
+    @Override
+    public TieringCalls tiering() {
+        return new GrpcTieringCalls(this::stub);
     }
 
     @Override

@@ -16,6 +16,7 @@ import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.QuorumDescription;
+import io.thalweg.client.api.admin.TieringState;
 import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.admin.TopicSummary;
@@ -258,6 +259,32 @@ public final class ClusterAdmin implements Admin {
         return core.callbacks()
                 .handOver(core.changeOnAny(
                         broker -> core.network().admin().enableTiering(broker, location, endpoint, region)));
+    }
+
+    @Override
+    public CompletableFuture<TieringState> describeTiering() {
+        return core.callbacks().handOver(core.onAny(core.network().admin().tiering()::describe));
+    }
+
+    @Override
+    public CompletableFuture<TieringState> enableBackup() {
+        return core.callbacks()
+                .handOver(core.changeOnAny(
+                        broker -> core.network().admin().tiering().setBackup(broker, true)));
+    }
+
+    @Override
+    public CompletableFuture<TieringState> disableBackup() {
+        return core.callbacks()
+                .handOver(core.changeOnAny(
+                        broker -> core.network().admin().tiering().setBackup(broker, false)));
+    }
+
+    @Override
+    public CompletableFuture<TieringState> moveTier(String location, String endpoint, String region, String envPrefix) {
+        return core.callbacks()
+                .handOver(core.changeOnAny(broker ->
+                        core.network().admin().tiering().move(broker, location, endpoint, region, envPrefix)));
     }
 
     @Override

@@ -107,6 +107,8 @@ public interface AdminCalls {
 
     CompletableFuture<RebalancePlan> planRebalance(BrokerAddress broker);
 
+    TieringCalls tiering();
+
     TransactionAdminCalls transactions();
 
     QueueAdminCalls queues();

@@ -1,0 +1,38 @@
+package io.thalweg.broker.runtime.tier;
+
+import io.thalweg.metadata.model.BackupState;
+import java.util.Optional;
+
+/** How much a loss of the cluster would lose at a wall clock time. Every broker knows that from its image. */
+public record BackupHealth(BackupState backup, long nowMillis) {
+
+    private static final long MAX_AGE_MILLIS = 60_000;
+
+    public boolean enabled() {
+        return backup.mode() == BackupState.Mode.ON;
+    }
+
+    /** The age of the newest cut or, without one, the time since the backup was enabled. 0 while it is off. */
+    public long ageMillis() {
+        long since = backup.cut().name().isEmpty()
+                ? backup.sinceMillis()
+                : backup.cut().timeMillis();
+        return enabled() ? Math.max(0, nowMillis - since) : 0;
+    }
+
+    public Optional<String> warning() {
+        String cause = backup.problem().isEmpty() ? "" : "; " + backup.problem();
+        if (enabled() && backup.cut().name().isEmpty()) {
+            return Optional.of("the continuous backup cannot be restored until its first copy is complete" + cause);
+        }
+        if (ageMillis() > MAX_AGE_MILLIS) {
+            String writer = backup.writer().term().isEmpty()
+                    ? "; no broker writes it, so check the other warnings"
+                    : "; check the log and the load of broker "
+                            + backup.writer().broker();
+            return Optional.of("the continuous backup lacks the last " + ageMillis() / 1_000
+                    + " s, and deletions in the bucket wait for it" + (cause.isEmpty() ? writer : cause));
+        }
+        return cause.isEmpty() ? Optional.empty() : Optional.of("the continuous backup is retrying" + cause);
+    }
+}
