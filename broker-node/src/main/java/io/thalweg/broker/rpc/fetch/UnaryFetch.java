@@ -120,13 +120,7 @@ final class UnaryFetch {
         int maxBytes = throttle.portion(responses.portion(maxBytes()));
         long cleanedEnd = isForCut() ? parts.partitions().cleanedEnd(partition) : 0;
         parts.partitions()
-                .read(
-                        partition,
-                        request.getOffset(),
-                        epoch,
-                        maxBytes,
-                        ByteBuffer::allocate,
-                        isForCut() ? ReadMode.KAFKA_COMMITTED : NativeBatches.mode(request.getReadUncommitted()))
+                .read(partition, request.getOffset(), epoch, maxBytes, ByteBuffer::allocate, mode())
                 .dispatch(
                         data -> {
                             boolean lacksMemory = data.bytes() > 0 && !responses.admits(data.bytes(), onRoom);
@@ -169,7 +163,14 @@ final class UnaryFetch {
     }
 
     private boolean isForCut() {
-        return request.getForCut() && request.getAsStored() && !request.getReadUncommitted();
+        return request.getForCut() && request.getAsStored();
+    }
+
+    private ReadMode mode() {
+        if (isForCut()) {
+            return ReadMode.KAFKA_COMMITTED;
+        }
+        return NativeBatches.mode(request.getReadUncommitted());
     }
 
     private int maxBytes() {

@@ -13,6 +13,8 @@ public enum ReadMode {
     KAFKA_COMMITTED(true, false, false),
     /** The batches as stored. */
     KAFKA_UNCOMMITTED(false, false, false),
+    /** Up to the high watermark, with a Gap for each batch that is aborted so far. */
+    UNABORTED(false, false, false),
     COMMITTED_FROM_ANY(true, true, true),
     UNCOMMITTED_FROM_ANY(false, true, true),
     KAFKA_COMMITTED_FROM_ANY(true, false, true),
@@ -44,6 +46,11 @@ public enum ReadMode {
     /** Whether open and aborted transactions are hidden. */
     public boolean committed() {
         return committed;
+    }
+
+    /** Whether a Gap replaces each aborted batch. */
+    public boolean hidesAborted() {
+        return committed || this == UNABORTED;
     }
 
     /** Whether the transactional attribute and number are cleared, because released clients reject them. */

@@ -21,7 +21,7 @@ public final class TransactionFilter {
     private final Map<TransactionKey, Boolean> aborted = new HashMap<>();
 
     /**
-     * @param hideAborted whether a Gap replaces each aborted batch; the batches must lie below the last stable offset
+     * @param hideAborted whether a Gap replaces each batch that was aborted below the view's high watermark
      * @param plain whether the other batches lose their transactional attribute and number
      */
     public TransactionFilter(TransactionView view, BatchSeed seed, boolean hideAborted, boolean plain) {

@@ -12,7 +12,9 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
+import java.util.Map;
 import java.util.Optional;
+import java.util.TreeMap;
 import java.util.function.BiConsumer;
 
 /** The objects of one tier's continuous backup. Thread-safe. Methods block, and throw {@link TierFailure}. */
@@ -40,9 +42,11 @@ public record StoredCuts(TierStore store, String tierId) {
         CutId newest = listed.get(listed.size() - 1);
         // The metadata protects the segments of the newest cut, and the catalogs protect those of the others.
         long oldestIndex = Catalog.oldestIndex(store, tierId);
-        return listed.stream()
-                .filter(id ->
-                        id.equals(newest) || (id.sequence() >= newest.keptFrom() && id.imageIndex() >= oldestIndex))
+        long keptFrom = listed.stream().mapToLong(CutId::keptFrom).max().orElseThrow();
+        Map<Long, CutId> bySequence = new TreeMap<>();
+        listed.forEach(id -> bySequence.put(id.sequence(), id));
+        return bySequence.values().stream()
+                .filter(id -> id.equals(newest) || (id.sequence() >= keptFrom && id.imageIndex() >= oldestIndex))
                 .toList();
     }
 

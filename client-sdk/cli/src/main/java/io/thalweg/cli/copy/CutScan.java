@@ -40,10 +40,14 @@ public final class CutScan {
     public static CutScan of(Cut cut, LogName name, Supplier<ListedOffset> ends) {
         ClusterCut decided = cut.transactions();
         if (decided != null) {
-            return new CutScan(name, decided, requireNonNull(decided.logs().get(name)));
+            return of(decided, name);
         }
         ListedOffset now = ends.get();
         return new CutScan(name, null, new ClusterCut.Log(now.logStart(), now.logEnd(), now.logEnd(), Long.MAX_VALUE));
+    }
+
+    public static CutScan of(ClusterCut cut, LogName name) {
+        return new CutScan(name, cut, requireNonNull(cut.logs().get(name)));
     }
 
     public long end() {

@@ -13,15 +13,18 @@ import org.jspecify.annotations.Nullable;
  * @param threads how many logs are read at a time
  */
 public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int threads) {
+    private static final int MAX_PACK_BYTES = 8 << 20;
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     /** @param undoMillis how long the tier keeps deleted segments */
     public static CutSettings of(long undoMillis, @Nullable Duration eraseAfter) {
         long purgeMillis = eraseAfter == null ? DAY_MILLIS : Math.min(DAY_MILLIS, eraseAfter.toMillis() / 5);
-        return new CutSettings(undoMillis, purgeMillis, 8 << 20, CopyMode.ONCE.threads());
+        // Each thread may hold a pack and a few pieces.
+        long packBytes = Math.min(MAX_PACK_BYTES, Runtime.getRuntime().maxMemory() / 80);
+        return new CutSettings(undoMillis, purgeMillis, (int) packBytes, CopyMode.ONCE.threads());
     }
 
-    /** The size of one read, and the size from which a piece is never merged. */
+    /** The size of one read, and of a full piece. */
     int pieceBytes() {
         return packBytes / 8;
     }

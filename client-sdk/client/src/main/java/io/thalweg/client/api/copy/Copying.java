@@ -44,6 +44,14 @@ public interface Copying extends StoredLogs {
         throw new UnsupportedOperationException("attachTopic");
     }
 
+    /**
+     * Like {@link #readSource}, and continues past the open transactions that a cut excludes. Their batches are part of
+     * the result, and may still be aborted. Requires feature level 5.
+     */
+    default SourceRead readCut(ClusterCut cut, LogName log, long offset, int maxBytes) {
+        throw new UnsupportedOperationException("readCut");
+    }
+
     /** Lists the names of all groups. Fails instead of returning an incomplete list if a coordinator is unavailable. */
     List<String> groups();
 

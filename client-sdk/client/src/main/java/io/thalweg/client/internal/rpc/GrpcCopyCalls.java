@@ -83,8 +83,8 @@ final class GrpcCopyCalls implements CopyCalls {
 
     @Override
     public CompletableFuture<Fetched> read(
-            BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes) {
-        var request = fetch(log, offset).setMaxBytes(maxBytes).setForCut(true);
+            BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes, boolean withOpen) {
+        var request = fetch(log, offset).setMaxBytes(maxBytes).setForCut(true).setReadUncommitted(withOpen);
         if (epochBefore >= 0) {
             request.setPositionEpoch(epochBefore);
         }
@@ -95,7 +95,8 @@ final class GrpcCopyCalls implements CopyCalls {
                 answer -> new Fetched(
                         FetchMarshaller.batchesOf(answer),
                         answer.getTransactionNumbersList(),
-                        answer.getCompactedEnd()));
+                        answer.getCompactedEnd(),
+                        answer.getUndecidedOffsetsList()));
     }
 
     @Override

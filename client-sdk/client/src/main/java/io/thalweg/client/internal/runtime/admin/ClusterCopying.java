@@ -91,8 +91,20 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
-        CopyCalls.Fetched fetched = onLeader(log, leader -> calls.read(leader, log, offset, epochBefore, maxBytes));
-        return new SourceRead(parse(log, fetched.batches(), fetched.transactionNumbers()), fetched.compactedEnd());
+        CopyCalls.Fetched fetched =
+                onLeader(log, leader -> calls.read(leader, log, offset, epochBefore, maxBytes, false));
+        return new SourceRead(
+                parse(log, fetched.batches(), fetched.transactionNumbers()), fetched.compactedEnd());
+    }
+
+    @Override
+    public SourceRead readCut(ClusterCut cut, LogName log, long offset, int maxBytes) {
+        CopyCalls.Fetched fetched = onLeader(log, leader -> calls.read(leader, log, offset, -1, maxBytes, true));
+        Set<Long> undecided = Set.copyOf(fetched.undecidedOffsets());
+        List<SourceBatch> batches = parse(log, fetched.batches(), fetched.transactionNumbers()).stream()
+                .takeWhile(each -> !undecided.contains(each.batch().offset()) || !cut.contains(log, each))
+                .toList();
+        return new SourceRead(batches, fetched.compactedEnd());
     }
 
     @Override

@@ -30,9 +30,11 @@ public interface CopyCalls {
     record ImportStep(String user, long expiresMillis, Function<BrokerAddress, CompletableFuture<Long>> call) {}
 
     /** @param transactionNumbers one for each batch, or none if all are 0 */
-    record Fetched(ByteBuffer batches, List<Long> transactionNumbers, long compactedEnd) {}
+    record Fetched(ByteBuffer batches, List<Long> transactionNumbers, long compactedEnd, List<Long> undecidedOffsets) {}
 
-    CompletableFuture<Fetched> read(BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes);
+    /** @param withOpen whether to continue past the last stable offset */
+    CompletableFuture<Fetched> read(
+            BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes, boolean withOpen);
 
     /** Takes a cut, and reads all pages of its offsets. */
     CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics);

@@ -1,0 +1,22 @@
+package io.thalweg.cli.backup.continuous;
+
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.client.api.copy.ClusterCut;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.SourceRead;
+import java.util.List;
+import java.util.Map;
+
+/** The calls of a {@link CutWriter} to the brokers. Thread-safe. They block, and throw {@code ThalwegException}. */
+public interface BackedUpCluster {
+    /** Returns all queues, with their progress in these topics. */
+    Map<String, QueueCopy> queues(List<TopicShape> topics);
+
+    /** As {@code SourceCluster.cut}, with whole transactions. */
+    Cut cut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues);
+
+    /** As {@code Copying.readCut}. */
+    SourceRead read(ClusterCut cut, LogName log, long offset, int maxBytes);
+}

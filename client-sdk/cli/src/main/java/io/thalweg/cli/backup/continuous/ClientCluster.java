@@ -1,0 +1,38 @@
+package io.thalweg.cli.backup.continuous;
+
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.TopicChoice;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.copy.ClusterCut;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.SourceRead;
+import java.util.List;
+import java.util.Map;
+
+/** Reads a cluster with a client, which needs only the permissions to read and to describe. */
+public final class ClientCluster implements BackedUpCluster {
+    private final SourceCluster source;
+
+    public ClientCluster(ThalwegClient client) {
+        this.source = new SourceCluster(client);
+    }
+
+    /** A restore reports each queue whose state could not be exported. */
+    @Override
+    public Map<String, QueueCopy> queues(List<TopicShape> topics) {
+        return source.withStates(source.queues(topics, new TopicChoice()), topics, unused -> {});
+    }
+
+    @Override
+    public Cut cut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues) {
+        return source.cut(request, topics, queues, true);
+    }
+
+    @Override
+    public SourceRead read(ClusterCut cut, LogName log, long offset, int maxBytes) {
+        return source.logs().readCut(cut, log, offset, maxBytes);
+    }
+}

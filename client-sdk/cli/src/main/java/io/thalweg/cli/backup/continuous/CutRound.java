@@ -1,0 +1,262 @@
+package io.thalweg.cli.backup.continuous;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.broker.rpc.access.AccessExport;
+import io.thalweg.broker.rpc.cluster.ImageAnswers;
+import io.thalweg.cli.backup.CutId;
+import io.thalweg.cli.backup.Manifest;
+import io.thalweg.cli.copy.CopyLane;
+import io.thalweg.cli.copy.CopySource;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.access.AccessMode;
+import io.thalweg.client.api.copy.ClusterCut;
+import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Topic;
+import java.util.Base64;
+import java.util.Collection;
+import java.util.Comparator;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.stream.Collectors;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/** Brings the content up to one cut of all topics. Runs once. */
+final class CutRound implements CopySource {
+    private static final int MAX_OUTDATED_CUTS = 20;
+
+    /** About ten seconds. */
+    private static final int MAX_EMPTY_READS = 50;
+
+    /** A longer copy continues with a new cut, whose roots cover what the leaders have uploaded meanwhile. */
+    private static final long MAX_COPY_MILLIS = 300_000;
+
+    /** Reading the queues is expensive, so a quick retry uses them again. */
+    private static final long MAX_QUEUE_AGE_MILLIS = 10_000;
+
+    private record Failure(TailCopy tail, RuntimeException cause) {}
+
+    private final BackedUpCluster cluster;
+    private final BackupHost host;
+    private final CutContent content;
+    private ClusterImage before;
+    private ClusterImage after;
+    private List<TopicShape> topics = List.of();
+    private List<Lane> lanes = List.of();
+    private Map<String, QueueCopy> queues = Map.of();
+    private Map<String, UUID> queueTopics = Map.of();
+    private long queuesMillis;
+    private long coveredMillis;
+    private long requestedMillis;
+    private int attempts;
+    private volatile String outdatedBy = "";
+
+    /** Lanes do not throw, so that none is still running when the round has failed. */
+    private volatile @Nullable Failure failure;
+
+    CutRound(BackedUpCluster cluster, BackupHost host, CutContent content, ClusterImage image) {
+        this.cluster = cluster;
+        this.host = host;
+        this.content = content;
+        this.before = image;
+        this.after = image;
+    }
+
+    private final class Lane implements CopyLane {
+        private final TailCopy tail;
+        private int emptyReads;
+
+        Lane(TailCopy tail) {
+            this.tail = tail;
+        }
+
+        @Override
+        public StepResult copy(Cut cut) {
+            if (failure != null || isOverdue()) {
+                return StepResult.OUTDATED;
+            }
+            try {
+                StepResult result = tail.copy(cut);
+                emptyReads = result == StepResult.IDLE ? emptyReads + 1 : 0;
+                if (emptyReads == MAX_EMPTY_READS) {
+                    throw ThalwegException.of(
+                            ErrorReason.TIMED_OUT,
+                            "the transaction at offset " + tail.log().end()
+                                    + " has no marker; see `thalweg transaction list`");
+                }
+                if (result == StepResult.OUTDATED) {
+                    outdatedBy = subject()
+                            + "records are deleted or compacted before the backup has read them; increase the topic's retention or min.compaction.lag.ms";
+                }
+                return result;
+            } catch (ThalwegException e) {
+                failure =
+                        new Failure(tail, ThalwegException.of(e.reason(), subject() + e.getMessage(), e.details(), e));
+            } catch (RuntimeException e) {
+                failure = new Failure(tail, e);
+            }
+            return StepResult.OUTDATED;
+        }
+
+        private String subject() {
+            TopicPartition partition = tail.name().partition();
+            return "partition " + partition.topic() + "/" + partition.partition() + ": ";
+        }
+    }
+
+    private boolean isOverdue() {
+        return host.monotonicMillis() - requestedMillis > MAX_COPY_MILLIS;
+    }
+
+    @Override
+    public void open() {
+        readQueues();
+    }
+
+    private void readQueues() {
+        coveredMillis = host.wallMillis();
+        List<TopicShape> known = shapes(before);
+        queues = cluster.queues(known);
+        queueTopics = TopicShape.ids(known);
+        queuesMillis = host.monotonicMillis();
+    }
+
+    /** Nothing reads a cut before it is stored, so {@link #cover} is early enough. */
+    @Override
+    public void copySchemas() {}
+
+    @Override
+    public Map<String, QueueCopy> queuesToHold() {
+        return Map.of();
+    }
+
+    @Override
+    public Optional<Cut> take(Cut request) {
+        before = host.image();
+        Failure failed = failure;
+        if (failed != null && failed.tail().partitionIn(before) != null) {
+            throw failed.cause();
+        }
+        if (!isOverdue() && attempts++ == MAX_OUTDATED_CUTS) {
+            throw ThalwegException.of(ErrorReason.TIMED_OUT, outdatedBy);
+        }
+        failure = null;
+        outdatedBy = "topics are created or changed faster than the backup can take a cut";
+        if (host.monotonicMillis() - queuesMillis > MAX_QUEUE_AGE_MILLIS) {
+            readQueues();
+            before = host.image();
+        }
+        requestedMillis = host.monotonicMillis();
+        topics = shapes(before);
+        Map<String, UUID> ids = TopicShape.ids(topics);
+        Cut cut = cluster.cut(
+                request,
+                topics,
+                QueueCopy.select(queues, name -> Objects.equals(ids.get(name), queueTopics.get(name)), true));
+        if (!SourceCluster.matches(cut, topics, name -> true)) {
+            return Optional.empty();
+        }
+        ClusterCut decided = requireNonNull(cut.transactions());
+        content.tails().removeIf(tail -> !decided.logs().containsKey(tail.name()));
+        topics.forEach(
+                topic -> topic.logs().forEach(log -> content.tail(log).begin(before, topic, decided, requestedMillis)));
+        lanes = content.tails().stream()
+                .filter(tail -> !tail.isComplete())
+                .sorted(Comparator.comparing(tail -> !tail.isUrgent()))
+                .map(Lane::new)
+                .toList();
+        return Optional.of(cut);
+    }
+
+    private static List<TopicShape> shapes(ClusterImage image) {
+        return image.topics().stream()
+                .filter(topic -> !topic.hidden())
+                .map(topic -> shape(image, topic))
+                .toList();
+    }
+
+    private static TopicShape shape(ClusterImage image, Topic topic) {
+        int replicas = topic.partitions().stream()
+                .mapToInt(uid -> requireNonNull(image.partition(uid)).goal().size())
+                .min()
+                .orElse(1);
+        Map<String, String> config = new HashMap<>(ImageAnswers.settings(topic));
+        config.keySet().removeIf(TopicShape::isThrottle);
+        return new TopicShape(
+                topic.name(), topic.id().value(), topic.partitions().size(), replicas, config);
+    }
+
+    @Override
+    public Collection<? extends CopyLane> lanes() {
+        return lanes;
+    }
+
+    @Override
+    public Cut cover(Cut cut) {
+        after = host.image();
+        content.copySchemas(after);
+        return cut;
+    }
+
+    /** Whether the covered cut may be stored. */
+    boolean confirm() {
+        return content.tails().stream().allMatch(tail -> tail.confirm(after));
+    }
+
+    /** The image whose tier roots the tails continue. */
+    ClusterImage roots() {
+        return before;
+    }
+
+    /** The cut has everything that was acknowledged before this wall clock time, also by queues. */
+    long coveredMillis() {
+        return coveredMillis;
+    }
+
+    /** The compacted topics, and those of which retention may keep only the scheduled jobs. */
+    Set<String> cleanableTopics() {
+        return Stream.concat(
+                        topics.stream().filter(TopicShape::isCompacted).map(TopicShape::name),
+                        queues.values().stream()
+                                .filter(QueueCopy::isScheduled)
+                                .flatMap(queue -> queue.startOffsets().keySet().stream())
+                                .map(TopicPartition::topic))
+                .collect(Collectors.toSet());
+    }
+
+    Manifest manifest(CutId id, Cut cut) {
+        return new Manifest(
+                id.toString(),
+                before.clusterId().toString(),
+                id.time(),
+                topics.stream()
+                        .map(topic -> new Manifest.Topic(
+                                topic,
+                                topic.logs().stream()
+                                        .map(log -> content.tail(log).log())
+                                        .toList()))
+                        .toList(),
+                cut.positions().groups(),
+                cut.positions().queues(),
+                new ExportedAccess(
+                        AccessMode.valueOf(after.access().mode().name()),
+                        Base64.getEncoder().encodeToString(AccessExport.entries(after.access()))),
+                new GroupSettings(after.groupSettings()),
+                List.of());
+    }
+}

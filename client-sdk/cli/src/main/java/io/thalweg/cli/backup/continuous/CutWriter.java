@@ -1,0 +1,182 @@
+package io.thalweg.cli.backup.continuous;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierStore;
+import io.thalweg.cli.backup.CutId;
+import io.thalweg.cli.backup.Pack;
+import io.thalweg.cli.backup.StoredCut;
+import io.thalweg.cli.backup.StoredCuts;
+import io.thalweg.cli.copy.CopyRunner;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.RetryNotes;
+import io.thalweg.cli.copy.schedule.CopyMode;
+import io.thalweg.metadata.image.ClusterImage;
+import java.security.SecureRandom;
+import java.time.Instant;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.LongSupplier;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Writes the continuous backup of one cluster. The caller alternates {@link #write} and {@link #sweep} on one thread,
+ * and keeps the instance after an exception, so that the work so far is not lost. Several writers may run at once.
+ */
+public final class CutWriter {
+    private record Written(CutId id, Cut cut, Set<String> cleanableTopics) {}
+
+    private final BackedUpCluster cluster;
+    private final BackupHost host;
+    private final StoredCuts cuts;
+    private final CutSettings settings;
+    private final LongSupplier random;
+    private final CutGarbage garbage;
+    private final AtomicLong progress = new AtomicLong();
+
+    /** Continues the commit with {@link #sequence}. */
+    private @Nullable CutContent content;
+
+    private long sequence;
+    private @Nullable Written written;
+
+    public CutWriter(BackedUpCluster cluster, BackupHost host, TierStore store, String tierId, CutSettings settings) {
+        this(cluster, host, new StoredCuts(store, tierId), settings, new SecureRandom()::nextLong);
+    }
+
+    CutWriter(BackedUpCluster cluster, BackupHost host, StoredCuts cuts, CutSettings settings, LongSupplier random) {
+        this.cluster = cluster;
+        this.host = host;
+        this.cuts = cuts;
+        this.settings = settings;
+        this.random = random;
+        this.garbage = new CutGarbage(cuts, host, settings.keepMillis());
+    }
+
+    /** Stores and commits one cut. Returns false if another writer has committed first. */
+    public boolean write() throws InterruptedException {
+        written = null;
+        ClusterImage image = host.image();
+        BackupHost.Commit last = host.committed(image);
+        if (content == null || last.sequence() != sequence) {
+            content = null;
+            content = resume(last);
+        }
+        CutContent current = content;
+        if (current == null) {
+            return false;
+        }
+        var round = new CutRound(cluster, host, current, image);
+        Cut cut = copy(round);
+        var id = new CutId(
+                sequence + 1,
+                round.roots().index(),
+                Instant.ofEpochMilli(requireNonNull(cut.transactions()).timeMillis()),
+                garbage.keptFrom(sequence + 1),
+                random.getAsLong());
+        List<Pack> packs = current.store(round.manifest(id, cut), round.roots());
+        progress.incrementAndGet();
+        if (!host.commit(
+                sequence,
+                new BackupHost.Commit(id.sequence(), id.toString(), round.coveredMillis(), id.imageIndex()))) {
+            return false;
+        }
+        sequence = id.sequence();
+        current.committed(sequence, packs);
+        written = new Written(id, cut, round.cleanableTopics());
+        return true;
+    }
+
+    private Cut copy(CutRound round) throws InterruptedException {
+        try {
+            var retries = new RetryNotes(unused -> {}, System::nanoTime);
+            return CopyRunner.run(new CopyMode(false, settings.threads()), round, covered -> round.confirm(), retries);
+        } catch (InterruptedException e) {
+            // A lane may still be changing the content.
+            content = null;
+            throw e;
+        }
+    }
+
+    /** Returns null if another writer has committed meanwhile. */
+    private @Nullable CutContent resume(BackupHost.Commit last) {
+        List<CutId> listed = cuts.listFrom(last.sequence());
+        CutId id = CutId.parse(last.cut()).orElse(null);
+        StoredCut stored = id == null ? null : readIfIntact(id);
+        long highest = highestSequence(listed, last);
+        sequence = last.sequence();
+        // After a rollback of the metadata, the bucket is ahead, and the packs of the committed cut may be garbage.
+        if (highest > sequence + 1 || (id != null && stored == null)) {
+            if (!startOver(last, highest + 1)) {
+                return null;
+            }
+            stored = null;
+            sequence = highest + 1;
+        }
+        Stream.concat(listed.stream(), Stream.ofNullable(id)).forEach(garbage::observe);
+        var reader = new TailReader(cluster, settings.pieceBytes(), progress::incrementAndGet);
+        var resumed = new CutContent(cuts, host, settings, reader, random);
+        if (stored != null) {
+            resumed.resume(stored);
+        }
+        resumed.committed(sequence, stored == null ? List.of() : stored.packs());
+        return resumed;
+    }
+
+    private @Nullable StoredCut readIfIntact(CutId id) {
+        try {
+            return cuts.read(id);
+        } catch (TierFailure e) {
+            if (!e.isDamage()) {
+                throw e;
+            }
+            return null;
+        }
+    }
+
+    private static long highestSequence(List<CutId> listed, BackupHost.Commit last) {
+        return listed.stream().mapToLong(CutId::sequence).reduce(last.sequence(), Math::max);
+    }
+
+    /** Commits a sequence without a cut, so that no later cut inherits a pack. */
+    private boolean startOver(BackupHost.Commit last, long skippedSequence) {
+        return host.commit(last.sequence(), new BackupHost.Commit(skippedSequence, "", 0, last.imageIndex()));
+    }
+
+    /** Merges pieces and packs for the next cut, and deletes garbage. Does nothing unless the last write succeeded. */
+    public void sweep() {
+        Written last = written;
+        written = null;
+        if (last != null) {
+            CutContent current = requireNonNull(content);
+            current.rewrite(last.cut(), last.cleanableTopics()::contains);
+            garbage.run(last.id(), current.inherited()).forEach(current::lose);
+        }
+    }
+
+    /** Deletes a disabled backup once its last cut has expired. Returns whether nothing is left. */
+    public boolean expire() {
+        written = null;
+        content = null;
+        BackupHost.Commit last = host.committed(host.image());
+        if (!garbage.hasExpired(last.timeMillis())) {
+            return false;
+        }
+        // A commit without a cut does not show the age of the earlier cuts.
+        List<CutId> listed = cuts.listFrom(last.cut().isEmpty() ? 0 : last.sequence());
+        long end = highestSequence(listed, last) + 1;
+        return (listed.isEmpty()
+                        || garbage.hasExpired(
+                                listed.get(listed.size() - 1).time().toEpochMilli()))
+                && startOver(last, end)
+                && garbage.deleteThrough(end);
+    }
+
+    /** A number that grows as long as a write does not hang. For any thread. */
+    public long progress() {
+        return progress.get();
+    }
+}

@@ -1,0 +1,275 @@
+package io.thalweg.cli.backup.continuous;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.cli.backup.Manifest;
+import io.thalweg.cli.backup.Piece;
+import io.thalweg.cli.backup.StoredCut;
+import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.client.api.copy.ClusterCut;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.SourceBatch;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
+import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.LongSupplier;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The copy of one log above its tier end. For each cut, call {@link #begin}, then {@link #copy} until it is done, and
+ * then {@link #confirm}. The copy stays valid after a failure, and if a cut is abandoned. For one thread at a time.
+ */
+final class TailCopy {
+    private static final long NEVER = Long.MIN_VALUE;
+
+    /** After so many cleanings have interrupted the replacement of the survivors, it ignores its budget. */
+    private static final int MAX_INTERRUPTIONS = 3;
+
+    private final LogName name;
+    private final TailReader reader;
+    private final PackWriter packs;
+    private final LongSupplier monotonicMillis;
+    private final Pieces pieces = new Pieces();
+    private final Exclusions exclusions = new Exclusions();
+    private ClusterCut.Log range = new ClusterCut.Log(0, 0, 0, 0);
+    private long recoveryEpoch;
+    private long leaderEpoch;
+    private long topicVersion;
+    private long logStart;
+    private long start;
+    private long next;
+    private long lastEpoch = -1;
+
+    private long deleteRetentionMillis;
+    private long requestedMillis;
+
+    /** No cleaning before this time has reached a tombstone that the copy needs and lacks. */
+    private long syncedMillis = NEVER;
+
+    private boolean reliesOnRetention;
+    private boolean mayBeCleaned;
+
+    /** As {@link StoredCut.Tail#cleanedEnd}. */
+    private long cleanedEnd;
+
+    /** The survivors of the cleaning with this end have replaced the pieces below {@link #replacedTo}. */
+    private long replacingEnd;
+
+    private long replacedTo;
+    private int interruptions;
+
+    TailCopy(LogName name, TailReader reader, PackWriter packs, LongSupplier monotonicMillis) {
+        this.name = name;
+        this.reader = reader;
+        this.packs = packs;
+        this.monotonicMillis = monotonicMillis;
+    }
+
+    /** Continues a stored cut, which does not name the transactions that it excludes. */
+    void resume(Manifest.Log log, StoredCut cut) {
+        confirm(cut.catalog().image());
+        StoredCut.Tail tail = requireNonNull(cut.tails().get(name));
+        tail.pieces().forEach(pieces::put);
+        cleanedEnd = tail.cleanedEnd();
+        mayBeCleaned = true;
+        logStart = log.tieredFrom();
+        start = log.start();
+        next = log.end();
+        lastEpoch = log.lastEpoch();
+        truncate(log.excluded().isEmpty() ? next : log.excluded().firstKey());
+    }
+
+    /** @param beforeMillis a monotonic time before the request of the cut, which was made after the image was read */
+    void begin(ClusterImage image, TopicShape topic, ClusterCut cut, long beforeMillis) {
+        confirm(image);
+        Partition partition = requireNonNull(partitionIn(image));
+        range = requireNonNull(cut.logs().get(name));
+        leaderEpoch = partition.leaderEpoch().value();
+        deleteRetentionMillis = topic.deleteRetentionMillis();
+        requestedMillis = beforeMillis;
+        long tierEnd = partition.tier().endOffset();
+        if (next > range.end() || start > Math.max(logStart, tierEnd)) {
+            reset();
+        }
+        // A new leader may start a little lower than the old one did.
+        logStart = Math.max(logStart, Math.max(range.start(), partition.trimmedTo()));
+        start = Math.max(logStart, tierEnd);
+        pieces.remove(0, start);
+        truncate(exclusions.firstEnded(cut));
+        if (isComplete()) {
+            syncedMillis = requestedMillis;
+        }
+    }
+
+    /** Checks the reads so far against a later image. Returns false, and starts over, if they may be invalid. */
+    boolean confirm(ClusterImage image) {
+        Partition partition = partitionIn(image);
+        if (partition == null) {
+            // The topic is deleted. A recovery before the cut would have raised the leader epoch.
+            return leaderEpoch == range.leaderEpoch() && !reliesOnRetention;
+        }
+        long version = requireNonNull(image.topic(partition.topic())).version();
+        boolean valid = partition.recoveryEpoch() == recoveryEpoch && (version == topicVersion || !reliesOnRetention);
+        if (!valid) {
+            reset();
+        }
+        syncedMillis = version == topicVersion ? syncedMillis : NEVER;
+        recoveryEpoch = partition.recoveryEpoch();
+        topicVersion = version;
+        reliesOnRetention = false;
+        return valid;
+    }
+
+    @Nullable
+    Partition partitionIn(ClusterImage image) {
+        return image.partition(
+                new PartitionId(new TopicId(name.topicId()), name.partition().partition()));
+    }
+
+    /** Makes the next cut read the whole tail. */
+    void reset() {
+        logStart = 0;
+        start = 0;
+        lastEpoch = -1;
+        truncate(0);
+    }
+
+    private void truncate(long end) {
+        pieces.remove(end, Long.MAX_VALUE);
+        exclusions.truncate(end);
+        next = Math.max(start, Math.min(next, end));
+    }
+
+    boolean isComplete() {
+        return next >= range.end();
+    }
+
+    /** Whether a cleaning or a deletion is likely to overtake the copy. */
+    boolean isUrgent() {
+        return cleanedEnd > 0 || next == logStart;
+    }
+
+    /** Copies one piece. */
+    StepResult copy(Cut cut) {
+        TailReader.Content content = reader.read(cut, name, next, range.end());
+        if (content == null || content.to() == next) {
+            return content == null ? StepResult.OUTDATED : StepResult.IDLE;
+        }
+        if (pieces.all().isEmpty()) {
+            cleanedEnd = content.compactedEnd();
+            replacingEnd = 0;
+            syncedMillis = requestedMillis;
+        } else if (isFromLaterCleaning(content)) {
+            if (syncedMillis == NEVER || monotonicMillis.getAsLong() - syncedMillis >= deleteRetentionMillis / 2) {
+                truncate(0);
+                return StepResult.ADVANCED;
+            }
+            reliesOnRetention = true;
+            mayBeCleaned = true;
+        }
+        store(content);
+        for (SourceBatch each : content.batches()) {
+            // Each cleaning appends control batches.
+            mayBeCleaned |= each.batch().control();
+            lastEpoch = each.batch().leaderEpoch();
+            if (!each.batch().control() && !requireNonNull(cut.transactions()).contains(name, each)) {
+                exclusions.add(each);
+            }
+        }
+        next = content.to();
+        syncedMillis = isComplete() ? requestedMillis : syncedMillis;
+        return isComplete() ? StepResult.DONE : StepResult.ADVANCED;
+    }
+
+    private boolean isFromLaterCleaning(TailReader.Content content) {
+        return content.compactedEnd() != 0 && content.compactedEnd() != cleanedEnd;
+    }
+
+    private void store(TailReader.Content content) {
+        store(content.bytes(), content.from(), content.to());
+    }
+
+    /** Replaces a range of offsets. */
+    void store(byte[] batches, long from, long to) {
+        if (batches.length == 0) {
+            pieces.remove(from, to);
+        } else {
+            pieces.put(packs.add(batches, from, to));
+        }
+    }
+
+    /** Drops the records that a cleaning has removed. It works from the front, so a tombstone outlasts its values. */
+    void followCleaning(Cut completed, BooleanSupplier hasBudget) {
+        if (!mayBeCleaned || start == next) {
+            return;
+        }
+        TailReader.Content first = reader.read(completed, name, start, start + 1);
+        if (first == null || !isFromLaterCleaning(first)) {
+            mayBeCleaned = first == null || first.to() == start;
+            return;
+        }
+        if (first.compactedEnd() != replacingEnd) {
+            interruptions = replacingEnd > cleanedEnd ? interruptions + 1 : 0;
+            replacingEnd = first.compactedEnd();
+            replacedTo = start;
+        }
+        replacedTo = readAgain(
+                completed,
+                Math.max(start, replacedTo),
+                replacingEnd,
+                content -> content.compactedEnd() == replacingEnd
+                        && (interruptions >= MAX_INTERRUPTIONS || hasBudget.getAsBoolean()));
+        if (replacedTo >= replacingEnd) {
+            cleanedEnd = replacingEnd;
+            mayBeCleaned = false;
+        }
+    }
+
+    /** Replaces small pieces with a large one. It reads the log, because the bucket would take a GET for each piece. */
+    void mergePieces(Cut completed) {
+        List<Piece> small = pieces.toMerge(range.stable(), reader.pieceBytes() / 4);
+        if (!small.isEmpty()) {
+            readAgain(
+                    completed,
+                    small.get(small.size() - 1).from(),
+                    small.get(0).to(),
+                    content -> !isFromLaterCleaning(content));
+        }
+    }
+
+    /** Returns the offset up to which the pieces were replaced. */
+    private long readAgain(Cut cut, long from, long to, Predicate<TailReader.Content> accepted) {
+        long offset = from;
+        while (offset < to) {
+            TailReader.Content content = reader.read(cut, name, offset, to);
+            if (content == null || content.to() == offset || !accepted.test(content)) {
+                break;
+            }
+            store(content);
+            offset = content.to();
+        }
+        return offset;
+    }
+
+    LogName name() {
+        return name;
+    }
+
+    Pieces pieces() {
+        return pieces;
+    }
+
+    Manifest.Log log() {
+        return new Manifest.Log(name, logStart, start, next, lastEpoch, List.of(), exclusions.ranges());
+    }
+
+    StoredCut.Tail tail() {
+        return new StoredCut.Tail(List.copyOf(pieces.all()), cleanedEnd);
+    }
+}
