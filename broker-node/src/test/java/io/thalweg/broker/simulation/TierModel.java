@@ -91,7 +91,7 @@ final class TierModel {
     }
 
     private static int matchedBytes(RecordBatch batch, ReadMode mode, ByteBuffer actual) {
-        if (batch.isTransactional() && mode.committed() && !commits(batch.producerId())) {
+        if (batch.isTransactional() && mode.hidesAborted() && !commits(batch.producerId())) {
             RecordBatch gap = RecordBatches.of(actual).iterator().next();
             return gap.isControl() && gap.baseOffset() == batch.baseOffset() && gap.nextOffset() == batch.nextOffset()
                     ? gap.length()

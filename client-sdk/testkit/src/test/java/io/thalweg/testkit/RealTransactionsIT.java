@@ -1,6 +1,7 @@
 package io.thalweg.testkit;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.TopicPartition;
@@ -28,6 +29,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.function.UnaryOperator;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -86,6 +88,38 @@ final class RealTransactionsIT extends TransactionContract {
                 .toList();
         assertThat(batches).map(SourceBatch::isTransactional).containsExactly(true, true, false);
         assertThat(batches).map(each -> cuts.get(0).contains(log, each)).containsExactly(false, true, false);
+    }
+
+    @Test
+    void shouldReadPastAnOpenTransactionOnlyIfTheCutExcludesIt() {
+        create(output);
+        Copying copying = client.copying();
+        Map<String, UUID> topics = idOf(output);
+        var log = new LogName(
+                new TopicPartition(output, 0), topics.values().iterator().next());
+        var other = transactional(input, Duration.ofMinutes(1));
+        transactional(output, Duration.ofMinutes(1)).inTransaction(open -> {
+            open.send(output, "key", "excluded").join();
+            assertThatThrownBy(() -> other.inTransaction(inner -> {
+                        inner.send(output, "key", "aborted").join();
+                        throw new IllegalStateException("abort");
+                    }))
+                    .hasMessageContaining("abort");
+            other.inTransaction(inner -> inner.send(output, "key", "included"));
+            producer().send(output, "key", "plain").join();
+            ClusterCut cut = copying.cut(topics).orElseThrow();
+
+            // The markers follow the responses.
+            Awaitility.await()
+                    .atMost(Duration.ofSeconds(30))
+                    .untilAsserted(
+                            () -> assertThat(copying.readCut(cut, log, 0, 0).batches())
+                                    .filteredOn(each -> !each.batch().control())
+                                    .map(each -> cut.contains(log, each))
+                                    .containsExactly(false, true, true));
+            var decided = new ClusterCut(0, topics, cut.logs(), Map.of(), Map.of());
+            assertThat(copying.readCut(decided, log, 0, 0).batches()).isEmpty();
+        });
     }
 
     @Test

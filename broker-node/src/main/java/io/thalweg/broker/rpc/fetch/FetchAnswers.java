@@ -10,6 +10,8 @@ import io.thalweg.proto.v1.FetchResponse;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.stream.Collectors;
 
 /** Wraps what was read into answers, without copying the batches. Pure. */
 final class FetchAnswers {
@@ -44,11 +46,17 @@ final class FetchAnswers {
         if (batches.stream().noneMatch(RecordBatch::isTransactional)) {
             return response.build();
         }
+        Set<List<Long>> open = data.open().stream()
+                .map(each -> List.of(each.producerId(), each.number()))
+                .collect(Collectors.toSet());
         ByteBuffer plain = ByteBuffer.allocate(data.bytes());
         for (RecordBatch batch : batches) {
             response.addTransactionNumbers(batch.transactionNumber());
             if (batch.isTransactional()) {
                 TransactionalBatches.writePlain(batch, plain);
+                if (open.contains(List.of(batch.producerId(), batch.transactionNumber()))) {
+                    response.addUndecidedOffsets(batch.baseOffset());
+                }
             } else {
                 plain.put(batch.bytes());
             }

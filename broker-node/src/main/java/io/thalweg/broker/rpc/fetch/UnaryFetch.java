@@ -168,7 +168,7 @@ final class UnaryFetch {
 
     private ReadMode mode() {
         if (isForCut()) {
-            return ReadMode.KAFKA_COMMITTED;
+            return request.getReadUncommitted() ? ReadMode.UNABORTED : ReadMode.KAFKA_COMMITTED;
         }
         return NativeBatches.mode(request.getReadUncommitted());
     }

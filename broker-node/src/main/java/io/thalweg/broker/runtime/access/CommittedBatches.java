@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.access;
 
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.transaction.OpenTransaction;
 import java.nio.ByteBuffer;
 import java.util.List;
 
@@ -12,6 +13,7 @@ import java.util.List;
  *     committed there yet. In a compacted log offsets may be missing before, between and inside them
  * @param nextOffset where to read on
  * @param lastStableOffset as {@link PartitionPositions#lastStableOffset}
+ * @param open the transactions without a marker below the high watermark
  * @param midBlock whether the next read continues in the same block from object storage
  */
 public record CommittedBatches(
@@ -21,6 +23,7 @@ public record CommittedBatches(
         long logStart,
         long leaderEpoch,
         long lastStableOffset,
+        List<OpenTransaction> open,
         boolean midBlock) {
     public CommittedBatches {
         batches = List.copyOf(batches);
@@ -33,24 +36,26 @@ public record CommittedBatches(
             long highWatermark,
             long logStart,
             long leaderEpoch,
-            long lastStableOffset) {
-        this(batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, false);
+            long lastStableOffset,
+            List<OpenTransaction> open) {
+        this(batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open, false);
     }
 
     /** Of a partition without open transactions. */
     public CommittedBatches(
             List<ByteBuffer> batches, long nextOffset, long highWatermark, long logStart, long leaderEpoch) {
-        this(batches, nextOffset, highWatermark, logStart, leaderEpoch, highWatermark);
+        this(batches, nextOffset, highWatermark, logStart, leaderEpoch, highWatermark, List.of());
     }
 
     /** Other batches, with the same positions of the partition. */
     public CommittedBatches with(List<ByteBuffer> otherBatches, long otherNextOffset) {
         return new CommittedBatches(
-                otherBatches, otherNextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset);
+                otherBatches, otherNextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open);
     }
 
     public CommittedBatches withMidBlock(boolean value) {
-        return new CommittedBatches(batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, value);
+        return new CommittedBatches(
+                batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open, value);
     }
 
     /** Bytes in all buffers. */

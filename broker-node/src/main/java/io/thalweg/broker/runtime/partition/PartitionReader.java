@@ -258,10 +258,10 @@ public final class PartitionReader {
     /** The batches as the reader may see them, in new memory; null if it may see them as stored. */
     private @Nullable CommittedBatches visible(Published now, Request request, CommittedBatches stored) {
         ReadMode mode = request.mode();
-        if ((!mode.committed() && !mode.plain()) || !now.transactions().hasBatchesFrom(request.offset())) {
+        if ((!mode.hidesAborted() && !mode.plain()) || !now.transactions().hasBatchesFrom(request.offset())) {
             return null;
         }
-        ByteBuffer filtered = new TransactionFilter(now.transactions(), name.seed(), mode.committed(), mode.plain())
+        ByteBuffer filtered = new TransactionFilter(now.transactions(), name.seed(), mode.hidesAborted(), mode.plain())
                 .apply(stored.batches());
         return filtered == null ? null : stored.with(List.of(filtered), stored.nextOffset());
     }
@@ -434,7 +434,8 @@ public final class PartitionReader {
                 now.positions().leaderEpoch().value(),
                 Math.max(
                         now.layout().logStart(),
-                        now.transactions().stableUpTo(now.positions().highWatermark())));
+                        now.transactions().stableUpTo(now.positions().highWatermark())),
+                now.transactions().open());
     }
 
     /** Nothing was found below the high watermark: the log start went by. */

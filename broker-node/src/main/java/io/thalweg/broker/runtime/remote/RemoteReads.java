@@ -120,7 +120,7 @@ public final class RemoteReads {
                     if (!taken.isEmpty() && (storedBytes > maxBytes || batch.nextOffset() > end)) {
                         break;
                     }
-                    taken.add(visible(log, batch, aborted && mode.committed()));
+                    taken.add(visible(log, batch, aborted && mode.hidesAborted()));
                 }
             }
             LogSlice slice = copy(taken, mode, memory);

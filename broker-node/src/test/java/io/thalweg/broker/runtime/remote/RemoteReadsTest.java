@@ -204,7 +204,7 @@ final class RemoteReadsTest {
                         .batches())
                 .forEach(batches::add);
 
-        assertThat(batches).extracting(RecordBatch::isControl).containsExactly(false, mode.committed());
+        assertThat(batches).extracting(RecordBatch::isControl).containsExactly(false, mode.hidesAborted());
         assertThat(batches).extracting(RecordBatch::leaderEpoch).containsOnly(5L);
         assertThat(batches.get(0).isTransactional()).isEqualTo(!mode.plain());
     }

@@ -93,8 +93,7 @@ public final class ClusterCopying implements Copying {
     public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
         CopyCalls.Fetched fetched =
                 onLeader(log, leader -> calls.read(leader, log, offset, epochBefore, maxBytes, false));
-        return new SourceRead(
-                parse(log, fetched.batches(), fetched.transactionNumbers()), fetched.compactedEnd());
+        return new SourceRead(parse(log, fetched.batches(), fetched.transactionNumbers()), fetched.compactedEnd());
     }
 
     @Override
