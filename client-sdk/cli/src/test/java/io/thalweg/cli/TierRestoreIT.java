@@ -12,6 +12,10 @@ import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierLog;
 import io.thalweg.broker.tier.TierStore;
+import io.thalweg.cli.backup.Backups;
+import io.thalweg.cli.backup.RestoreSource;
+import io.thalweg.cli.backup.SourceFinder;
+import io.thalweg.cli.backup.Verification;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.listener.FinishedOffsets;
@@ -31,6 +35,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import java.util.concurrent.atomic.AtomicLong;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -193,7 +198,13 @@ final class TierRestoreIT {
         assertThat(tails.json().get("bytes").asLong())
                 .isBetween(1L, complete.json().get("bytes").asLong() / 5);
 
-        fresh.run("backup restore", bucket).ended(0, "\"notCopied\":[]");
+        fresh.run("backup restore", bucket)
+                .ended(
+                        0,
+                        "\"notCopied\":[]",
+                        "\"attachedTopics\":0",
+                        "restored the state of 2",
+                        "may be missing from jobs, orders, table");
 
         assertThat(declaration).contains("local.retention.ms", "remote.storage.enable", "ann");
         String before = fresh.run("export").out();
@@ -244,6 +255,42 @@ final class TierRestoreIT {
         await().atMost(PATIENCE).until(() -> uploaded(tier, "typo") == 0);
         fresh.run(undo, bucket).ended(0);
         assertThat(fresh.records("typo", 0)).hasSize(40).isEqualTo(written);
+    }
+
+    @Test
+    void shouldAttachATierBelowItsBackup() {
+        fresh.run("backup restore --attach --without-groups --topic orders --prefix attached-", bucket)
+                .ended(0, "\"attachedTopics\":1");
+
+        assertThat(fresh.records("attached-orders", 0)).isEqualTo(orders);
+    }
+
+    @Test
+    void shouldNotTakeSegmentsThatExpireDuringAVerificationForDamage() {
+        String tier = fresh.run("cluster tiering status")
+                .ended(0)
+                .json()
+                .get("tierId")
+                .asString();
+        fresh.run("topic create expiring --partitions 2 --config local.retention.ms=0")
+                .ended(0);
+        fresh.produce("expiring", 0, 4_000, Compression.NONE);
+        await().atMost(PATIENCE).until(() -> uploaded(tier, "expiring") > 1_900);
+        Partition before = cataloged(tier, "expiring");
+        TierSegment first = requireNonNull(before.tier().first());
+        RestoreSource source = new SourceFinder(new Backups(new FolderStore(bucket)), tier, topic -> true, note -> {})
+                .find(null, null);
+
+        fresh.run("topic trim expiring --partition 0 --yes --before " + first.nextOffset())
+                .ended(0);
+        await().atMost(PATIENCE).until(() -> cataloged(tier, "expiring").tier().startOffset() > 0);
+        store.delete(new TierKeys(tier).segment(before.uid(), first));
+
+        var read = new AtomicLong();
+        new Verification(source, true, read::set).run();
+        assertThat(read).hasValue(0);
+        new Verification(source, false, read::set).run();
+        assertThat(read).hasValueGreaterThan(before.tier().bytes());
     }
 
     private static CommandRun alterOnTerminal(String answer, String change) {
@@ -315,6 +362,9 @@ final class TierRestoreIT {
             verify(tierId).ended(1, loss, "checksum");
             fresh.run(restore + "resumed-", bucket).ended(1, loss, "BACKUP_DAMAGED");
             Files.delete(file);
+            CommandRun.of("backup", "verify", bucket.toString(), "--tier", tierId, "--quick")
+                    .ended(1, file.getFileName().toString());
+            fresh.run(restore + "refused- --attach", bucket).ended(4, "CANNOT_ATTACH", "is missing");
             fresh.run(restore + "skipped- --skip-damaged", bucket).ended(0, loss, "is missing");
         } finally {
             Files.write(file, intact);

@@ -1,5 +1,7 @@
 package io.thalweg.cli.backup;
 
+import io.thalweg.broker.bucket.Buckets;
+import io.thalweg.broker.tier.TierStore;
 import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
@@ -16,6 +18,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongConsumer;
+import java.util.function.Supplier;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -28,14 +31,26 @@ public final class Backups {
 
     private static final String MANIFESTS = "manifests/";
     static final String DAMAGED = "BACKUP_DAMAGED";
+    static final String NOT_FOUND = "BACKUP_NOT_FOUND";
     private static final Pattern MANIFEST_KEY = Pattern.compile(MANIFESTS + "(" + ID + ")\\.json");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
     private final ObjectStore store;
+    private final TierStore tiers;
 
     public Backups(ObjectStore store) {
+        this(store, Map.of());
+    }
+
+    /** @param environment selects the credentials for other locations, to which the store's topics are attached */
+    public Backups(ObjectStore store, Map<String, String> environment) {
         this.store = store;
+        this.tiers = Buckets.adapt(store, environment);
+    }
+
+    TierStore tiers() {
+        return tiers;
     }
 
     ObjectStore store() {
@@ -96,8 +111,12 @@ public final class Backups {
 
     /** Empty if the manifest is damaged. */
     public Optional<Manifest> readable(String id) {
+        return unlessDamaged(() -> manifest(id));
+    }
+
+    static <T> Optional<T> unlessDamaged(Supplier<T> read) {
         try {
-            return Optional.of(manifest(id));
+            return Optional.of(read.get());
         } catch (CommandFailure e) {
             if (!e.reason().equals(DAMAGED)) {
                 throw e;
@@ -214,7 +233,7 @@ public final class Backups {
     private CommandFailure notFound(String what) {
         return new CommandFailure(
                 ExitCode.NOT_FOUND,
-                "BACKUP_NOT_FOUND",
+                NOT_FOUND,
                 store + " has " + what,
                 "check the location; `thalweg backup list` lists the backups in a store");
     }

@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup;
 
+import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
 import java.util.NavigableSet;
@@ -57,6 +58,14 @@ public final class Omissions {
                 ? Optional.empty()
                 : Optional.of("no remaining backup contains " + lost.size() + " of the pruned backups' topics, such as "
                         + names(lost));
+    }
+
+    /** What every restore lacks: the changes after its point in time. */
+    public static String ofLaterChanges(Instant time, Collection<String> topics) {
+        return "restored the state of " + time
+                + "; records, offsets and other changes acknowledged after that time may be missing"
+                + (topics.isEmpty() ? "" : " from " + names(new TreeSet<>(topics)))
+                + (topics.size() > MAX_NAMES ? " and " + (topics.size() - MAX_NAMES) + " more topics" : "");
     }
 
     private static NavigableSet<String> topicsOf(Backups backups, List<String> ids) {

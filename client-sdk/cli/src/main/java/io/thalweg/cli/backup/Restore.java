@@ -12,6 +12,7 @@ import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.ReaderPositions;
+import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetLog;
@@ -19,6 +20,7 @@ import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.copy.schedule.CopyMode;
 import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
@@ -32,6 +34,8 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.TreeSet;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
@@ -46,6 +50,9 @@ public final class Restore implements CopySource, CopyTarget {
 
     /** Each attempt lasts for the request timeout. */
     private static final int MAX_FULL_DISK_ATTEMPTS = 20;
+
+    /** A cut has many small tails, whose duration depends on round trips. */
+    private static final CopyMode CUT_MODE = new CopyMode(false, 6);
 
     private final RestoreSource source;
     private final Backups backups;
@@ -68,6 +75,8 @@ public final class Restore implements CopySource, CopyTarget {
 
     /** How many of the topics exist in the target, counted from the first. */
     private int prepared;
+
+    private Set<String> attached = Set.of();
 
     /** What is restored. */
     public record Selection(
@@ -100,14 +109,26 @@ public final class Restore implements CopySource, CopyTarget {
 
     /** Returns whether all records were restored. */
     public boolean run() throws InterruptedException {
-        CopyRunner.once(this, this);
+        CopyRunner.run(
+                source.isCut() ? CUT_MODE : CopyMode.ONCE, this, this, new RetryNotes(unused -> {}, System::nanoTime));
         return manifest.topicNames().stream().noneMatch(report::isIncomplete);
+    }
+
+    /** The topics that this run has attached or resumed as attached. */
+    public Set<String> attached() {
+        return attached;
     }
 
     @Override
     public void open() {
         backups.inventory().requireSegments(manifest);
         target.check(shapes);
+        shapes.stream()
+                .filter(Attachments::isUnfinished)
+                .forEach(
+                        shape -> report.note(
+                                "topic " + shape.name()
+                                        + " was itself still being restored, so it may lack records; its queues wait until you set its retention.ms"));
         if (selection.withGroups()) {
             requireNoMembers();
         }
@@ -132,7 +153,7 @@ public final class Restore implements CopySource, CopyTarget {
 
     @Override
     public void hold(Map<String, QueueCopy> held) {
-        if (!held.isEmpty() && queues.acceptsStates()) {
+        if ((source.isCut() || !held.isEmpty()) && queues.acceptsStates()) {
             prepareTo(shapes.size());
             queues.hold(held);
         }
@@ -164,6 +185,21 @@ public final class Restore implements CopySource, CopyTarget {
 
     @Override
     public void end(Cut cut) {
+        attached = target.attached();
+        Set<String> complete = new TreeSet<>(attached);
+        complete.removeIf(report::isIncomplete);
+        if (!queues.isComplete(cut.positions().queues().keySet())) {
+            cut.positions()
+                    .queues()
+                    .values()
+                    .forEach(queue ->
+                            queue.startOffsets().keySet().forEach(partition -> complete.remove(partition.topic())));
+        }
+        target.release(complete);
+        attached.stream()
+                .filter(topic -> !complete.contains(topic))
+                .forEach(topic -> report.note("retention and queues of topic " + topic
+                        + " are suspended until the restore is resumed, or its retention.ms is set"));
         target.retrySettings(report);
     }
 
@@ -230,12 +266,17 @@ public final class Restore implements CopySource, CopyTarget {
                     log, offset, offset + 1, chunk -> batches.addAll(copying.split(log.name(), chunk)), report::note);
             return !batches.isEmpty() && batches.get(0).leaderEpoch() <= epoch;
         }
-        return log.lastEpoch() <= epoch
-                || log.segments().stream()
-                        .filter(segment -> segment.to() > offset)
-                        .limit(1)
-                        .flatMap(segment -> copying.split(log.name(), backups.read(log, segment)).stream())
-                        .anyMatch(batch -> batch.nextOffset() > offset && batch.leaderEpoch() <= epoch);
+        if (log.lastEpoch() <= epoch) {
+            return true;
+        }
+        List<StoredBatch> stored = new ArrayList<>();
+        source.readStored(
+                log,
+                offset,
+                Math.max(offset, log.start()) + 1,
+                chunk -> stored.addAll(copying.split(log.name(), chunk)),
+                report::note);
+        return stored.stream().anyMatch(batch -> batch.nextOffset() > offset && batch.leaderEpoch() <= epoch);
     }
 
     private void write(Manifest.Log log) {
@@ -244,26 +285,36 @@ public final class Restore implements CopySource, CopyTarget {
             copy.catchUp();
             awaitSpace(() -> copy.startAt(log.tieredFrom()));
         }
+        var unread = new AtomicLong(source.bytes(log));
         if (log.needsTier()) {
-            writeTiered(log, copy);
+            writeTiered(log, copy, unread);
         }
-        for (Manifest.Segment segment : log.segments()) {
-            if (segment.to() > copy.checkpoint().done()) {
-                List<StoredBatch> batches = copying.split(log.name(), backups.read(log, segment)).stream()
-                        .filter(batch -> batch.nextOffset() > log.start())
-                        .toList();
-                awaitSpace(() -> copy.write(new LogCut(log.end(), log.excluded()).mask(batches)));
-            }
-            advance(segment.bytes());
+        // A backup may overlap the attached records, whose last batch the checkpoint cannot be compared with.
+        long from = Math.max(
+                log.start(),
+                copy.checkpoint().appendTime() == 0 ? copy.checkpoint().recordsEnd() : 0);
+        Consumer<byte[]> append = chunk -> {
+            List<StoredBatch> batches = copying.split(log.name(), chunk).stream()
+                    .filter(batch -> batch.nextOffset() > from)
+                    .toList();
+            awaitSpace(() -> copy.write(new LogCut(log.end(), log.excluded()).mask(batches)));
+            unread.addAndGet(-chunk.length);
+            advance(chunk.length);
+        };
+        source.readStored(log, copy.checkpoint().done(), Long.MAX_VALUE, append, skipDamaged ? report::note : null);
+        if (source.isCut()) {
+            awaitSpace(() -> copy.write(List.of(LogCut.gap(log.end(), log.end()))));
         }
+        progress.accept(bytes.addAndGet(Math.max(0, unread.get())));
     }
 
-    private void writeTiered(Manifest.Log log, TargetLog copy) {
+    private void writeTiered(Manifest.Log log, TargetLog copy, AtomicLong unread) {
         Consumer<byte[]> append = chunk -> {
             List<StoredBatch> batches = copying.split(log.name(), chunk).stream()
                     .filter(batch -> batch.offset() < log.start())
                     .toList();
             awaitSpace(() -> copy.write(batches));
+            unread.addAndGet(-chunk.length);
             advance(chunk.length);
         };
         source.readTier(

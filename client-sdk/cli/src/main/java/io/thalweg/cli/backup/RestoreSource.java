@@ -5,7 +5,6 @@ import static java.util.Objects.requireNonNull;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierReplay;
 import io.thalweg.cli.copy.SchemaSource;
-import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.copy.LogName;
@@ -14,29 +13,45 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.TreeSet;
-import java.util.concurrent.atomic.AtomicLong;
+import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.function.LongConsumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
-/** What a restore reads from a store: a backup, the tier of a cluster, or both. Thread-safe. */
+/** What a restore reads from a store: a cut of the continuous backup, or a backup, a tier or both. Thread-safe. */
 public final class RestoreSource {
 
     private final Backups backups;
     private final @Nullable TieredCluster tier;
-    private final Map<String, Set<String>> omissions = new HashMap<>();
+    private final @Nullable Manifest backup;
+    private final @Nullable CutTails tails;
+    private final Map<String, Set<String>> omissions = new TreeMap<>();
     private final Manifest manifest;
 
     /** The newer of the backup and the catalog is first. The older may have the schemas of a deleted topic. */
     private final List<SchemaSource> schemas = new ArrayList<>();
 
-    private RestoreSource(Backups backups, @Nullable Manifest backup, @Nullable TieredCluster tier, boolean latest) {
+    /** @param backup the cluster's newest backup, which is only verified */
+    RestoreSource(
+            Backups backups, @Nullable Manifest backup, StoredCuts cuts, StoredCut cut, Predicate<String> selected) {
+        this.backups = backups;
+        this.backup = backup;
+        this.tier = new TieredCluster(cuts.store(), cut.catalog());
+        this.manifest = cut.manifest();
+        this.tails = new CutTails(cuts, cut, selected);
+        schemas.add(tails::readSchemas);
+    }
+
+    RestoreSource(Backups backups, @Nullable Manifest backup, @Nullable TieredCluster tier, boolean latest) {
         this.backups = backups;
         this.tier = tier;
+        this.backup = backup;
+        this.tails = null;
         if (backup != null) {
             schemas.add(parts -> backup.schemas().forEach(file -> parts.accept(backups.read(file))));
         }
@@ -51,6 +66,13 @@ public final class RestoreSource {
         } else {
             var merge = new TierMerge(backup, tier.manifest(), this::omit);
             manifest = latest ? merge.latest() : merge.asBackedUp();
+            Set<String> advanced = beyond(backup);
+            backup.topicNames().stream()
+                    .filter(advanced::contains)
+                    .forEach(topic -> omit(
+                            topic,
+                            "topic " + topic + " was written after the backup of " + backup.began()
+                                    + ", and lacks any later records that were not uploaded"));
         }
     }
 
@@ -58,73 +80,46 @@ public final class RestoreSource {
         omissions.computeIfAbsent(topic, name -> new TreeSet<>()).add(note);
     }
 
-    /**
-     * Selects the source, and fails if the store leaves a choice between clusters.
-     *
-     * @param id a backup, or null for the latest state
-     * @param isTarget tests a cluster id. The target may tier to the same store, and is the source only if no other is
-     */
-    public static RestoreSource find(
-            Backups backups,
-            @Nullable String id,
-            @Nullable String tierId,
-            Predicate<String> isTarget,
-            Consumer<String> notes) {
-        // The backup is read first, so the catalog is no older than the one that the backup relies on.
-        Manifest backup = id == null && backups.ids().isEmpty() ? null : backups.manifest(id);
-        if (id != null && tierId == null && !requireNonNull(backup).needsTier()) {
-            return new RestoreSource(backups, backup, null, false);
-        }
-        Predicate<TieredCluster> backedUp =
-                each -> backup != null && each.clusterId().equals(backup.clusterId());
-        List<TieredCluster> tiers = TieredCluster.find(backups, tierId);
-        if (id != null) {
-            tiers = tiers.stream().filter(backedUp).toList();
-        } else if (tierId == null
-                && (backup != null || tiers.stream().anyMatch(each -> !isTarget.test(each.clusterId())))) {
-            tiers = tiers.stream()
-                    .filter(backedUp.or(each -> !isTarget.test(each.clusterId())))
-                    .toList();
-        }
-        if (tiers.isEmpty()) {
-            if (tierId != null || (backup != null && backup.needsTier())) {
-                throw new CommandFailure(
-                        ExitCode.NOT_FOUND,
-                        "BACKUP_NOT_FOUND",
-                        backups.store() + " has no catalog of "
-                                + (tierId == null ? "the tier that the backup needs" : "tier " + tierId),
-                        "use the location that was given to `thalweg cluster tiering enable`; `thalweg backup list` shows its tiers");
-            }
-            return new RestoreSource(backups, backup == null ? backups.manifest(null) : backup, null, false);
-        }
-        TieredCluster tier = tiers.get(0);
-        Manifest matching = backedUp.test(tier) ? backup : backups.newestOf(tier.clusterId());
-        if (tiers.size() > 1 || (tierId == null && backup != null && !backedUp.test(tier))) {
-            throw new CommandFailure(
-                    ExitCode.REFUSED,
-                    "WRONG_CLUSTER",
-                    backups.store() + " has data of several clusters: " + tiers
-                            + (backup == null
-                                    ? ""
-                                    : ", and backup " + backup.id() + " of cluster " + backup.clusterId()),
-                    "select a tier with --tier, or a backup with --id");
-        }
-        notes.accept("reading " + tier + (matching == null ? "" : " and backup " + matching.id()));
-        var source = new RestoreSource(backups, matching, tier, id == null);
-        if (id == null && (matching == null || source.exceeds(matching))) {
-            notes.accept(
-                    "each partition of the tier ends at its last upload, so the restore can contain parts of transactions"
-                            + (matching == null
-                                    ? ""
-                                    : "; to restore only the state of the backup, add --id " + matching.id()));
-        }
-        return source;
+    /** The topics of which this source has later records than a backup. */
+    Set<String> beyond(Manifest earlier) {
+        return laterOffsets(earlier, manifest).keySet();
     }
 
-    private boolean exceeds(Manifest backup) {
+    /** For each topic that ends later in the second state, by how many offsets. */
+    private static Map<String, Long> laterOffsets(Manifest earlier, Manifest later) {
         Map<LogName, Long> ends =
-                backup.logs().stream().collect(Collectors.toMap(Manifest.Log::name, Manifest.Log::end));
-        return manifest.logs().stream().anyMatch(log -> log.end() > ends.getOrDefault(log.name(), 0L));
+                earlier.logs().stream().collect(Collectors.toMap(Manifest.Log::name, Manifest.Log::end));
+        Map<String, Long> counts = new HashMap<>();
+        later.logs()
+                .forEach(log -> counts.merge(
+                        log.name().partition().topic(),
+                        Math.max(0, log.end() - ends.getOrDefault(log.name(), 0L)),
+                        Long::sum));
+        counts.values().removeIf(count -> count == 0);
+        return counts;
+    }
+
+    /** Notes what the newest catalog proves that the cut lacks. */
+    void omitLater(TieredCluster newest) {
+        if (newest.catalog().image().index()
+                <= requireNonNull(tier).catalog().image().index()) {
+            return;
+        }
+        Manifest later = newest.manifest();
+        laterOffsets(manifest, later)
+                .forEach((topic, count) -> omit(
+                        topic,
+                        "topic " + topic + " lacks at least " + count
+                                + " later offsets; restore the uploaded ones with --id " + later.id()
+                                + " and --prefix"));
+        Set<UUID> ids =
+                manifest.topics().stream().map(topic -> topic.shape().id()).collect(Collectors.toSet());
+        later.topics().stream()
+                .map(Manifest.Topic::shape)
+                .filter(topic -> !ids.contains(topic.id()))
+                .forEach(topic -> omit(
+                        topic.name(),
+                        "a topic " + topic.name() + " that existed at " + later.began() + " is not in the cut"));
     }
 
     /** The selected topics of a tier, with the records that were deleted since a time. Backups are not used. */
@@ -167,11 +162,29 @@ public final class RestoreSource {
         }
     }
 
-    /** Describes each tier in a store. */
-    public static List<String> tiers(Backups backups) {
-        return TieredCluster.find(backups, null).stream()
-                .map(TieredCluster::toString)
-                .toList();
+    /** Whether this is a cut of the continuous backup. */
+    public boolean isCut() {
+        return tails != null;
+    }
+
+    /** The source has what was acknowledged before this time, except for its omissions. Empty for only a tier. */
+    public Optional<Instant> pointInTime() {
+        return Optional.ofNullable(isCut() ? manifest : backup).map(Manifest::began);
+    }
+
+    @Nullable
+    TieredCluster tier() {
+        return tier;
+    }
+
+    @Nullable
+    Manifest backup() {
+        return backup;
+    }
+
+    @Nullable
+    CutTails tails() {
+        return tails;
     }
 
     public Manifest manifest() {
@@ -187,34 +200,35 @@ public final class RestoreSource {
     }
 
     /** What the selected topics are known to lack. */
-    public List<String> omissions(Manifest selected) {
-        return selected.topicNames().stream()
-                .flatMap(topic -> omissions.getOrDefault(topic, Set.of()).stream())
+    public List<String> omissions(Predicate<String> selected) {
+        return omissions.entrySet().stream()
+                .filter(topic -> selected.test(topic.getKey()))
+                .flatMap(topic -> topic.getValue().stream())
                 .toList();
     }
 
     /** The size of the selected topics. Records that are in several sources or roots may count twice. */
     public long bytes(Manifest selected) {
-        return selected.bytes()
-                + selected.logs().stream()
-                        .filter(Manifest.Log::needsTier)
-                        .flatMap(log -> replays(log).stream())
-                        .mapToLong(TierReplay::bytes)
-                        .sum();
+        return selected.schemaBytes()
+                + selected.logs().stream().mapToLong(this::bytes).sum();
     }
 
-    /** Reads every record that a restore would read, and reports the number of bytes so far. */
-    public void verify(LongConsumer progress) {
-        backups.verify(manifest, progress);
-        var bytes = new AtomicLong(manifest.bytes());
-        Workers.each(
-                manifest.logs(),
-                log -> readTier(
-                        log,
-                        log.tieredFrom(),
-                        log.start(),
-                        batches -> progress.accept(bytes.addAndGet(batches.length)),
-                        null));
+    long bytes(Manifest.Log log) {
+        return log.segments().stream().mapToLong(Manifest.Segment::bytes).sum()
+                + (tails == null ? 0 : tails.bytes(log.name()))
+                + (log.needsTier()
+                        ? replays(log).stream().mapToLong(TierReplay::bytes).sum()
+                        : 0);
+    }
+
+    /** As {@link #readTier}, for the records that a backup or a cut stores itself. Chunks may begin earlier too. */
+    void readStored(Manifest.Log log, long from, long to, Consumer<byte[]> chunks, @Nullable Consumer<String> skipped) {
+        if (tails != null) {
+            tails.read(log.name(), from, to, chunks, skipped);
+        }
+        log.segments().stream()
+                .filter(segment -> segment.to() > from && segment.from() < to)
+                .forEachOrdered(segment -> chunks.accept(backups.read(log, segment)));
     }
 
     /**
@@ -255,8 +269,7 @@ public final class RestoreSource {
             } catch (TierFailure e) {
                 TieredCluster.rethrowOutage(e);
                 long next = Math.min(to, replay.offsetAfterDamage(offset));
-                String loss = "offsets " + offset + " to " + (next - 1) + " of " + log.name() + " cannot be read: "
-                        + e.getMessage();
+                String loss = loss(log.name(), offset, next, e);
                 if (skipped == null) {
                     throw new CommandFailure(
                             ExitCode.FAILED,
@@ -271,7 +284,11 @@ public final class RestoreSource {
         return offset;
     }
 
-    private List<TierReplay> replays(Manifest.Log log) {
+    static String loss(LogName log, long from, long to, TierFailure cause) {
+        return "offsets " + from + " to " + (to - 1) + " of " + log + " cannot be read: " + cause.getMessage();
+    }
+
+    List<TierReplay> replays(Manifest.Log log) {
         return requireNonNull(tier).replays(log.name());
     }
 }

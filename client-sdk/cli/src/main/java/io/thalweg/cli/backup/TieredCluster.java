@@ -1,6 +1,5 @@
 package io.thalweg.cli.backup;
 
-import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.rpc.access.AccessExport;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.broker.tier.Catalog;
@@ -35,17 +34,73 @@ import org.jspecify.annotations.Nullable;
 /** A cluster as the newest catalog of its tier describes it, with the topics of a history. Thread-safe. */
 record TieredCluster(TierStore store, Catalog catalog, CatalogHistory history) {
 
+    /** Precedes the tier id in the id of {@link #manifest}. */
+    static final String ID_PREFIX = "tier-";
+
+    private static final int MAX_CATALOG_READS = 5;
+
+    TieredCluster(TierStore store, Catalog catalog) {
+        this(store, catalog, new CatalogHistory(store, catalog));
+    }
+
     /** @param tierId null for all clusters that tier to the store */
     static List<TieredCluster> find(Backups backups, @Nullable String tierId) {
-        TierStore store = Buckets.adapt(backups.store());
+        TierStore store = backups.tiers();
         try {
             return Catalog.tierIds(store).stream()
                     .filter(id -> tierId == null || id.equals(tierId))
-                    .flatMap(id -> Stream.ofNullable(Catalog.newest(store, id)))
-                    .map(catalog -> new TieredCluster(store, catalog, new CatalogHistory(store, catalog)))
+                    .flatMap(id -> Stream.ofNullable(newest(store, id)))
+                    .map(catalog -> new TieredCluster(store, catalog))
                     .toList();
         } catch (TierFailure e) {
             throw unreadable(e);
+        }
+    }
+
+    /** Without a deletion delay, a running cluster may replace a catalog between its listing and its read. */
+    private static @Nullable Catalog newest(TierStore store, String tierId) {
+        for (int attempt = 1; ; attempt++) {
+            try {
+                return Catalog.newest(store, tierId);
+            } catch (TierFailure e) {
+                if (e.kind() != TierFailure.Kind.MISSING || attempt == MAX_CATALOG_READS) {
+                    throw e;
+                }
+            }
+        }
+    }
+
+    String id() {
+        return catalog.tierId();
+    }
+
+    boolean made(@Nullable Manifest backup) {
+        return backup != null && backup.clusterId().equals(clusterId());
+    }
+
+    StoredCuts cuts() {
+        return new StoredCuts(store, id());
+    }
+
+    static List<CutId> ids(StoredCuts cuts) {
+        try {
+            return cuts.ids();
+        } catch (TierFailure e) {
+            throw unreadable(e);
+        }
+    }
+
+    StoredCut read(CutId id) {
+        try {
+            return cuts().read(id);
+        } catch (TierFailure e) {
+            rethrowOutage(e);
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    Backups.DAMAGED,
+                    "cannot read a cut: " + e.getMessage(),
+                    "use a command of the cluster's version, or restore the preceding cut with --as-of "
+                            + id.time().minusMillis(1));
         }
     }
 
@@ -110,7 +165,7 @@ record TieredCluster(TierStore store, Catalog catalog, CatalogHistory history) {
                 AccessMode.valueOf(image.access().mode().name()),
                 Base64.getEncoder().encodeToString(AccessExport.entries(image.access())));
         return new Manifest(
-                "tier-" + catalog.tierId(),
+                ID_PREFIX + id(),
                 clusterId(),
                 written(),
                 history.topics().stream().map(this::topic).toList(),

@@ -81,6 +81,11 @@ public record Checkpoint(
                 syncedMillis);
     }
 
+    /** For a log that has inherited the source's records below an offset. Their append time is unknown. */
+    static Checkpoint attached(String source, long end) {
+        return new Checkpoint(source, end, end, end, 0, Long.MAX_VALUE, 0);
+    }
+
     Checkpoint endingAt(long offset) {
         return new Checkpoint(source, offset, done, recordsEnd, appendTime, shiftedFrom, syncedMillis);
     }

@@ -1,5 +1,7 @@
 package io.thalweg.cli.copy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Words;
@@ -21,11 +23,14 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -72,6 +77,10 @@ public final class TargetCluster {
     private int featureLevel;
 
     private StoredLogs storedLogs;
+    private @Nullable TopicHistories histories;
+
+    /** The attached topics that still have provisional settings, by the name in the source. */
+    private final Map<String, TopicShape> attached = new ConcurrentHashMap<>();
 
     public TargetCluster(ThalwegClient client, TargetOptions options, Job job, Consumer<String> notes) {
         this.client = client;
@@ -81,6 +90,20 @@ public final class TargetCluster {
         this.job = job;
         this.notes = notes;
         this.level2Settings = new Level2Settings(notes);
+    }
+
+    /** The name of a matching {@link Job} that has checkpoints in topics that still exist. */
+    public static Optional<String> unfinishedJob(Copying target, Predicate<String> matches) {
+        Map<String, UUID> topics =
+                target.topics().stream().collect(Collectors.toMap(TopicSummary::name, TopicSummary::topicId));
+        return (topics.isEmpty() ? List.<String>of() : target.groups())
+                .stream()
+                        .filter(group -> group.startsWith(SourceCluster.CHECKPOINT_GROUPS))
+                        .map(group -> group.substring(SourceCluster.CHECKPOINT_GROUPS.length()))
+                        .filter(matches)
+                        .filter(name -> !target.positions(SourceCluster.CHECKPOINT_GROUPS + name, topics)
+                                .isEmpty())
+                        .max(String::compareTo);
     }
 
     private record Postponed(TopicShape source, RejectedException cause) {}
@@ -94,6 +117,28 @@ public final class TargetCluster {
      */
     public void disableLogRetries() {
         storedLogs = copying.withoutRetries();
+    }
+
+    /** Lets {@link #prepare} attach the topics that it creates. {@link #release} completes them. */
+    public void attachWith(TopicHistories source) {
+        histories = source;
+    }
+
+    /** The names in the source of the attached topics that await {@link #release}. */
+    public Set<String> attached() {
+        return new TreeSet<>(attached.keySet());
+    }
+
+    /** Gives attached topics their final settings. */
+    public void release(Set<String> names) {
+        Workers.each(names, name -> {
+            TopicShape source = requireNonNull(attached.remove(name));
+            alter(source, TopicShape.of(Workers.await(client.admin().describeTopic(nameOf(source)))));
+        });
+    }
+
+    private boolean isProvisional(TopicShape found) {
+        return histories != null && histories.isProvisional(found);
     }
 
     /** The access that the logs use. */
@@ -126,8 +171,8 @@ public final class TargetCluster {
                         .filter(names::contains)
                         .toList())
                 .forEach(topic -> existing.put(topic.name(), topic));
-        Map<TopicPartition, CommittedOffset> checkpoints =
-                existing.isEmpty() ? Map.of() : copying.positions(job.group(), TopicShape.ids(existing.values()));
+        Map<TopicPartition, CommittedOffset> checkpoints = new ConcurrentHashMap<>(
+                existing.isEmpty() ? Map.of() : copying.positions(job.group(), TopicShape.ids(existing.values())));
         Map<String, RuntimeException> obstacles = new ConcurrentSkipListMap<>();
         Workers.each(sources, source -> {
             try {
@@ -148,10 +193,19 @@ public final class TargetCluster {
         Present present = inspect(sources);
         Workers.each(sources, source -> {
             TopicShape found = present.topics().get(nameOf(source));
-            UUID id = found == null
-                    ? Workers.await(client.admin().createTopic(newTopic(source)))
-                            .topicId()
-                    : alter(source, found);
+            if (found == null && attach(source)) {
+                return;
+            }
+            UUID id;
+            if (found == null) {
+                id = Workers.await(client.admin().createTopic(newTopic(source))).topicId();
+            } else if (isProvisional(found) && !postponed.containsKey(source.name())) {
+                attached.put(source.name(), source);
+                id = found.id();
+                grow(source, found);
+            } else {
+                id = alter(source, found);
+            }
             for (LogName log : source.logs()) {
                 var name = new LogName(
                         new TopicPartition(nameOf(source), log.partition().partition()), id);
@@ -167,6 +221,23 @@ public final class TargetCluster {
         });
         // Before the first record: a log with records and no checkpoint is somebody else's.
         saveCheckpoints();
+    }
+
+    private boolean attach(TopicShape source) {
+        TopicHistories.Attached topic = histories == null
+                ? null
+                : histories.create(source, newTopic(source)).orElse(null);
+        if (topic == null) {
+            return false;
+        }
+        attached.put(source.name(), source);
+        for (int index = 0; index < source.partitions(); index++) {
+            var name = new LogName(new TopicPartition(nameOf(source), index), topic.topicId());
+            var from = Checkpoint.attached(source.id().toString(), topic.ends().getOrDefault(index, 0L));
+            logs.put(source.log(index).partition(), open(storedLogs, source, name, from));
+        }
+        saveCheckpoints();
+        return true;
     }
 
     /** @param purpose completes the error message */
@@ -197,6 +268,15 @@ public final class TargetCluster {
         if (found.partitions() > source.partitions()) {
             throw CopyFailures.otherTopic(found.name(), "has more partitions");
         }
+        boolean unknown = !found.logs().stream().map(LogName::partition).allMatch(checkpoints::containsKey);
+        if (histories != null && unknown && isProvisional(found)) {
+            // The command was interrupted between the topic's creation and its first checkpoint.
+            histories
+                    .recognize(source, found)
+                    .forEach((index, end) -> checkpoints.putIfAbsent(
+                            found.log(index).partition(),
+                            Checkpoint.attached(source.id().toString(), end).position()));
+        }
         for (LogName log : found.logs()) {
             Checkpoint checkpoint = Checkpoint.of(checkpoints.get(log.partition()));
             if (checkpoint == null) {
@@ -207,6 +287,9 @@ public final class TargetCluster {
                 // Fails if producers have moved here: the retention of the source must not delete their records.
                 open(copying, source, log, checkpoint).catchUp();
             }
+        }
+        if (histories != null && unknown && !isProvisional(found)) {
+            histories.existsAlready(source);
         }
     }
 
@@ -256,13 +339,17 @@ public final class TargetCluster {
                     throw e;
                 }
                 postponed.put(source.name(), new Postponed(source, e));
-                if (found.partitions() < source.partitions()) {
-                    Workers.await(client.admin()
-                            .alterTopic(new TopicAlteration(found.name(), Map.of(), Set.of(), source.partitions())));
-                }
+                grow(source, found);
             }
         }
         return found.id();
+    }
+
+    private void grow(TopicShape source, TopicShape found) {
+        if (found.partitions() < source.partitions()) {
+            Workers.await(client.admin()
+                    .alterTopic(new TopicAlteration(found.name(), Map.of(), Set.of(), source.partitions())));
+        }
     }
 
     /** Repeats the changes of settings that the target's queues prevented before they were brought up to date. */
@@ -302,7 +389,7 @@ public final class TargetCluster {
         return logs.values().stream().filter(log -> log.checkpoint().shifted()).count();
     }
 
-    public void saveCheckpoints() {
+    public synchronized void saveCheckpoints() {
         Map<TopicPartition, CommittedOffset> changed = new HashMap<>();
         Map<String, UUID> ids = new HashMap<>();
         for (TargetLog log : logs.values()) {

@@ -37,6 +37,7 @@ public final class TargetQueues {
     private final Map<String, Wanted> configured = new ConcurrentHashMap<>();
 
     private final Map<String, QueueProgress> progress = new ConcurrentHashMap<>();
+    private final Set<String> placed = ConcurrentHashMap.newKeySet();
     private int featureLevel;
 
     /** @param copiedDeadLetterTopic the name of the dead-letter topic's copy; null if it is not copied */
@@ -94,6 +95,7 @@ public final class TargetQueues {
     public void place(Map<String, QueueCopy> queues) {
         configured.keySet().retainAll(queues.keySet());
         progress.keySet().retainAll(queues.keySet());
+        placed.clear();
         if (queues.isEmpty()) {
             return;
         }
@@ -102,6 +104,7 @@ public final class TargetQueues {
                 configure(name, queue.settings());
                 progress.computeIfAbsent(name, unused -> new QueueProgress(client, name, report))
                         .place(queue, logs);
+                placed.add(name);
             });
         } else if (featureLevel == QUEUE_LEVEL) {
             placeStartOffsets(queues);
@@ -109,6 +112,11 @@ public final class TargetQueues {
             report.note("these queues are not copied, because the target is below feature level 3: "
                     + Words.printable(String.join(", ", queues.keySet())) + "; their workers cannot run there");
         }
+    }
+
+    /** Whether the last {@link #place} has imported the states of all these queues. */
+    public boolean isComplete(Set<String> names) {
+        return placed.containsAll(names);
     }
 
     private void placeStartOffsets(Map<String, QueueCopy> queues) {

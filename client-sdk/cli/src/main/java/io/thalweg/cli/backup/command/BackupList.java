@@ -2,16 +2,21 @@ package io.thalweg.cli.backup.command;
 
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.RestoreSource;
+import io.thalweg.cli.backup.SourceFinder;
+import io.thalweg.cli.backup.Verification;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 
 /** {@code thalweg backup list}. */
-@Command(name = "list", description = "List the finished backups of a store, oldest first.")
+@Command(name = "list", description = "List the finished backups of a store, oldest first, and its newest cut.")
 final class BackupList implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -29,9 +34,9 @@ final class BackupList implements Callable<Integer> {
     @Override
     public Integer call() {
         var backups = new Backups(store.open());
-        List<String> tiers = RestoreSource.tiers(backups);
-        tiers.forEach(tier -> terminal.note("the store contains " + tier));
-        List<String> ids = tiers.isEmpty() ? backups.someIds() : backups.ids();
+        Map<String, Optional<RestoreSource>> cuts = new LinkedHashMap<>();
+        boolean hasTiers = new SourceFinder(backups, null, topic -> false, terminal::note).describeTiers(cuts::put);
+        List<String> ids = hasTiers ? backups.ids() : backups.someIds();
         Backups.Inventory inventory = backups.inventory();
         var view = new BackupView();
         for (String id : ids) {
@@ -40,6 +45,12 @@ final class BackupList implements Callable<Integer> {
                             manifest -> view.add(manifest, inventory.hasAll(manifest) ? "finished" : "damaged"),
                             () -> view.addUnreadable(id));
         }
+        cuts.forEach((id, readable) -> readable.ifPresentOrElse(
+                cut -> view.add(
+                        cut.manifest(),
+                        Verification.hasPacks(cut) ? "continuous" : "damaged",
+                        cut.bytes(cut.manifest())),
+                () -> view.addUnreadable(id)));
         view.printAll(terminal, output);
         return 0;
     }

@@ -1,10 +1,12 @@
 package io.thalweg.cli.backup.command;
 
+import io.thalweg.cli.backup.Attachments;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
 import io.thalweg.cli.backup.Restore;
 import io.thalweg.cli.backup.RestoreSource;
+import io.thalweg.cli.backup.SourceFinder;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.SchemaIndex;
@@ -24,12 +26,17 @@ import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.objectstore.StoreLocation;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.Objects;
+import java.util.Optional;
 import java.util.concurrent.Callable;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -40,8 +47,10 @@ import picocli.CommandLine.Option;
 @Command(
         name = "restore",
         description =
-                "Restore a backup or a tier into a running cluster. Run it again to resume an interrupted restore.")
+                "Restore a backup, a cut or a tier into a running cluster. Run it again to resume an interrupted restore.")
 final class BackupRestore implements Callable<Integer> {
+
+    private static final String JOB_PREFIX = "restore-";
 
     private final Terminal terminal;
 
@@ -51,7 +60,7 @@ final class BackupRestore implements Callable<Integer> {
     @Mixin
     private final StoreOptions store = new StoreOptions();
 
-    @Option(names = "--id", paramLabel = "ID", description = "the backup ID (default: the newest)")
+    @Option(names = "--id", paramLabel = "ID", description = "the ID of a backup or a cut (default: the newest)")
     private @Nullable String id;
 
     @Option(
@@ -67,6 +76,31 @@ final class BackupRestore implements Callable<Integer> {
             description = "restore from a tier, including the topics and records that were deleted since this time,"
                     + " such as 2h or 2026-11-22T08:00:00Z")
     private @Nullable Instant deletedSince;
+
+    @Option(
+            names = "--as-of",
+            paramLabel = "TIME",
+            converter = PastTimeConverter.class,
+            description =
+                    "restore the last cut of the continuous backup before this time, such as 2h or 2026-11-22T08:00:00Z")
+    private @Nullable Instant asOf;
+
+    @Option(
+            names = "--attach",
+            description =
+                    "let the brokers read tiered records from STORE while they copy them, and fail if they cannot (default for a cut: attach if possible)")
+    private boolean attach;
+
+    @Option(
+            names = "--replay",
+            description = "copy all tiered records now, so that the cluster does not need STORE afterward")
+    private boolean replay;
+
+    @Option(
+            names = "--s3-env-prefix",
+            paramLabel = "PREFIX",
+            description = "with OLD_, brokers use OLD_AWS_ACCESS_KEY_ID and so on to read attached records")
+    private String envPrefix = "";
 
     @Option(
             names = "--skip-damaged",
@@ -106,15 +140,10 @@ final class BackupRestore implements Callable<Integer> {
 
     @Override
     public Integer call() throws InterruptedException {
-        if (id != null && deletedSince != null) {
-            throw new CommandLine.ParameterException(spec.commandLine(), "Specify either --id or --deleted-since.");
-        }
-        var backups = new Backups(store.open());
-        RestoreSource source = deletedSince == null
-                ? RestoreSource.find(backups, id, tier, this::isTarget, terminal::note)
-                : RestoreSource.withDeleted(backups, tier, deletedSince, topics::has, terminal::note);
+        var backups = new Backups(store.open(), store.environment());
+        RestoreSource source = find(backups);
         Manifest whole = source.manifest();
-        if (id == null && deletedSince == null) {
+        if (id == null && deletedSince == null && !source.isCut()) {
             Omissions.ofRestore(backups, whole, topics::has).ifPresent(terminal::note);
         }
         topics.requireIn(whole.topicNames(), "backup " + whole.id());
@@ -132,16 +161,24 @@ final class BackupRestore implements Callable<Integer> {
                 TargetAccess.check(client, access, "add --without-access");
             }
             var target = new TargetCluster(client, options, job(manifest), report::note);
+            target.attachWith(attachments(source, client));
             reportUnusedQueues(whole, manifest, report);
-            source.omissions(manifest).forEach(report::note);
+            source.omissions(topics::has).forEach(report::note);
             TargetSchemas schemas =
                     options.withSchemas() ? TargetSchemas.forRestore(client.schemas(), topics, prefix, report) : null;
             var selection = new Restore.Selection(manifest, options.withGroups() && deletedSince == null, schemas);
             boolean complete;
+            int attached;
             try (Progress progress = terminal.progress("restore", source.bytes(manifest))) {
-                complete = new Restore(
-                                source, selection, client, target, report, progress::to, terminal::note, skipDamaged)
-                        .run();
+                var restore = new Restore(
+                        source, selection, client, target, report, progress::to, terminal::note, skipDamaged);
+                complete = restore.run();
+                attached = restore.attached().size();
+            }
+            if (attached > 0) {
+                terminal.note(
+                        "tiered records are attached: keep " + store.location().place()
+                                + " until `thalweg cluster tiering status` shows no warning that it is needed");
             }
             // Last, so that applications get in only when all is there.
             if (access != null && complete) {
@@ -151,15 +188,64 @@ final class BackupRestore implements Callable<Integer> {
             }
             report.requireComplete();
             target.dropCheckpoints();
-            print(manifest, source.bytes(manifest), access != null, target.shifted(), report);
+            print(source, manifest, access != null, target.shifted(), attached, report);
         }
         return 0;
     }
 
-    private boolean isTarget(String clusterId) {
-        try (var client = cluster.connect("restore")) {
-            return client.clusterId().equals(clusterId);
+    private RestoreSource find(Backups backups) {
+        if (Stream.of(id, asOf, deletedSince).filter(Objects::nonNull).count() > 1) {
+            throw new CommandLine.ParameterException(
+                    spec.commandLine(), "Specify only one of --id, --as-of and --deleted-since.");
         }
+        if (attach && replay) {
+            throw new CommandLine.ParameterException(spec.commandLine(), "Specify either --attach or --replay.");
+        }
+        if (deletedSince != null) {
+            return RestoreSource.withDeleted(backups, tier, deletedSince, topics::has, terminal::note);
+        }
+        var finder = new SourceFinder(backups, tier, topics::has, terminal::note);
+        if (asOf == null) {
+            return finder.find(id, new Target());
+        }
+        RestoreSource source = finder.asOf(asOf);
+        // An age would select another cut later.
+        terminal.note("to resume this restore, use --as-of " + source.manifest().began());
+        return source;
+    }
+
+    private final class Target implements SourceFinder.Target {
+        @Override
+        public boolean hasId(String clusterId) {
+            try (var client = cluster.connect("restore")) {
+                return client.clusterId().equals(clusterId);
+            }
+        }
+
+        @Override
+        public Optional<String> interrupted() {
+            try (var client = cluster.connect("restore")) {
+                return TargetCluster.unfinishedJob(
+                                client.copying(), name -> name.matches(JOB_PREFIX + ".+" + jobSuffix()))
+                        .map(name -> name.substring(JOB_PREFIX.length(), name.lastIndexOf('-')));
+            }
+        }
+    }
+
+    private Attachments attachments(RestoreSource source, ThalwegClient client) {
+        Attachments.Mode mode = Attachments.Mode.NEVER;
+        if (attach) {
+            mode = Attachments.Mode.ALWAYS;
+        } else if (source.isCut() && !replay) {
+            mode = Attachments.Mode.IF_POSSIBLE;
+        }
+        StoreLocation at = store.location();
+        return new Attachments(
+                source,
+                () -> new TierLocation(at.place(), at.endpoint(), at.region(), envPrefix),
+                mode,
+                client,
+                terminal::note);
     }
 
     private void reportUnusedQueues(Manifest whole, Manifest selected, CopyReport report) {
@@ -197,9 +283,12 @@ final class BackupRestore implements Callable<Integer> {
 
     /** The same for a repeated command, also if it leaves out more. */
     private TargetCluster.Job job(Manifest manifest) {
-        String choice = Integer.toHexString(Objects.hash(prefix, topics.named()))
+        return new TargetCluster.Job(JOB_PREFIX + manifest.id() + jobSuffix(), prefix, allowShift);
+    }
+
+    private String jobSuffix() {
+        return "-" + Integer.toHexString(Objects.hash(prefix, topics.named()))
                 + (deletedSince == null ? "" : "-" + deletedSince.getEpochSecond());
-        return new TargetCluster.Job("restore-" + manifest.id() + "-" + choice, prefix, allowShift);
     }
 
     private void warnOfRetention(Manifest manifest) {
@@ -220,7 +309,10 @@ final class BackupRestore implements Callable<Integer> {
         }
     }
 
-    private void print(Manifest manifest, long bytes, boolean access, long shifted, CopyReport report) {
+    private void print(
+            RestoreSource source, Manifest manifest, boolean access, long shifted, int attached, CopyReport report) {
+        source.pointInTime().ifPresent(time -> terminal.note(Omissions.ofLaterChanges(time, manifest.topicNames())));
+        long bytes = source.bytes(manifest);
         int count = manifest.topics().size();
         int groups = options.withGroups() ? manifest.groupCount() : 0;
         output.print(
@@ -238,10 +330,20 @@ final class BackupRestore implements Callable<Integer> {
                         bytes,
                         "shiftedPartitions",
                         shifted,
+                        "pointInTime",
+                        source.pointInTime().map(Instant::toString).orElse(null),
+                        "attachedTopics",
+                        attached,
                         "notCopied",
                         report.entries()),
                 () -> Table.of("RESTORED", "TOPICS", "GROUPS", "ACCESS", "SIZE", "SHIFTED PARTITIONS")
-                        .row(manifest.id(), count, groups, Words.yesOrNo(access), Amount.bytes(bytes), shifted)
+                        .row(
+                                BackupView.label(manifest),
+                                count,
+                                groups,
+                                Words.yesOrNo(access),
+                                Amount.bytes(bytes),
+                                shifted)
                         .text());
     }
 }

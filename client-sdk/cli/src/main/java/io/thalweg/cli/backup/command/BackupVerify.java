@@ -3,6 +3,8 @@ package io.thalweg.cli.backup.command;
 import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.RestoreSource;
+import io.thalweg.cli.backup.SourceFinder;
+import io.thalweg.cli.backup.Verification;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Progress;
@@ -14,7 +16,7 @@ import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** {@code thalweg backup verify}. */
-@Command(name = "verify", description = "Verify every byte of a backup. Does not need a cluster.")
+@Command(name = "verify", description = "Verify every byte of a backup, a cut or a tier. Does not need a cluster.")
 final class BackupVerify implements Callable<Integer> {
 
     private final Terminal terminal;
@@ -22,7 +24,7 @@ final class BackupVerify implements Callable<Integer> {
     @Mixin
     private final StoreOptions store = new StoreOptions();
 
-    @Option(names = "--id", paramLabel = "ID", description = "the backup ID (default: the newest)")
+    @Option(names = "--id", paramLabel = "ID", description = "the ID of a backup or a cut (default: the newest)")
     private @Nullable String id;
 
     @Option(
@@ -30,6 +32,9 @@ final class BackupVerify implements Callable<Integer> {
             paramLabel = "ID",
             description = "the tier ID, if several clusters have tiered to the store")
     private @Nullable String tier;
+
+    @Option(names = "--quick", description = "only check in listings that all objects exist")
+    private boolean quick;
 
     @Mixin
     private final OutputOptions output = new OutputOptions();
@@ -40,14 +45,14 @@ final class BackupVerify implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        var backups = new Backups(store.open());
-        RestoreSource source = RestoreSource.find(backups, id, tier, cluster -> false, terminal::note);
+        var backups = new Backups(store.open(), store.environment());
+        RestoreSource source = new SourceFinder(backups, tier, topic -> true, terminal::note).find(id, null);
         Manifest manifest = source.manifest();
-        source.omissions(manifest).forEach(terminal::note);
+        source.omissions(topic -> true).forEach(terminal::note);
         try (Progress progress = terminal.progress("verify", source.bytes(manifest))) {
-            source.verify(progress::to);
+            new Verification(source, quick, progress::to).run();
         }
-        BackupView.print(terminal, output, manifest, "verified", source.bytes(manifest));
+        BackupView.print(terminal, output, manifest, quick ? "present" : "verified", source.bytes(manifest));
         return 0;
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup.command;
 
+import io.thalweg.cli.backup.CutId;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Amount;
@@ -31,10 +32,10 @@ final class BackupView {
         add(manifest, state, manifest.bytes());
     }
 
-    private void add(Manifest manifest, String state, long bytes) {
+    void add(Manifest manifest, String state, long bytes) {
         boolean access = manifest.access() != null;
         table.row(
-                manifest.id(),
+                label(manifest),
                 state + (manifest.needsTier() ? " (needs the tier)" : ""),
                 manifest.topics().size(),
                 manifest.groupCount(),
@@ -62,6 +63,11 @@ final class BackupView {
                 manifest.newBytes(),
                 "needsTier",
                 manifest.needsTier()));
+    }
+
+    /** The id of a cut is too long for a table, and --as-of selects a cut by its time. */
+    static String label(Manifest manifest) {
+        return CutId.parse(manifest.id()).map(cut -> "cut of " + cut.time()).orElse(manifest.id());
     }
 
     void addUnreadable(String id) {

@@ -4,6 +4,7 @@ import io.thalweg.cli.connection.Invocation;
 import io.thalweg.objectstore.ObjectStore;
 import io.thalweg.objectstore.RequestLimits;
 import io.thalweg.objectstore.StoreLocation;
+import java.util.Map;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Model.CommandSpec;
@@ -43,6 +44,10 @@ public final class StoreOptions {
     /** Resolves the credentials for a bucket, but does not access the store yet. */
     public ObjectStore open() {
         return location().open(Invocation.of(command).environment(), credentials, RequestLimits.COMMAND);
+    }
+
+    public Map<String, String> environment() {
+        return Invocation.of(command).environment();
     }
 
     public StoreLocation location() {

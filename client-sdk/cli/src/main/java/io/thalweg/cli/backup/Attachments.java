@@ -1,0 +1,192 @@
+package io.thalweg.cli.backup;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.broker.tier.TierReplay;
+import io.thalweg.cli.copy.LogCut;
+import io.thalweg.cli.copy.TopicHistories;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
+import io.thalweg.metadata.codec.TierSourceCodec;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierSource;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
+
+/** Decides which logs of a restore are attached to their tiered records. The restore replays the others. */
+public final class Attachments implements TopicHistories {
+
+    /** Whether topics are attached. */
+    public enum Mode {
+        NEVER,
+        IF_POSSIBLE,
+        ALWAYS
+    }
+
+    /** These suspend retention and queues until the progress of the queues is restored. */
+    private static final Map<String, String> PROVISIONAL =
+            Map.of("retention.ms", Long.toString(TierSource.RESTORING_RETENTION_MILLIS), "retention.bytes", "-1");
+
+    private static final Set<ErrorReason> REFUSALS =
+            Set.of(ErrorReason.INVALID_CONFIG, ErrorReason.FEATURE_LEVEL_UNSUPPORTED, ErrorReason.FORBIDDEN);
+
+    private final RestoreSource source;
+    private final Supplier<TierLocation> location;
+    private final Mode mode;
+    private final ThalwegClient client;
+    private final Consumer<String> notes;
+    private final Map<String, List<Manifest.Log>> logs = new HashMap<>();
+    private final Set<String> causes = ConcurrentHashMap.newKeySet();
+
+    /** @param location where the brokers find the source */
+    public Attachments(
+            RestoreSource source,
+            Supplier<TierLocation> location,
+            Mode mode,
+            ThalwegClient client,
+            Consumer<String> notes) {
+        this.source = source;
+        this.location = location;
+        this.mode = mode;
+        this.client = client;
+        this.notes = notes;
+        source.manifest()
+                .topics()
+                .forEach(topic -> logs.put(
+                        topic.shape().name(),
+                        topic.logs().stream().filter(Manifest.Log::needsTier).toList()));
+    }
+
+    private List<Manifest.Log> tiered(TopicShape topic) {
+        return requireNonNull(logs.get(topic.name()));
+    }
+
+    @Override
+    public Optional<Attached> create(TopicShape shape, NewTopic topic) {
+        if (mode == Mode.NEVER || tiered(shape).isEmpty()) {
+            return Optional.empty();
+        }
+        if (Workers.await(client.admin().describeFeatures()).finalised() < FeatureLevel.ATTACHED_TOPICS) {
+            replay(shape.name(), "the target is below feature level " + FeatureLevel.ATTACHED_TOPICS);
+            return Optional.empty();
+        }
+        List<Partition> partitions = Workers.map(tiered(shape), this::attachable).stream()
+                .flatMap(Optional::stream)
+                .toList();
+        TierSource whole = TierSource.of(
+                location.get(), UUID.fromString(requireNonNull(source.tier()).id()), partitions);
+        TierSource history = TierSourceCodec.fitting(whole);
+        if (history.logs().size() < whole.logs().size()) {
+            notes.accept("only the " + history.logs().size() + " largest partitions of " + shape.name()
+                    + " can be attached; the others are replayed");
+        }
+        if (history.logs().isEmpty()) {
+            return Optional.empty();
+        }
+        Map<String, String> settings = new HashMap<>(topic.config());
+        settings.putAll(PROVISIONAL);
+        try {
+            UUID id = client.copying()
+                    .attachTopic(
+                            new NewTopic(topic.name(), topic.partitions(), topic.replicas(), settings),
+                            TierSourceCodec.encode(history))
+                    .topicId();
+            return Optional.of(new Attached(
+                    id,
+                    history.logs().stream()
+                            .collect(Collectors.toMap(
+                                    TierSource.Log::index, log -> log.root().endOffset()))));
+        } catch (ThalwegException e) {
+            if (!REFUSALS.contains(e.reason())) {
+                throw e;
+            }
+            replay(shape.name(), String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+    }
+
+    /** The brokers would notice a missing segment only after the restore has reported success. */
+    private Optional<Partition> attachable(Manifest.Log log) {
+        List<TierReplay> replays = source.replays(log);
+        TierReplay replay = replays.get(0);
+        if (replays.size() > 1 || replay.endOffset() > new LogCut(log.end(), log.excluded()).prefixEnd()) {
+            replay(log.name().toString(), "the tier has changed since the restored state");
+            return Optional.empty();
+        }
+        try {
+            Workers.rethrow(replay.missing());
+        } catch (TierFailure e) {
+            TieredCluster.rethrowOutage(e);
+            replay(log.name().toString(), String.valueOf(e.getMessage()));
+            return Optional.empty();
+        }
+        return Optional.of(replay.partition().trimmed(Math.max(log.tieredFrom(), replay.startOffset())));
+    }
+
+    private void replay(String what, String cause) {
+        if (mode == Mode.ALWAYS) {
+            throw new CommandFailure(
+                    ExitCode.REFUSED,
+                    "CANNOT_ATTACH",
+                    what + " cannot be attached: " + cause,
+                    "remove the cause, or run the command without --attach");
+        }
+        if (causes.add(cause)) {
+            notes.accept("tiered records, such as those of " + what
+                    + ", are replayed, which takes longer than attaching them: " + cause);
+        }
+    }
+
+    @Override
+    public boolean isProvisional(TopicShape found) {
+        return isUnfinished(found);
+    }
+
+    static boolean isUnfinished(TopicShape topic) {
+        return Objects.equals(PROVISIONAL.get("retention.ms"), topic.config().get("retention.ms"));
+    }
+
+    @Override
+    public Map<Integer, Long> recognize(TopicShape shape, TopicShape found) {
+        Map<Integer, PartitionTiers> present = Workers.await(client.admin().describeTiers(found.name()));
+        Map<Integer, Long> ends = new HashMap<>();
+        for (Manifest.Log log : tiered(shape)) {
+            int index = log.name().partition().partition();
+            TierReplay replay = source.replays(log).get(0);
+            PartitionTiers tiers = present.get(index);
+            if (tiers != null
+                    && tiers.remoteEnd() == replay.endOffset()
+                    && tiers.remoteBytes() == replay.bytes()
+                    && client.copying().ends(found.log(index)).logEnd() == replay.endOffset()) {
+                ends.put(index, replay.endOffset());
+            }
+        }
+        return ends;
+    }
+
+    @Override
+    public void existsAlready(TopicShape shape) {
+        if (mode != Mode.NEVER && !tiered(shape).isEmpty()) {
+            replay(shape.name(), "the topic exists in the target; to attach it, delete it and run the command again");
+        }
+    }
+}

@@ -1,0 +1,115 @@
+package io.thalweg.cli.backup;
+
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.cli.copy.SchemaSource;
+import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.objectstore.ObjectStore;
+import java.io.ByteArrayOutputStream;
+import java.util.Map;
+import java.util.Optional;
+import java.util.function.Consumer;
+import java.util.function.Predicate;
+import org.jspecify.annotations.Nullable;
+
+/** Reads the records of a cut that are not in the tier. Thread-safe. */
+final class CutTails {
+
+    /** Small pieces are joined up to this size, so that a log needs few appends. */
+    private static final int CHUNK_BYTES = 2 << 20;
+
+    private final StoredCuts cuts;
+    private final StoredCut cut;
+    private final PackReader packs;
+
+    CutTails(StoredCuts cuts, StoredCut cut, Predicate<String> selected) {
+        this.cuts = cuts;
+        this.cut = cut;
+        this.packs = new PackReader(
+                cuts,
+                cut.manifest().only(selected).logs().stream()
+                        .flatMap(log -> cut.pieces(log.name()).stream())
+                        .toList(),
+                PackReader.MAX_BYTES);
+    }
+
+    long bytes(LogName log) {
+        return cut.pieces(log).stream().mapToLong(Piece::length).sum();
+    }
+
+    /**
+     * Reads the pieces that overlap a range of a log.
+     *
+     * @param skipped receives a note for each damaged piece; if null, damage is a failure
+     */
+    void read(LogName log, long from, long to, Consumer<byte[]> chunks, @Nullable Consumer<String> skipped) {
+        var chunk = new ByteArrayOutputStream();
+        for (Piece piece : cut.pieces(log)) {
+            if (piece.to() > from && piece.from() < to) {
+                chunk.writeBytes(read(log, piece, skipped));
+            }
+            packs.release(piece);
+            if (chunk.size() >= CHUNK_BYTES) {
+                byte[] full = chunk.toByteArray();
+                chunk = new ByteArrayOutputStream();
+                chunks.accept(full);
+            }
+        }
+        if (chunk.size() > 0) {
+            chunks.accept(chunk.toByteArray());
+        }
+    }
+
+    private byte[] read(LogName log, Piece piece, @Nullable Consumer<String> skipped) {
+        try {
+            return packs.read(piece);
+        } catch (TierFailure e) {
+            TieredCluster.rethrowOutage(e);
+            String loss = RestoreSource.loss(log, piece.from(), piece.to(), e);
+            if (skipped == null) {
+                throw damaged(loss, "restore the other records with --skip-damaged");
+            }
+            skipped.accept(loss);
+            return new byte[0];
+        }
+    }
+
+    void readSchemas(Consumer<SchemaSource.Part> parts) {
+        try {
+            cuts.schemas(cut).read(parts);
+        } catch (TierFailure e) {
+            TieredCluster.rethrowOutage(e);
+            throw damaged("the schema registry cannot be read: " + e.getMessage(), "add --without-schemas");
+        }
+    }
+
+    /** Returns a pack that a listing lacks, or shows with another size. */
+    Optional<String> missingPack(ObjectStore store) {
+        Map<String, Long> sizes = store.list(cuts.packPrefix());
+        return cut.packs().stream()
+                .filter(pack -> sizes.getOrDefault(cuts.key(pack), -1L) != pack.bytes())
+                .map(cuts::key)
+                .findFirst();
+    }
+
+    /** Whether the cluster has given up the cut since it was read. */
+    boolean hasExpired() {
+        return TieredCluster.ids(cuts).stream()
+                .noneMatch(id -> id.toString().equals(cut.manifest().id()));
+    }
+
+    CommandFailure damaged(String what, String otherwise) {
+        return hasExpired()
+                ? new CommandFailure(
+                        ExitCode.NOT_FOUND,
+                        Backups.NOT_FOUND,
+                        "the cut of " + cut.manifest().began() + " has expired while it was read",
+                        "raise tier.deletion.delay in the source, delete any incomplete topics, and use a later cut")
+                : new CommandFailure(
+                        ExitCode.FAILED,
+                        Backups.DAMAGED,
+                        what,
+                        "put the object back, select an earlier cut with --as-of, or " + otherwise);
+    }
+}
