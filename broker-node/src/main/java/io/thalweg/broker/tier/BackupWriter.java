@@ -10,8 +10,11 @@ import io.thalweg.metadata.model.BackupState;
  */
 public interface BackupWriter extends AutoCloseable {
 
-    /** Stores and commits a cut, and deletes what has expired. Called once per interval while the backup is on. */
+    /** Stores and commits a cut. Called once per interval while the backup is on. */
     void write() throws InterruptedException;
+
+    /** Deletes what has expired. Called after each write; a failure does not affect the next one. */
+    void sweep();
 
     /** Deletes what has expired, and returns whether nothing is left. Called instead while the backup is off. */
     boolean expire() throws InterruptedException;

@@ -144,4 +144,17 @@ final class BucketsTest {
             return UTF_8.encode(text);
         }
     }
+
+    @Test
+    void shouldReplaceAllAwsVariablesWithThoseOfThePrefix() {
+        var all = Map.of(
+                "AWS_ACCESS_KEY_ID", "old", "AWS_SESSION_TOKEN", "old", "NEW_AWS_ACCESS_KEY_ID", "new", "HOME", "/");
+
+        assertThat(Buckets.variables(all, "NEW_"))
+                .containsEntry("AWS_ACCESS_KEY_ID", "new")
+                .containsKey("HOME")
+                .doesNotContainKey("AWS_SESSION_TOKEN");
+        assertThat(Buckets.variables(all, "")).isEqualTo(all);
+        assertThat(Buckets.variables(all, "UNSET_")).isEqualTo(all);
+    }
 }

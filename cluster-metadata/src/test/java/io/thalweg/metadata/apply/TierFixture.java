@@ -4,11 +4,14 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.BackupState;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierMove;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
+import io.thalweg.metadata.model.Tiering;
 import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
@@ -58,8 +61,30 @@ public final class TierFixture {
         if (dice < 15) {
             return new TierChange.CommitCatalog(image.index() - dice).command();
         }
+        if (dice >= 85) {
+            return backupOrMove(
+                    Objects.requireNonNull(image.tiering()), leader.id().value(), dice);
+        }
         TierRoot root = partition.tier();
         long from = root.endOffset() + (dice % 5 == 0 ? dice : 0);
         return advance(leader, partition, dice < 30 ? root.emptied() : uploaded(root, from, from + dice), dice / 2);
+    }
+
+    private static Command backupOrMove(Tiering tiering, int broker, int dice) {
+        BackupState backup = tiering.backup();
+        String term = backup.writer().term();
+        long sequence = backup.cut().sequence();
+        TierMove move = tiering.move();
+        TierChange change = switch (dice % 5) {
+            case 0 -> new TierChange.SetBackup(dice != 85);
+            case 1 -> new TierChange.ClaimBackup(new BackupState.Writer(broker, "term" + dice), backup.index());
+            case 2 -> new TierChange.ReportBackup(term, "problem", dice % 2 == 0);
+            case 3 -> new TierChange.CommitCut(term, sequence, new BackupState.Cut(sequence + 1, "cut", 201, 202));
+            default ->
+                move == null
+                        ? new TierChange.Move(new TierLocation("s3://" + dice, "endpoint", "region", "NEW_"))
+                        : new TierChange.AdvanceMove(move.index(), dice == 89 ? broker : 0);
+        };
+        return change.command();
     }
 }

@@ -54,6 +54,8 @@ final class BackupTerm implements BackupWriter.Term {
     private volatile @Nullable BackupWriter writer;
     private volatile boolean ended;
     private volatile boolean closed;
+    private volatile String sweepProblem = "";
+    private long succeededMillis;
     private @Nullable FutureTask<Boolean> call;
     private long callMillis;
     private long nextCallMillis = Long.MIN_VALUE;
@@ -86,6 +88,7 @@ final class BackupTerm implements BackupWriter.Term {
         }
         if (nextCallMillis == Long.MIN_VALUE) {
             problem = backup.problem();
+            succeededMillis = nowMillis;
         }
         if (!ended && call != null && call.isDone()) {
             finish(call, nowMillis);
@@ -121,6 +124,12 @@ final class BackupTerm implements BackupWriter.Term {
             return open.expire();
         }
         open.write();
+        try {
+            open.sweep();
+            sweepProblem = "";
+        } catch (RuntimeException e) {
+            sweepProblem = "its old objects stay in the bucket, because " + describe(e);
+        }
         return false;
     }
 
@@ -129,7 +138,8 @@ final class BackupTerm implements BackupWriter.Term {
         boolean resign;
         try {
             resign = done.get();
-            problem = "";
+            problem = sweepProblem;
+            succeededMillis = nowMillis;
             failingSinceMillis = Long.MAX_VALUE;
         } catch (ExecutionException | InterruptedException e) {
             resign = failed(Objects.requireNonNullElse(e.getCause(), e), nowMillis);
@@ -144,18 +154,24 @@ final class BackupTerm implements BackupWriter.Term {
 
     /** Returns whether another broker should try. */
     private boolean failed(Throwable failure, long nowMillis) {
-        String text = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        String text = describe(failure);
         if (problem.isEmpty()) {
             LOG.warn("The continuous backup is delayed until a retry succeeds. {}", text);
         }
-        LOG.debug("The continuous backup has failed", failure);
-        problem = "broker " + self + " failed with: " + text.substring(0, Math.min(text.length(), MAX_PROBLEM_CHARS));
+        problem = text;
         nextCallMillis = nowMillis + RETRY_PASSES * passMillis;
         // A call that kept its term for long has made progress, which a resignation would discard.
         failingSinceMillis =
                 nowMillis - callMillis > PATIENCE_MILLIS ? nowMillis : Math.min(failingSinceMillis, callMillis);
-        return nowMillis - failingSinceMillis
-                >= (failure instanceof TierFailure ? BUCKET_PATIENCE_MILLIS : PATIENCE_MILLIS);
+        long investedMillis = failingSinceMillis - succeededMillis;
+        long patience = failure instanceof TierFailure ? BUCKET_PATIENCE_MILLIS : PATIENCE_MILLIS;
+        return nowMillis - failingSinceMillis >= (investedMillis > PATIENCE_MILLIS ? investedMillis : patience);
+    }
+
+    private String describe(Throwable failure) {
+        LOG.debug("The continuous backup has failed", failure);
+        String text = Objects.requireNonNullElse(failure.getMessage(), failure.toString());
+        return "broker " + self + " failed with: " + text.substring(0, Math.min(text.length(), MAX_PROBLEM_CHARS));
     }
 
     private void report(boolean last) {

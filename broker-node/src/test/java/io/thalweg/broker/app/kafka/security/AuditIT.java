@@ -93,6 +93,7 @@ final class AuditIT {
             ChangeVoters         | add_broker: 9                             | failed cluster
             FinaliseFeatureLevel | level: $LEVEL                             | done cluster level=
             EnableTiering        | location: "not/absolute"                  | failed cluster
+            AlterTiering         | backup: true                              | failed cluster
             ResetOffsets         | group: "grpc" offsets { $ID offset: 1 }   | done group:grpc partitions=1
             CommitOffsets        | group: "grpc" offsets { $ID offset: 2 }   | done group:grpc partitions=1
             AddOffsets           | $TRANSACTION offsets { group: "grpc" }    | failed group:grpc
