@@ -19,8 +19,8 @@ import io.thalweg.client.api.copy.SourceRead;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -173,29 +173,28 @@ public final class SourceCluster {
             return queues;
         }
         Map<String, UUID> ids = TopicShape.ids(topics);
-        Map<String, QueueCopy> complete = new ConcurrentHashMap<>();
-        Workers.each(
-                queues.entrySet(),
-                queue -> complete.put(queue.getKey(), export(queue.getKey(), queue.getValue(), ids, notes)));
-        return new TreeMap<>(complete);
+        Map<String, QueueCopy> complete = new TreeMap<>();
+        List<Runnable> exports = new ArrayList<>();
+        queues.forEach((name, queue) -> {
+            Map<TopicPartition, QueueState> states = new ConcurrentHashMap<>();
+            complete.put(name, new QueueCopy(queue.settings(), queue.startOffsets(), states));
+            for (TopicPartition partition : queue.startOffsets().keySet()) {
+                var log = new LogName(partition, Objects.requireNonNull(ids.get(partition.topic())));
+                exports.add(() -> export(name, log, notes).ifPresent(state -> states.put(partition, state)));
+            }
+        });
+        Workers.each(exports, Runnable::run);
+        return complete;
     }
 
-    private QueueCopy export(String name, QueueCopy queue, Map<String, UUID> ids, Consumer<String> notes) {
-        Map<TopicPartition, QueueState> states = new HashMap<>();
-        for (TopicPartition partition : queue.startOffsets().keySet()) {
-            try {
-                states.put(
-                        partition,
-                        logs().exportQueue(
-                                        name,
-                                        new LogName(partition, Objects.requireNonNull(ids.get(partition.topic())))));
-            } catch (ThalwegException e) {
-                CopyReport.rethrowOutage(e);
-                notes.accept(QueueCopy.startOnly(name, partition, String.valueOf(e.getMessage())));
-            }
+    private Optional<QueueState> export(String queue, LogName log, Consumer<String> notes) {
+        try {
+            return Optional.of(logs().exportQueue(queue, log)).filter(state -> state.readPosition() >= 0);
+        } catch (ThalwegException e) {
+            CopyReport.rethrowOutage(e);
+            notes.accept(QueueCopy.startOnly(queue, log.partition(), String.valueOf(e.getMessage())));
+            return Optional.empty();
         }
-        states.values().removeIf(state -> state.readPosition() < 0);
-        return new QueueCopy(queue.settings(), queue.startOffsets(), states);
     }
 
     /** As {@link TargetGroups.History#isNoNewer}. */

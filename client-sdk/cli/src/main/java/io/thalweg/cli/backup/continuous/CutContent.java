@@ -8,11 +8,13 @@ import io.thalweg.cli.backup.Piece;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
 import io.thalweg.cli.copy.Cut;
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -24,6 +26,7 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
+import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -77,6 +80,17 @@ final class CutContent {
 
     Collection<TailCopy> tails() {
         return tails.values();
+    }
+
+    /** Fails before the list of pieces can exhaust the broker's heap. */
+    void requireRoom() {
+        ToIntFunction<TailCopy> count = tail -> tail.pieces().all().size();
+        if (tails().stream().mapToInt(count).sum() > settings.maxPieces()) {
+            throw ThalwegException.of(
+                    ErrorReason.OVERLOADED,
+                    Collections.max(tails(), Comparator.comparingInt(count)).subject()
+                            + "this and other partitions have more records outside the tier than the backup can index; let large topics upload, or increase the brokers' heap");
+        }
     }
 
     void copySchemas(ClusterImage image) {

@@ -100,22 +100,17 @@ final class CutRound implements CopySource {
                                     + " has no marker; see `thalweg transaction list`");
                 }
                 if (result == StepResult.OUTDATED) {
-                    outdatedBy = subject()
+                    outdatedBy = tail.subject()
                             + "records are deleted or compacted before the backup has read them; increase the topic's retention or min.compaction.lag.ms";
                 }
                 return result;
             } catch (ThalwegException e) {
-                failure =
-                        new Failure(tail, ThalwegException.of(e.reason(), subject() + e.getMessage(), e.details(), e));
+                failure = new Failure(
+                        tail, ThalwegException.of(e.reason(), tail.subject() + e.getMessage(), e.details(), e));
             } catch (RuntimeException e) {
                 failure = new Failure(tail, e);
             }
             return StepResult.OUTDATED;
-        }
-
-        private String subject() {
-            TopicPartition partition = tail.name().partition();
-            return "partition " + partition.topic() + "/" + partition.partition() + ": ";
         }
     }
 
@@ -175,6 +170,7 @@ final class CutRound implements CopySource {
         content.tails().removeIf(tail -> !decided.logs().containsKey(tail.name()));
         topics.forEach(
                 topic -> topic.logs().forEach(log -> content.tail(log).begin(before, topic, decided, requestedMillis)));
+        content.requireRoom();
         lanes = content.tails().stream()
                 .filter(tail -> !tail.isComplete())
                 .sorted(Comparator.comparing(tail -> !tail.isUrgent()))
@@ -211,6 +207,13 @@ final class CutRound implements CopySource {
         after = host.image();
         content.copySchemas(after);
         return cut;
+    }
+
+    int maxBatchBytes() {
+        return before.topics().stream()
+                .filter(topic -> !topic.hidden())
+                .mapToInt(topic -> topic.config().maxMessageBytes())
+                .reduce(1, Math::max);
     }
 
     /** Whether the covered cut may be stored. */

@@ -11,17 +11,24 @@ import org.jspecify.annotations.Nullable;
  * @param purgeMillis the age from which a pack is rewritten if it has any unused bytes
  * @param packBytes the size of a full pack; all other sizes are proportional to it
  * @param threads how many logs are read at a time
+ * @param maxPieces how many pieces the heap may describe
  */
-public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int threads) {
+public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int threads, long maxPieces) {
     private static final int MAX_PACK_BYTES = 8 << 20;
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     /** @param undoMillis how long the tier keeps deleted segments */
     public static CutSettings of(long undoMillis, @Nullable Duration eraseAfter) {
         long purgeMillis = eraseAfter == null ? DAY_MILLIS : Math.min(DAY_MILLIS, eraseAfter.toMillis() / 5);
+        long heapBytes = Runtime.getRuntime().maxMemory();
         // Each thread may hold a pack and a few pieces.
-        long packBytes = Math.min(MAX_PACK_BYTES, Runtime.getRuntime().maxMemory() / 80);
-        return new CutSettings(undoMillis, purgeMillis, (int) packBytes, CopyMode.ONCE.threads());
+        long packBytes = Math.min(MAX_PACK_BYTES, heapBytes / 80);
+        return new CutSettings(undoMillis, purgeMillis, (int) packBytes, CopyMode.ONCE.threads(), heapBytes / 2_048);
+    }
+
+    /** A batch is never split, so large batches leave memory for fewer threads. */
+    int threadsFor(int maxBatchBytes) {
+        return Math.max(1, Math.min(threads, 2 * packBytes / maxBatchBytes));
     }
 
     /** The size of one read, and of a full piece. */

@@ -93,7 +93,11 @@ public final class CutWriter {
     private Cut copy(CutRound round) throws InterruptedException {
         try {
             var retries = new RetryNotes(unused -> {}, System::nanoTime);
-            return CopyRunner.run(new CopyMode(false, settings.threads()), round, covered -> round.confirm(), retries);
+            return CopyRunner.run(
+                    new CopyMode(false, settings.threadsFor(round.maxBatchBytes())),
+                    round,
+                    covered -> round.confirm(),
+                    retries);
         } catch (InterruptedException e) {
             // A lane may still be changing the content.
             content = null;

@@ -261,6 +261,11 @@ final class TailCopy {
         return name;
     }
 
+    /** Begins a message about this log, in the form that the health report hides from unauthorized users. */
+    String subject() {
+        return "partition " + name.partition().topic() + "/" + name.partition().partition() + ": ";
+    }
+
     Pieces pieces() {
         return pieces;
     }

@@ -1,0 +1,263 @@
+package io.thalweg.cli.backup.continuous;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.cli.backup.CutId;
+import io.thalweg.cli.backup.Manifest;
+import io.thalweg.cli.backup.Pack;
+import io.thalweg.cli.backup.StoredCut;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.copy.ClusterCut;
+import io.thalweg.client.api.copy.LogName;
+import java.time.Duration;
+import java.util.ArrayDeque;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.Deque;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.Random;
+import java.util.Set;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+
+/**
+ * Two writers on one thread. Before each call of a writer, the cluster may change, the tier may upload or delete, a
+ * failed request may take effect, the other writer may run, and a restore may start.
+ */
+final class BackupSimulation {
+    private record Expected(ClusterCut cut, Map<LogName, List<ModelLog.Row>> rows, int schemas) {}
+
+    private final Random random;
+    private final ModelCluster cluster;
+    private final Set<String> seen;
+    private final Map<Long, Expected> expected = new HashMap<>();
+    private final Deque<CutWriter> idle = new ArrayDeque<>();
+    private final Map<CutId, List<Pack>> checked = new HashMap<>();
+    private long outageEndMillis;
+
+    /** Ends a writer at any call. */
+    private static final class Killed extends Error {
+        private static final long serialVersionUID = 1L;
+    }
+
+    BackupSimulation(long seed, Set<String> seen) {
+        this.random = new Random(new SplittableRandom(seed).nextLong());
+        this.seen = seen;
+        cluster = new ModelCluster(
+                new CutSettings(seed % 3 * 120_000, 100_000, 1_600 << random.nextInt(5), 1, 10_000), random);
+        cluster.create("events", 2, false);
+        cluster.create("table", 2, true);
+        cluster.onCut = cut -> {
+            Map<LogName, List<ModelLog.Row>> rows = new HashMap<>();
+            cluster.logs.forEach((name, log) -> rows.put(name, log.committed()));
+            expected.put(cut.timeMillis(), new Expected(cut, rows, cluster.schemas));
+        };
+        restartWriters();
+    }
+
+    private void restartWriters() {
+        idle.clear();
+        idle.add(cluster.writer());
+        idle.add(cluster.writer());
+    }
+
+    private boolean oneIn(int cases, String event) {
+        boolean happens = random.nextInt(cases) == 0;
+        if (happens) {
+            seen.add(event);
+        }
+        return happens;
+    }
+
+    void runWithFaults(int rounds) {
+        cluster.fault = this::interleave;
+        for (int round = 0; round < rounds; round++) {
+            cluster.nowMillis += ModelCluster.INTERVAL_MILLIS;
+            IntStream.range(0, 12).forEach(unused -> change());
+            cluster.runTier();
+            if (oneIn(25, "outage")) {
+                outageEndMillis = cluster.nowMillis + random.nextInt(400_000);
+            } else if (oneIn(60, "rollback")) {
+                cluster.bucket.late.clear();
+                cluster.bucket.refreshListings();
+                restartWriters();
+                List<BackupHost.Commit> commits = cluster.commits;
+                commits.subList(Math.max(1, commits.size() - random.nextInt(5)), commits.size())
+                        .clear();
+                cluster.store(commits.get(commits.size() - 1));
+            }
+            runWriter();
+            checkCuts();
+        }
+    }
+
+    private void runWriter() {
+        CutWriter writer = idle.pop();
+        try {
+            seen.add(writer.write() ? "committed" : "overtaken");
+            writer.sweep();
+        } catch (TierFailure | ThalwegException e) {
+            assertThat(e.getMessage()).containsAnyOf("simulated", "before the backup has read them");
+        } catch (Killed e) {
+            writer = cluster.writer();
+        } catch (InterruptedException e) {
+            throw new AssertionError(e);
+        }
+        idle.push(writer);
+    }
+
+    private boolean interleave() {
+        if (random.nextInt(3) == 0) {
+            change();
+        }
+        if (!idle.isEmpty() && oneIn(150, "second writer")) {
+            for (int rounds = 1 + random.nextInt(5); rounds > 0; rounds--) {
+                cluster.nowMillis += random.nextInt(100_000);
+                runWriter();
+                cluster.runTier();
+            }
+            checkCuts();
+        }
+        if (oneIn(200, "kill")) {
+            throw new Killed();
+        }
+        return cluster.nowMillis < outageEndMillis || random.nextInt(50) == 0;
+    }
+
+    private void change() {
+        ModelLog log = List.copyOf(cluster.logs.values()).get(random.nextInt(cluster.logs.size()));
+        List<ModelLog.Transaction> open = cluster.open;
+        int writer = random.nextInt(open.size() + 2);
+        long value = ++cluster.values;
+        log.append(
+                random.nextInt(20),
+                random.nextInt(3) == 0 ? -value : value,
+                writer < open.size() ? open.get(writer) : null);
+        if (writer < open.size() && random.nextInt(6) == 0) {
+            ModelLog.Transaction ended = open.remove(writer);
+            ended.open = false;
+            ended.aborted = oneIn(3, "abort");
+        } else if (open.size() < 2 && random.nextInt(15) == 0) {
+            open.add(new ModelLog.Transaction(value));
+        }
+        if (log.compacted && oneIn(8, "cleaning")) {
+            log.clean(cluster.nowMillis, ModelCluster.DELETE_RETENTION_MILLIS);
+        } else if (!log.compacted && oneIn(log.id().index() == 0 ? 6 : 60, "upload")) {
+            cluster.upload(log);
+        } else if (!log.compacted && oneIn(20, "retention")) {
+            cluster.expire(log, random.nextLong(log.start, log.stable() + 1));
+        } else if (oneIn(150, "recovery")) {
+            cluster.recover(log, 1 + random.nextInt(8));
+        } else if (oneIn(250, "topic deletion")) {
+            cluster.deleteTopicOf(log);
+            cluster.create(log.name.partition().topic(), 2, log.compacted);
+        } else if (oneIn(150, "schema")) {
+            cluster.registerSchema();
+        } else if (!cluster.bucket.late.isEmpty() && oneIn(40, "late request")) {
+            cluster.bucket
+                    .late
+                    .remove(random.nextInt(cluster.bucket.late.size()))
+                    .run();
+        } else if (random.nextInt(60) == 0) {
+            cluster.bucket.refreshListings();
+        }
+    }
+
+    private void checkCuts() {
+        List<CutId> ids = cluster.cuts.ids();
+        List<Long> sequences = ids.stream().map(CutId::sequence).toList();
+        for (BackupHost.Commit commit : cluster.commits) {
+            if (!commit.cut().isEmpty()) {
+
+                boolean expired = cluster.nowMillis - commit.timeMillis() >= cluster.settings.keepMillis();
+                if (!sequences.contains(commit.sequence())
+                        && !(expired && Collections.max(sequences) > commit.sequence())) {
+                    throw new AssertionError(commit + " is not kept");
+                }
+            }
+        }
+        for (CutId id : ids) {
+            // The oldest cut is the first to lose segments. The others can only have lost packs since their first
+            // check.
+            List<Pack> packs = id.equals(ids.get(0)) ? check(id) : checked.computeIfAbsent(id, this::check);
+            packs.forEach(pack -> cluster.bucket.get(cluster.cuts.key(pack)));
+        }
+    }
+
+    private List<Pack> check(CutId id) {
+        StoredCut cut = cluster.cuts.read(id);
+        Expected source = requireNonNull(expected.get(id.time().toEpochMilli()));
+        assertThat(cut.tails().keySet()).isEqualTo(source.rows().keySet());
+        assertThat(cut.manifest().groups()).isEqualTo(source.cut().positions());
+        List<Object> versions = new ArrayList<>();
+        cluster.cuts.schemas(cut).read(part -> versions.addAll(part.versions()));
+        assertThat(versions.size()).isGreaterThanOrEqualTo(source.schemas());
+        for (Manifest.Log log : cut.manifest().logs()) {
+            List<ModelLog.Row> restored = cluster.restore(cut, log);
+            List<ModelLog.Row> rows = requireNonNull(source.rows().get(log.name()));
+            assertThat(log.end())
+                    .isEqualTo(
+                            requireNonNull(source.cut().logs().get(log.name())).end());
+            if (log.name().partition().topic().equals("table")) {
+                assertThat(table(restored)).isEqualTo(table(rows));
+                rows = rows.stream().filter(Set.copyOf(restored)::contains).toList();
+            }
+            assertThat(restored).isEqualTo(rows);
+            if (!log.excluded().isEmpty()) {
+                seen.add("exclusion");
+            }
+        }
+        return cut.packs();
+    }
+
+    private static Map<Long, Long> table(List<ModelLog.Row> rows) {
+        Map<Long, Long> table = new TreeMap<>();
+        rows.forEach(row -> table.put(row.key(), row.value()));
+        table.values().removeIf(value -> value < 0);
+        return table;
+    }
+
+    /** Without faults, each cut succeeds, and in the end the bucket has exactly what the cluster has. */
+    void checkRecovery() throws InterruptedException {
+        cluster.fault = () -> false;
+        cluster.bucket.late.forEach(Runnable::run);
+        cluster.open.forEach(transaction -> transaction.open = false);
+        cluster.open.clear();
+        CutWriter writer = idle.pop();
+        for (int round = 0; round < 24; round++) {
+            cluster.nowMillis += Duration.ofDays(1).toMillis();
+            cluster.cycle(writer);
+            cluster.runTier();
+        }
+        checkCuts();
+        StoredCut cut = cluster.newest();
+        cut.manifest()
+                .logs()
+                .forEach(log -> assertThat(cluster.restore(cut, log))
+                        .isEqualTo(requireNonNull(cluster.logs.get(log.name())).survivors()));
+        assertThat(cluster.bucket.keys(cluster.cuts.tierId()))
+                .containsExactlyInAnyOrderElementsOf(cluster.segmentKeys());
+        assertThat(cluster.bucket.keys(cluster.cuts.cutPrefix())).hasSizeLessThanOrEqualTo(3);
+        assertThat(cluster.bucket.keys(cluster.cuts.packPrefix()).stream()
+                        .mapToInt(key -> cluster.bucket.get(key).length)
+                        .sum())
+                .isEqualTo(Stream.concat(
+                                cut.schemas().values().stream(),
+                                cut.tails().values().stream().flatMap(tail -> tail.pieces().stream()))
+                        .mapToInt(piece -> cluster.cuts.read(piece).length)
+                        .sum());
+
+        assertThat(writer.expire()).isEqualTo(cluster.settings.keepMillis() == 0);
+        cluster.nowMillis += cluster.settings.keepMillis();
+        assertThat(writer.expire()).isTrue();
+        assertThat(cluster.bucket.keys("continuous/")).isEmpty();
+        cluster.cycle(writer);
+        check(cluster.cuts.ids().get(0));
+    }
+}

@@ -1,0 +1,43 @@
+package io.thalweg.cli.backup.continuous;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import java.util.Set;
+import java.util.TreeSet;
+import org.junit.jupiter.api.Test;
+
+/** {@code -Dbackup.seeds=N} runs more seeds, beginning with {@code -Dbackup.seed}. */
+final class BackupSimulationTest {
+    private static final int SEEDS = Integer.getInteger("backup.seeds", 40);
+    private static final long FIRST_SEED = Long.getLong("backup.seed", 0);
+
+    @Test
+    void shouldKeepEveryListedCutRestorableAndLeaveNoGarbage() throws InterruptedException {
+        Set<String> seen = new TreeSet<>();
+        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
+            try {
+                var simulation = new BackupSimulation(seed, seen);
+                simulation.runWithFaults(50);
+                simulation.checkRecovery();
+            } catch (AssertionError | RuntimeException e) {
+                throw new AssertionError("-Dbackup.seed=" + seed + ": " + e, e);
+            }
+        }
+
+        assertThat(seen)
+                .contains(
+                        "overtaken",
+                        "kill",
+                        "outage",
+                        "late request",
+                        "rollback",
+                        "exclusion",
+                        "abort",
+                        "cleaning",
+                        "upload",
+                        "retention",
+                        "recovery",
+                        "topic deletion",
+                        "schema");
+    }
+}
