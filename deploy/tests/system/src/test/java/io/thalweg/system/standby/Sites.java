@@ -62,7 +62,7 @@ final class Sites implements AutoCloseable {
             command.subList(option, option + 2).clear();
         }
         String metrics = "127.0.0.1:" + FreePorts.find(1).get(0);
-        Collections.addAll(command, "--metrics-address", metrics);
+        Collections.addAll(command, "--metrics-address", metrics, "--replicas", "1");
         Process mirror = thalweg(command);
         await("the first cut", () -> !mirror.isAlive() || output("mirror").contains("the first cut is complete"));
         assertThat(mirror.isAlive()).as(output("mirror")).isTrue();
