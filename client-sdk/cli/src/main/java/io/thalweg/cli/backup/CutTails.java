@@ -1,5 +1,7 @@
 package io.thalweg.cli.backup;
 
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.terminal.CommandFailure;
@@ -7,6 +9,7 @@ import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.objectstore.ObjectStore;
 import java.io.ByteArrayOutputStream;
+import java.nio.ByteBuffer;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -45,9 +48,12 @@ final class CutTails {
      */
     void read(LogName log, long from, long to, Consumer<byte[]> chunks, @Nullable Consumer<String> skipped) {
         var chunk = new ByteArrayOutputStream();
+        long reached = 0;
         for (Piece piece : cut.pieces(log)) {
             if (piece.to() > from && piece.from() < to) {
-                chunk.writeBytes(read(log, piece, skipped));
+                byte[] batches = read(log, piece, skipped);
+                reached = requireAscending(log, batches, reached);
+                chunk.writeBytes(batches);
             }
             packs.release(piece);
             if (chunk.size() >= CHUNK_BYTES) {
@@ -59,6 +65,22 @@ final class CutTails {
         if (chunk.size() > 0) {
             chunks.accept(chunk.toByteArray());
         }
+    }
+
+    /** Returns the offset after the last record. The target would skip or shift a batch that overlaps another. */
+    private long requireAscending(LogName log, byte[] batches, long from) {
+        long reached = from;
+        for (RecordBatch batch : RecordBatches.of(ByteBuffer.wrap(batches))) {
+            if (!batch.isControl()) {
+                if (batch.baseOffset() < reached) {
+                    throw damaged(
+                            "the cut has two batches for offset " + batch.baseOffset() + " of " + log,
+                            "skip the topic with --exclude");
+                }
+                reached = batch.nextOffset();
+            }
+        }
+        return reached;
     }
 
     private byte[] read(LogName log, Piece piece, @Nullable Consumer<String> skipped) {

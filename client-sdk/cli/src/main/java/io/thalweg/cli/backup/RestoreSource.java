@@ -11,6 +11,7 @@ import io.thalweg.client.api.copy.LogName;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -99,27 +100,33 @@ public final class RestoreSource {
         return counts;
     }
 
-    /** Notes what the newest catalog proves that the cut lacks. */
+    /** Notes what the newest catalog and the newest backup have, and the cut lacks. */
     void omitLater(TieredCluster newest) {
         if (newest.catalog().image().index()
-                <= requireNonNull(tier).catalog().image().index()) {
-            return;
+                > requireNonNull(tier).catalog().image().index()) {
+            omitOnlyIn(newest.manifest());
         }
-        Manifest later = newest.manifest();
-        laterOffsets(manifest, later)
-                .forEach((topic, count) -> omit(
-                        topic,
-                        "topic " + topic + " lacks at least " + count
-                                + " later offsets; restore the uploaded ones with --id " + later.id()
-                                + " and --prefix"));
-        Set<UUID> ids =
-                manifest.topics().stream().map(topic -> topic.shape().id()).collect(Collectors.toSet());
-        later.topics().stream()
-                .map(Manifest.Topic::shape)
-                .filter(topic -> !ids.contains(topic.id()))
-                .forEach(topic -> omit(
-                        topic.name(),
-                        "a topic " + topic.name() + " that existed at " + later.began() + " is not in the cut"));
+        if (backup != null) {
+            omitOnlyIn(backup);
+        }
+    }
+
+    private void omitOnlyIn(Manifest other) {
+        Set<UUID> ids = topicIds(manifest);
+        Map<String, Long> counts = laterOffsets(manifest, other);
+        for (Manifest.Topic topic : other.topics()) {
+            String name = topic.shape().name();
+            String remedy = "; restore what the store has with --id " + other.id() + " and --prefix";
+            if (!ids.contains(topic.shape().id())) {
+                omit(name, "the topic " + name + " that existed at " + other.began() + " is not in the cut" + remedy);
+            } else if (counts.containsKey(name)) {
+                omit(name, "topic " + name + " lacks at least " + counts.get(name) + " later offsets" + remedy);
+            }
+        }
+    }
+
+    static Set<UUID> topicIds(Manifest state) {
+        return state.topics().stream().map(topic -> topic.shape().id()).collect(Collectors.toCollection(HashSet::new));
     }
 
     /** The selected topics of a tier, with the records that were deleted since a time. Backups are not used. */
@@ -138,6 +145,7 @@ public final class RestoreSource {
                             + (tiers.isEmpty() ? "no such catalog" : tiers),
                     "use the location of `thalweg cluster tiering status`, and its id with --tier");
         }
+        tiers.get(0).checkMove(notes);
         TieredCluster tier = tiers.get(0).withDeleted(since, selected, notes);
         Instant oldest = Instant.ofEpochMilli(tier.history().first().writtenMillis());
         notes.accept("reading " + tier + " back to " + oldest

@@ -1,12 +1,17 @@
 package io.thalweg.cli.backup;
 
+import static java.util.Objects.requireNonNull;
+
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
+import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
 import java.util.function.Function;
@@ -21,9 +26,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record SourceFinder(
         Backups backups, @Nullable String tierId, Predicate<String> selected, Consumer<String> notes) {
-
-    /** A cut has all topics, so it is preferred to a backup that is newer by less than this. */
-    private static final Duration MAX_BACKUP_LEAD = Duration.ofMinutes(2);
 
     /** The cluster into which the source is restored. */
     public interface Target {
@@ -51,8 +53,11 @@ public record SourceFinder(
         }
         if (id.startsWith(TieredCluster.ID_PREFIX)) {
             String named = id.substring(TieredCluster.ID_PREFIX.length());
-            Manifest backup = backups.newestOf(
-                    only(TieredCluster.find(backups, named), named).clusterId());
+            Manifest backup = TieredCluster.find(backups, named).stream()
+                    .findFirst()
+                    .map(tier -> backups.newestOf(tier.clusterId()))
+                    .orElse(null);
+            // The catalog must be no older than the backup.
             return uploads(only(TieredCluster.find(backups, named), named), backup);
         }
         Manifest backup = backups.manifest(id);
@@ -121,13 +126,25 @@ public record SourceFinder(
             }
             notes.accept("resuming an interrupted restore; to restore a later cut instead, delete its topics");
         } else if (resumed.equals(TieredCluster.ID_PREFIX + tier.id())
-                || (backup != null && backup.began().isAfter(id.time().plus(MAX_BACKUP_LEAD)))) {
+                || (backup != null && supersedes(backup, tier, id))) {
             notes.accept("ignoring the continuous backup, which --as-of " + id.time() + " selects");
             return uploads(tier, backup);
         }
         RestoreSource source = cut(tier, id, backup);
         source.omitLater(tier);
         return source;
+    }
+
+    /** Whether a backup is newer than a cut, and has all of its topics that still exist. */
+    private static boolean supersedes(Manifest backup, TieredCluster tier, CutId id) {
+        if (!backup.began().isAfter(id.time())) {
+            return false;
+        }
+        Set<UUID> needed = RestoreSource.topicIds(tier.manifest());
+        needed.retainAll(
+                Backups.unlessDamaged(() -> RestoreSource.topicIds(tier.read(id).manifest()))
+                        .orElse(Set.of()));
+        return RestoreSource.topicIds(backup).containsAll(needed);
     }
 
     private RestoreSource uploads(TieredCluster tier, @Nullable Manifest backup) {
@@ -145,13 +162,17 @@ public record SourceFinder(
 
     private RestoreSource cutAmong(Function<List<CutId>, Optional<CutId>> choice, String wanted) {
         List<TieredCluster> tiers = new ArrayList<>();
-        List<CutId> chosen = new ArrayList<>();
+        List<TieredCluster> continued = new ArrayList<>();
+        Map<String, CutId> chosen = new HashMap<>();
         var ranges = new StringBuilder();
         for (TieredCluster tier : TieredCluster.find(backups, tierId)) {
             List<CutId> ids = TieredCluster.ids(tier.cuts());
             choice.apply(ids).ifPresent(id -> {
                 tiers.add(tier);
-                chosen.add(id);
+                chosen.put(tier.id(), id);
+                if (!id.equals(ids.get(ids.size() - 1))) {
+                    continued.add(tier);
+                }
             });
             ranges.append(ids.isEmpty() ? "" : "; " + range(tier, ids));
         }
@@ -162,7 +183,9 @@ public record SourceFinder(
                     backups.store() + " has no cut " + wanted + ranges,
                     "cuts need `thalweg backup enable`, and expire after tier.deletion.delay; select another time, a backup with --id, or uploaded records with --deleted-since");
         }
-        return cut(only(tiers, tierId), chosen.get(0), null);
+        // The last cut of a lost predecessor stays, and precedes every later time.
+        TieredCluster tier = only(continued.isEmpty() ? tiers : continued, tierId);
+        return cut(tier, requireNonNull(chosen.get(tier.id())), null);
     }
 
     private RestoreSource cut(TieredCluster tier, CutId id, @Nullable Manifest backup) {
@@ -211,6 +234,7 @@ public record SourceFinder(
         if (tiers.size() > 1) {
             throw severalClusters(tiers.toString());
         }
+        tiers.get(0).checkMove(notes);
         return tiers.get(0);
     }
 

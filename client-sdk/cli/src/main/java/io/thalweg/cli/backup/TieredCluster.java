@@ -4,6 +4,7 @@ import io.thalweg.broker.rpc.access.AccessExport;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.CatalogHistory;
+import io.thalweg.broker.tier.MoveMarks;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierReplay;
 import io.thalweg.broker.tier.TierStore;
@@ -19,6 +20,7 @@ import io.thalweg.metadata.codec.SchemaExport;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.objectstore.ObjectStoreException;
@@ -76,6 +78,26 @@ record TieredCluster(TierStore store, Catalog catalog, CatalogHistory history) {
 
     boolean made(@Nullable Manifest backup) {
         return backup != null && backup.clusterId().equals(clusterId());
+    }
+
+    /** Fails if a move has yet to fill this location, and notes if the tier has left it. */
+    void checkMove(Consumer<String> notes) {
+        var marks = new MoveMarks(store, id());
+        try {
+            marks.requireComplete();
+            TierLocation next = marks.movedTo();
+            if (next != null) {
+                notes.accept("the tier has moved to " + next + "; this location lacks everything since then");
+            }
+        } catch (TierFailure e) {
+            throw e.getCause() instanceof ObjectStoreException cause
+                    ? cause
+                    : new CommandFailure(
+                            ExitCode.FAILED,
+                            Backups.DAMAGED,
+                            String.valueOf(e.getMessage()),
+                            "if the cluster is running, `thalweg cluster tiering status` shows its location");
+        }
     }
 
     StoredCuts cuts() {

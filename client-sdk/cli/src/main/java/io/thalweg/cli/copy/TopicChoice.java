@@ -51,13 +51,14 @@ public final class TopicChoice {
 
     /** A typing error must not pass for a copy of nothing. */
     public void requireIn(Collection<String> topics, String where) {
+        requireIn(topics, where, "check the name, and that the topic is visible to this user");
+    }
+
+    public void requireIn(Collection<String> topics, String where, String remedy) {
         for (String pattern : included) {
             if (topics.stream().noneMatch(topic -> matches(pattern, topic))) {
                 throw new CommandFailure(
-                        ExitCode.NOT_FOUND,
-                        "TOPIC_NOT_FOUND",
-                        where + " has no topic " + pattern,
-                        "check the name, and that the topic is visible to this user");
+                        ExitCode.NOT_FOUND, "TOPIC_NOT_FOUND", where + " has no topic " + pattern, remedy);
             }
         }
     }

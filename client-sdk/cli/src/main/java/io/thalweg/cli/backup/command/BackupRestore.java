@@ -146,7 +146,10 @@ final class BackupRestore implements Callable<Integer> {
         if (id == null && deletedSince == null && !source.isCut()) {
             Omissions.ofRestore(backups, whole, topics::has).ifPresent(terminal::note);
         }
-        topics.requireIn(whole.topicNames(), "backup " + whole.id());
+        topics.requireIn(
+                whole.topicNames(),
+                (source.isCut() ? "the " : "backup ") + BackupView.label(whole),
+                "check the name; for a deleted topic, select an earlier state with --as-of, --id or --deleted-since");
         Manifest manifest = whole.only(topics::has);
         // Whoever brings back single topics does not want deleted users and revoked tokens back.
         ExportedAccess access =

@@ -1,0 +1,271 @@
+package io.thalweg.cli;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
+
+import io.thalweg.broker.bucket.Buckets;
+import io.thalweg.broker.runtime.tier.TierSettings;
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.MoveMarks;
+import io.thalweg.cli.backup.CutId;
+import io.thalweg.cli.backup.StoredCuts;
+import io.thalweg.client.api.Position;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.producer.Compression;
+import io.thalweg.harness.Slow;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.objectstore.FolderStore;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.HashSet;
+import java.util.NavigableMap;
+import java.util.Optional;
+import java.util.Set;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The continuous backup of a running, secured cluster is restored into that cluster and into another. */
+@Slow
+@Timeout(300)
+final class CutRestoreIT {
+
+    private static final Duration PATIENCE = Duration.ofMinutes(2);
+
+    @TempDir
+    private static Path folder;
+
+    private static Path bucket;
+    private static StoredCuts cuts;
+    private static CopiedCluster production;
+    private static CopiedCluster drill;
+    private static CommandRun withoutTiering;
+
+    @BeforeAll
+    static void start() {
+        System.setProperty(TierSettings.SEGMENT_BYTES_PROPERTY, "16384");
+        System.setProperty(TierSettings.PASS_MILLIS_PROPERTY, "20");
+        bucket = folder.resolve("bucket");
+        production = new CopiedCluster(folder.resolve("production"));
+        production.run("backup enable", bucket).ended(0);
+        drill = new CopiedCluster(folder.resolve("drill"));
+        fill("orders");
+        String tier = production
+                .run("cluster tiering status")
+                .ended(0)
+                .json()
+                .get("tierId")
+                .asString();
+        cuts = new StoredCuts(Buckets.adapt(new FolderStore(bucket)), tier);
+        awaitCut();
+        withoutTiering = drill.run("backup restore --topic orders --prefix replayed-", bucket);
+        drill.run("cluster tiering enable", folder.resolve("shared")).ended(0);
+    }
+
+    @AfterAll
+    static void stop() {
+        System.clearProperty(TierSettings.SEGMENT_BYTES_PROPERTY);
+        System.clearProperty(TierSettings.PASS_MILLIS_PROPERTY);
+        drill.close();
+        production.close();
+    }
+
+    /** The topic has tiered records and a tail. */
+    private static void fill(String topic) {
+        production
+                .run("topic create --partitions 2 --config local.retention.ms=0", topic)
+                .ended(0);
+        production.produce(topic, 0, 2_000, Compression.NONE);
+        awaitUploads(topic, 900);
+        production
+                .run("topic alter --config remote.log.copy.disable=true", topic)
+                .ended(0);
+        production.produce(topic, 2_000, 4, Compression.NONE);
+    }
+
+    private static void awaitUploads(String topic, long end) {
+        await().atMost(PATIENCE)
+                .until(() -> production.client().admin().describeTiers(topic).join().values().stream()
+                        .allMatch(tiers -> tiers.remoteEnd() > end));
+    }
+
+    /** Returns the time of a cut that has all earlier changes. */
+    private static Instant awaitCut() {
+        Instant now = Instant.now();
+        return await().atMost(PATIENCE)
+                .until(
+                        () -> cuts.ids().stream()
+                                .map(CutId::time)
+                                .filter(now::isBefore)
+                                .findFirst(),
+                        Optional::isPresent)
+                .orElseThrow();
+    }
+
+    /** Like a replicated bucket, the copy has everything that its cuts need. */
+    private static void copyBucket(Path to) {
+        var source = new FolderStore(bucket);
+        var copy = new FolderStore(to);
+        Set<String> keys = new HashSet<>(source.list(cuts.cutPrefix()).keySet());
+        source.list("").keySet().stream()
+                .filter(key -> !key.startsWith(cuts.cutPrefix()))
+                .forEach(keys::add);
+        keys.removeIf(key -> key.contains(".draft-") || Files.exists(to.resolve(key)));
+        keys.forEach(key -> Optional.ofNullable(source.get(key)).ifPresent(content -> copy.put(key, content)));
+    }
+
+    @Test
+    void shouldReplayWhereItCannotAttach() {
+        withoutTiering.ended(0, "are replayed", "tiering is not enabled", "\"attachedTopics\":0");
+        drill.run("topic create empty-orders --partitions 2").ended(0);
+        String restore = "backup restore --topic orders --prefix empty-";
+        drill.run(restore + " --attach", bucket).ended(4, "CANNOT_ATTACH", "delete it");
+        drill.run(restore, bucket).ended(0, "are replayed", "the topic exists");
+
+        assertThat(production.records("orders", 0))
+                .isEqualTo(drill.records("replayed-orders", 0))
+                .isEqualTo(drill.records("empty-orders", 0));
+    }
+
+    @Test
+    void shouldRestoreADeletedTopicAsOfATimeUnderBothNames() {
+        fill("typo");
+        production.commit("billing", "typo", 77);
+        NavigableMap<Long, String> records = production.records("typo", 0);
+        var settings = production.client().admin().describeTopic("typo").join().config();
+        Instant time = awaitCut();
+        production.produce("typo", 3_000, 10, Compression.NONE);
+        String restore = "backup restore --topic typo --as-of " + time;
+        production.run(restore + " --prefix earlier- --without-groups", bucket).ended(0, "\"attachedTopics\":1");
+        production.run("topic delete typo").ended(0);
+        awaitCut();
+
+        production.run("backup restore --topic typo", bucket).ended(3, "--as-of");
+        production.run("backup restore --topic typo --as-of 1d", bucket).ended(3, "cuts from");
+        production.run(restore, bucket).ended(0, "\"pointInTime\":\"" + time, "\"notCopied\":[]");
+
+        assertThat(records).isEqualTo(production.records("earlier-typo", 0)).isEqualTo(production.records("typo", 0));
+        assertThat(production.committed("billing", "typo").offset()).isEqualTo(77);
+        assertThat(production.client().admin().describeTopic("typo").join().config())
+                .isEqualTo(settings);
+    }
+
+    @Test
+    void shouldResumeTheSameCutAlthoughLaterOnesExist() {
+        fill("busy");
+        NavigableMap<Long, String> records = production.records("busy", 0);
+        awaitCut();
+        Path copy = folder.resolve("copy");
+        copyBucket(copy);
+        CommandRun listed =
+                CommandRun.of("backup", "list", copy.toString(), "-o", "json").ended(0, "\"continuous\"");
+        String id = listed.json().get(0).get("id").asString();
+        var store = new FolderStore(copy);
+        store.list(cuts.packPrefix()).keySet().forEach(store::delete);
+        CommandRun.of("backup", "list", copy.toString()).ended(0, "damaged");
+        CommandRun.of("backup", "verify", copy.toString(), "--quick").ended(1, "is missing");
+        String restore = "backup restore --topic busy --prefix ";
+        drill.run(restore + "unsaved-", copy).ended(1, "BACKUP_DAMAGED");
+        drill.client().copying().groups().stream()
+                .filter(group -> group.contains(id))
+                .forEach(group -> drill.client().admin().deleteGroup(group).join());
+        drill.run(restore + "resumed-", copy).ended(1, "BACKUP_DAMAGED", "are suspended");
+        drill.run(restore + "abandoned-", copy).ended(1, "BACKUP_DAMAGED");
+        drill.run("topic delete abandoned-busy").ended(0);
+        drill.run(restore + "skipped- --skip-damaged", copy).ended(0, "to 1001 of busy-0 cannot be read");
+        assertThat(drill.locate(new TopicPartition("skipped-busy", 0), Position.latest()))
+                .isEqualTo(1_002);
+
+        production
+                .run("topic alter busy --config remote.log.copy.disable=false")
+                .ended(0);
+        production.produce("busy", 3_000, 400, Compression.NONE);
+        awaitCatalog("busy", 1_100);
+        awaitCut();
+        copyBucket(copy);
+        CommandRun.of("backup", "verify", copy.toString()).ended(0, "verified");
+        drill.run(restore + "resumed-", copy).ended(0, "resuming", id, "topic busy lacks at least");
+        drill.run(restore + "unsaved- --id " + id, copy).ended(0, "\"attachedTopics\":1");
+        drill.run(restore + "abandoned- --replay", copy).ended(0, "\"attachedTopics\":0");
+
+        assertThat(records).isEqualTo(drill.records("resumed-busy", 0)).isEqualTo(drill.records("unsaved-busy", 0));
+        assertThat(drill.records("abandoned-busy", 0)).isEqualTo(production.records("busy", 0));
+        assertThat(drill.client().admin().describeTopic("resumed-busy").join().config())
+                .doesNotContainKey("retention.ms");
+    }
+
+    @Test
+    void shouldNotTakeEitherSideOfAMoveForTheCurrentTier() {
+        Path copy = folder.resolve("moved");
+        copyBucket(copy);
+        var marks = new MoveMarks(Buckets.adapt(new FolderStore(copy)), cuts.tierId());
+        var other = new TierLocation(bucket.toString(), "", "");
+
+        marks.writeMoved(other);
+        CommandRun.of("backup", "verify", copy.toString(), "--quick").ended(0, "has moved to " + bucket);
+        marks.prepare(other);
+        drill.run("backup restore", copy).ended(1, "has not finished");
+    }
+
+    @Test
+    void shouldPreferANewerBackupOnlyIfItHasAllTopics() {
+        Path copy = folder.resolve("stalled");
+        production.run("topic create late --partitions 2").ended(0);
+        awaitCatalog("orders", 0);
+        awaitCut();
+        copyBucket(copy);
+        production.produce("late", 0, 6, Compression.NONE);
+
+        production.run("backup create --topic late", copy).ended(0);
+        drill.run("backup restore --topic late --prefix cut-", copy).ended(0, "late lacks at least 6 later offsets");
+        production.run("backup create --without-tiered", copy).ended(0);
+        drill.run("backup restore --topic late", copy).ended(0, "ignoring the continuous backup");
+
+        assertThat(drill.records("late", 0)).hasSize(3);
+    }
+
+    private static void awaitCatalog(String name, long end) {
+        await().atMost(PATIENCE).until(() -> {
+            var image =
+                    requireNonNull(Catalog.newest(cuts.store(), cuts.tierId())).image();
+            var topic = image.topic(name);
+            return topic != null
+                    && requireNonNull(image.partition(topic.partitions().get(0)))
+                                    .tier()
+                                    .endOffset()
+                            > end;
+        });
+    }
+
+    @Test
+    void shouldReportTheLossAfterABackupAndContinueBackupsAtThePredecessorsLocation() {
+        Path shared = folder.resolve("shared");
+        fill("lost");
+        copyBucket(shared);
+        production.run("backup create --without-tiered --topic lost", shared).ended(0);
+        production
+                .run("topic alter lost --config remote.log.copy.disable=false")
+                .ended(0);
+        production.produce("lost", 3_000, 400, Compression.NONE);
+        awaitCatalog("lost", 1_100);
+        copyBucket(shared);
+        await().atMost(PATIENCE)
+                .until(() ->
+                        Catalog.tierIds(Buckets.adapt(new FolderStore(shared))).size() == 2);
+
+        // The scheduled job of the new cluster may run before the restore.
+        drill.run("backup create --without-tiered --topic replayed-orders", shared)
+                .ended(0);
+        CommandRun.of("backup", "verify", shared.toString(), "--quick").ended(0);
+        CommandRun.of("backup", "prune", shared.toString(), "--keep", "1").ended(0, "2 kept");
+
+        drill.run("backup restore --topic lost", shared).ended(4, "--tier");
+        drill.run("backup restore --topic lost --id tier-" + cuts.tierId(), shared)
+                .ended(0, "topic lost was written after the backup");
+    }
+}
