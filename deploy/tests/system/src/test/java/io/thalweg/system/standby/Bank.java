@@ -36,7 +36,7 @@ public final class Bank {
 
     /** Runs the bank and its customers until the process is killed. */
     public static void main(String[] args) {
-        try (ThalwegClient client = Sites.connect(args[0])) {
+        try (ThalwegClient client = Sites.connect(args[0], args[1])) {
             startListeners(client);
             new Thread(() -> runTeller(client, 1, 170)).start();
             new Thread(() -> runTeller(client, 2, 230)).start();

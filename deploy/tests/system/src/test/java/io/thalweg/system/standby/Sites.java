@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.net.FreePorts;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.security.Credentials;
 import io.thalweg.system.chaos.cluster.BrokerSet;
 import io.thalweg.system.chaos.cluster.Patience;
 import io.thalweg.system.chaos.network.NetworkKind;
@@ -15,7 +16,10 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
+import java.util.UUID;
 import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -32,11 +36,41 @@ final class Sites implements AutoCloseable {
 
     private final Path directory;
     private final List<Process> processes = new ArrayList<>();
+    private final Map<String, String> variables = new HashMap<>();
+    private String secret = "";
 
     Sites(Path directory, int sourceBrokers) {
+        this(directory, sourceBrokers, 1);
+    }
+
+    Sites(Path directory, int sourceBrokers, int standbyBrokers) {
         this.directory = directory;
         source = BrokerSet.of(HOME, directory.resolve("source"), "6s", sourceBrokers, NetworkKind.LOOPBACK);
-        standby = BrokerSet.of(HOME, directory.resolve("standby"), "6s", 1, NetworkKind.LOOPBACK);
+        standby = BrokerSet.of(HOME, directory.resolve("standby"), "6s", standbyBrokers, NetworkKind.LOOPBACK);
+    }
+
+    /** Sets a variable of all brokers and commands, before they start. */
+    void setVariable(String name, String value) {
+        variables.put(name, value);
+        setBrokerVariable(name, value);
+    }
+
+    void setBrokerVariable(String name, String value) {
+        Stream.concat(source.all().stream(), standby.all().stream()).forEach(broker -> broker.setVariable(name, value));
+    }
+
+    /** Gives both clusters an admin secret, before they start. */
+    void secure() throws IOException {
+        Path file = Files.createTempFile(directory, "admin", ".secret");
+        secret = UUID.randomUUID().toString();
+        Files.writeString(file, secret);
+        setBrokerVariable("THALWEG_ADMIN_SECRET_FILE", file.toString());
+        variables.put("THALWEG_TOKEN_FILE", file.toString());
+    }
+
+    /** Empty if the clusters are open. */
+    String secret() {
+        return secret;
     }
 
     void start() {
@@ -46,10 +80,27 @@ final class Sites implements AutoCloseable {
     }
 
     static ThalwegClient connect(String bootstrap) {
-        return ThalwegClient.builder()
-                .bootstrap(bootstrap)
-                .connectTimeout(PATIENCE)
+        return connect(bootstrap, "");
+    }
+
+    static ThalwegClient connect(String bootstrap, String secret) {
+        var builder = ThalwegClient.builder().bootstrap(bootstrap).connectTimeout(PATIENCE);
+        return (secret.isEmpty()
+                        ? builder
+                        : builder.credentials(Credentials.token(secret)).requestTimeout(PATIENCE))
                 .connect();
+    }
+
+    ThalwegClient connect(BrokerSet cluster) {
+        return connect(cluster.bootstrap(), secret);
+    }
+
+    /** Runs the page's first such command against a cluster, and returns its output. */
+    String runDocumented(String prefix, BrokerSet cluster, String... options) throws IOException {
+        List<String> command = documented(prefix);
+        Collections.addAll(command, "-b", cluster.bootstrap(), "--timeout=2m");
+        Collections.addAll(command, options);
+        return run(command);
     }
 
     /** Starts the mirror, waits for its first cut, and returns the address of its metrics. */
@@ -75,7 +126,7 @@ final class Sites implements AutoCloseable {
     }
 
     /** The arguments of the page's first such command. */
-    private static List<String> documented(String prefix) throws IOException {
+    static List<String> documented(String prefix) throws IOException {
         String line = Files.readString(PAGE)
                 .lines()
                 .map(String::strip)
@@ -105,6 +156,7 @@ final class Sites implements AutoCloseable {
                 .redirectOutput(directory.resolve(name + ".log").toFile());
         builder.environment()
                 .put("THALWEG_PROFILE_DIR", directory.resolve("profiles").toString());
+        builder.environment().putAll(variables);
         Process process = builder.start();
         processes.add(process);
         return process;

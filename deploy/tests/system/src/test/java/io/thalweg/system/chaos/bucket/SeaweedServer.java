@@ -78,7 +78,12 @@ public final class SeaweedServer implements AutoCloseable {
 
     /** Waits until the server accepts writes, and returns access to {@link #PLACE} that no fault affects. */
     public ObjectStore connect() {
-        ObjectStore store = new StoreLocation(PLACE, "http://127.0.0.1:" + port(), "")
+        return connect(PLACE);
+    }
+
+    /** As {@link #connect()}, for another location. */
+    public ObjectStore connect(String place) {
+        ObjectStore store = new StoreLocation(place, "http://127.0.0.1:" + port(), "")
                 .open(CREDENTIALS, null, RequestLimits.BROKER);
         Awaitility.await("SeaweedFS accepts writes")
                 .atMost(Duration.ofMinutes(2))

@@ -1,0 +1,253 @@
+package io.thalweg.system.standby;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.bucket.Buckets;
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.TierStore;
+import io.thalweg.cli.backup.CutId;
+import io.thalweg.cli.backup.StoredCuts;
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.access.NewUser;
+import io.thalweg.client.api.access.rule.AccessRule;
+import io.thalweg.client.api.access.rule.Operation;
+import io.thalweg.client.api.access.rule.Resource;
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.statistics.PartitionTiers;
+import io.thalweg.client.api.producer.Compression;
+import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.schema.SchemaDefinition;
+import io.thalweg.client.api.schema.SchemaType;
+import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.harness.ReleaseOnly;
+import io.thalweg.objectstore.ObjectStore;
+import io.thalweg.system.chaos.bucket.SeaweedServer;
+import io.thalweg.system.chaos.cluster.BrokerProcess;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.time.Instant;
+import java.util.Arrays;
+import java.util.BitSet;
+import java.util.Collections;
+import java.util.List;
+import java.util.Locale;
+import java.util.Map;
+import java.util.NavigableMap;
+import java.util.SplittableRandom;
+import java.util.TreeMap;
+import java.util.concurrent.CompletableFuture;
+import java.util.regex.Matcher;
+import java.util.regex.Pattern;
+import java.util.stream.IntStream;
+import org.awaitility.Awaitility;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.CleanupMode;
+import org.junit.jupiter.api.io.TempDir;
+
+/**
+ * Three brokers with a continuous backup are killed under the load of a {@link Bank} and its {@link BackOffice}. The
+ * manual's commands restore them from SeaweedFS into a new cluster, in which the applications continue.
+ */
+final class BucketDrillIT {
+
+    private static final Duration MAX_WINDOW = Duration.ofSeconds(60);
+    private static final int HISTORY_PARTITIONS = 2;
+    private static final int RECORD_BYTES = 100_000;
+    private static final int OTHER_PARTITIONS = HISTORY_PARTITIONS + Bank.TOPICS.size() * Bank.PARTITIONS + 3;
+    private static final SchemaDefinition SCHEMA = new SchemaDefinition(SchemaType.AVRO, "\"string\"");
+    private static final AccessRule RULE = AccessRule.allow("auditor", Operation.READ, Resource.topic("entries"));
+
+    /** @param cuts how many cuts are stored under the full load */
+    private record Plan(int partitions, int historyRecords, int cuts, int newBrokers, String javaOptions) {}
+
+    /**
+     * @param worstWindow the highest age of the newest cut in the bucket, under the load
+     * @param previousCut the queues of the newest cut were read after this time
+     */
+    private record Loss(Instant time, Duration worstWindow, Instant previousCut) {}
+
+    @TempDir(cleanup = CleanupMode.ON_SUCCESS)
+    private Path directory;
+
+    @Test
+    void shouldRestoreALostClusterFromItsBucket() throws IOException {
+        drill(new Plan(20, 30, 2, 1, "-Xmx384m -Dthalweg.tier.segment.bytes=524288 -Dthalweg.tier.pass.millis=50"));
+    }
+
+    @Test
+    @ReleaseOnly("measures 1,000 partitions with the default intervals")
+    void shouldLoseAtMostAMinuteOfAThousandPartitions() throws IOException {
+        int records = Math.toIntExact(Long.getLong("drill.history.mb", 1_000) * 1_000_000 / RECORD_BYTES);
+        assertThat(drill(new Plan(1_000, records, 4, 3, "-Xmx1g"))).isLessThan(Duration.ofMinutes(2));
+    }
+
+    /** Returns the time from the first command in the new cluster until the applications have caught up. */
+    private Duration drill(Plan plan) throws IOException {
+        SeaweedServer.assumeInstalled();
+        try (var server = new SeaweedServer(directory.resolve("seaweedfs"));
+                var sites = new Sites(directory, 3, plan.newBrokers())) {
+            sites.secure();
+            sites.setBrokerVariable("THALWEG_JAVA_OPTS", plan.javaOptions());
+            sites.setVariable("AWS_ENDPOINT_URL_S3", "http://127.0.0.1:" + server.port());
+            sites.setVariable("AWS_EC2_METADATA_DISABLED", "true");
+            sites.setVariable("AWS_ACCESS_KEY_ID", SeaweedServer.KEY);
+            sites.setVariable("AWS_SECRET_ACCESS_KEY", SeaweedServer.SECRET);
+            sites.source.heal();
+            ObjectStore bucket =
+                    server.connect(Sites.documented("thalweg backup enable ").get(2));
+            sites.await("the start of the brokers", sites.source::areReady);
+            sites.runDocumented("thalweg backup enable ", sites.source);
+            BankAudit.createTopics(sites);
+            writeHistory(sites, plan);
+            Process bank = BankAudit.openBank(sites);
+            var office = new BackOffice(sites.connect(sites.source), plan.partitions() - OTHER_PARTITIONS);
+            Loss loss;
+            try (office) {
+                loss = destroy(sites, plan, Buckets.adapt(bucket), office);
+                bank.destroyForcibly();
+            }
+            sites.standby.heal();
+            sites.await("the start of the new brokers", sites.standby::areReady);
+            Map<String, Long> objects = bucket.list("");
+            Duration duration = restore(sites, plan, loss, office);
+            assertThat(bucket.list("")).as("the old location").isEqualTo(objects);
+            assertThat(sites.standby.alarms()).isEmpty();
+            return duration;
+        }
+    }
+
+    private static void writeHistory(Sites sites, Plan plan) {
+        try (ThalwegClient client = sites.connect(sites.source)) {
+            client.schemas().register("entries-value", SCHEMA).join();
+            client.access().createUser(NewUser.named("auditor")).join();
+            client.access().addRules(List.of(RULE)).join();
+            client.admin()
+                    .createTopic(NewTopic.named("history")
+                            .partitions(HISTORY_PARTITIONS)
+                            .config("local.retention.ms", "0"))
+                    .join();
+            var producer = client.producer(Serdes.string(), Serdes.bytes())
+                    .compression(Compression.NONE)
+                    .deliveryTimeout(Sites.PATIENCE)
+                    .build();
+            for (int from = 0; from < plan.historyRecords(); from += 100) {
+                IntStream.range(from, Math.min(plan.historyRecords(), from + 100))
+                        .mapToObj(number -> producer.send(ProducerRecord.of("history", "key", content(number))
+                                .toPartition(number % HISTORY_PARTITIONS)))
+                        .toList()
+                        .forEach(CompletableFuture::join);
+                // The disks need not hold the whole history.
+                awaitUploads(sites, client, from - 5_000);
+            }
+            awaitUploads(sites, client, plan.historyRecords() / 2);
+        }
+    }
+
+    private static void awaitUploads(Sites sites, ThalwegClient client, long records) {
+        sites.await(
+                "the upload of the history",
+                () -> client.admin().describeTiers("history").join().values().stream()
+                                .mapToLong(PartitionTiers::remoteEnd)
+                                .sum()
+                        >= records);
+    }
+
+    private static byte[] content(long number) {
+        byte[] bytes = new byte[RECORD_BYTES];
+        new SplittableRandom(number).nextBytes(bytes);
+        return bytes;
+    }
+
+    /** Kills all brokers when the newest cut is almost as old as any has been. */
+    private static Loss destroy(Sites sites, Plan plan, TierStore store, BackOffice office) {
+        var cuts = new StoredCuts(store, Catalog.tierIds(store).get(0));
+        sites.await("the first cut", () -> !cuts.listFrom(0).isEmpty());
+        NavigableMap<Instant, Duration> ages = new TreeMap<>();
+        Awaitility.await("cuts under load")
+                .atMost(Sites.PATIENCE.multipliedBy(2))
+                .pollInSameThread()
+                .pollInterval(Duration.ofMillis(250))
+                .until(() -> {
+                    Instant newest = cuts.listFrom(0).stream()
+                            .map(CutId::time)
+                            .max(Instant::compareTo)
+                            .orElseThrow();
+                    Duration age = Duration.between(newest, Instant.now());
+                    ages.put(newest, age);
+                    return ages.size() > plan.cuts()
+                            && age.plusSeconds(1)
+                                            .compareTo(Collections.min(
+                                                    ages.headMap(newest).values()))
+                                    > 0
+                            && office.hasWorkedBefore(ages.lowerKey(newest));
+                });
+        sites.source.all().forEach(BrokerProcess::kill);
+        return new Loss(Instant.now(), Collections.max(ages.values()), ages.lowerKey(ages.lastKey()));
+    }
+
+    private static Duration restore(Sites sites, Plan plan, Loss loss, BackOffice office) throws IOException {
+        Instant began = Instant.now();
+        sites.runDocumented("thalweg backup enable s3://logs/restored", sites.standby);
+        String output = sites.runDocumented(
+                "thalweg backup restore s3://logs/", sites.standby, "--replicas=" + plan.newBrokers());
+        Duration commands = Duration.between(began, Instant.now());
+        Matcher reported = Pattern.compile("restored the state of (\\S+Z)").matcher(output);
+        assertThat(reported.find()).as(output).isTrue();
+        assertThat(output).contains("are attached").doesNotContain("replayed");
+        Instant time = Instant.parse(reported.group(1));
+        Duration window = Duration.between(time, loss.time());
+        try (ThalwegClient client = sites.connect(sites.standby)) {
+            long records = office.checkRecords(client, time);
+            List<Bank.Entry> entries = BankAudit.consistentEntries(client);
+            Instant restarted = Instant.now();
+            office.checkQueue(client, loss.previousCut());
+            BankAudit.continueOn(sites, client, entries);
+            Duration duration = commands.plus(Duration.between(restarted, Instant.now()));
+            System.out.printf(
+                    Locale.ROOT,
+                    "%sbucket drill: %d partitions, %d MB of history, %d recent records checked; window %.1f s at the loss and %.1f s at worst; commands %.1f s; applications caught up after %.1f s%n",
+                    output,
+                    plan.partitions(),
+                    (long) plan.historyRecords() * RECORD_BYTES / 1_000_000,
+                    records,
+                    window.toMillis() / 1e3,
+                    loss.worstWindow().toMillis() / 1e3,
+                    commands.toMillis() / 1e3,
+                    duration.toMillis() / 1e3);
+            assertThat(List.of(window, loss.worstWindow(), Duration.between(loss.previousCut(), loss.time())))
+                    .allMatch(each -> each.compareTo(MAX_WINDOW) <= 0);
+            assertThat(client.schemas().find("entries-value", SCHEMA).join().version())
+                    .isEqualTo(1);
+            assertThat(client.access().listUsers().join())
+                    .anyMatch(user -> user.name().equals("auditor"));
+            assertThat(client.access().listRules().join()).containsExactly(RULE);
+            checkHistory(sites, client, plan);
+            return duration;
+        }
+    }
+
+    private static void checkHistory(Sites sites, ThalwegClient client, Plan plan) {
+        var seen = new BitSet();
+        try (var reader = client.consumer(Serdes.string(), Serdes.bytes()).build()) {
+            reader.assign(IntStream.range(0, HISTORY_PARTITIONS)
+                    .mapToObj(index -> new TopicPartition("history", index))
+                    .toList());
+            while (seen.cardinality() < plan.historyRecords()) {
+                int before = seen.cardinality();
+                sites.await("more of the history", () -> {
+                    for (var record : reader.poll(Duration.ofSeconds(1))) {
+                        int number = Math.toIntExact(record.offset() * HISTORY_PARTITIONS
+                                + record.topicPartition().partition());
+                        assertThat(Arrays.equals(record.value(), content(number)))
+                                .as("record %d of the history", number)
+                                .isTrue();
+                        seen.set(number);
+                    }
+                    return seen.cardinality() > before;
+                });
+            }
+        }
+    }
+}
