@@ -130,6 +130,10 @@ final class NodeTiering {
         return uploads.pressureWarnings();
     }
 
+    String adoptionError() {
+        return uploads.adoptionError();
+    }
+
     UploadFigures uploadFigures() {
         return catalogs.explain(uploads.figures());
     }

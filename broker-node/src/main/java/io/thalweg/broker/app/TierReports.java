@@ -5,6 +5,7 @@ import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.TierMeters;
 import io.thalweg.broker.runtime.BrokerRuntime;
 import io.thalweg.broker.runtime.tier.BackupHealth;
+import io.thalweg.broker.runtime.tier.AttachedOrigins;
 import io.thalweg.broker.runtime.tier.TierHealth;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.metadata.image.ClusterImage;
@@ -98,6 +99,7 @@ final class TierReports {
             backup().warning().ifPresent(warnings::add);
         }
         Optional.of(tiering.moveStatus()).filter(status -> !status.isEmpty()).ifPresent(warnings::add);
+        warnings.addAll(AttachedOrigins.warnings(image.get(), self, tiering.adoptionError()));
         return warnings;
     }
 

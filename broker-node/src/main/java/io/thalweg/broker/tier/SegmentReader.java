@@ -222,7 +222,7 @@ public final class SegmentReader implements TierParts {
                 + " is missing or unreadable, or one before it is.";
     }
 
-    private String describe(TierSegment segment, String problem) {
+    String describe(TierSegment segment, String problem) {
         return "The object " + nameOf(keys.segment(uid, segment)) + " with offsets " + segment.baseOffset() + " to "
                 + (segment.nextOffset() - 1) + " " + problem + ".";
     }

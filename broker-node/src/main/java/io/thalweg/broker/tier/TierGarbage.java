@@ -58,8 +58,13 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
         return sweepBelow(Long.MAX_VALUE, uid, root, kept, afterKey, PAGE_KEYS);
     }
 
-    /** Deletes the objects of deleted partitions, and returns where to continue, or null at the end. */
-    public @Nullable String sweepDeleted(ClusterImage image, ClusterImage kept, String afterKey) {
+    /**
+     * Deletes the objects of deleted partitions, and returns where to continue, or null at the end.
+     *
+     * @param origins are spared, because a restored topic reads their segments
+     */
+    public @Nullable String sweepDeleted(
+            ClusterImage image, ClusterImage kept, Set<PartitionUid> origins, String afterKey) {
         List<String> page = store.list(keys.prefix(), afterKey, PAGE_KEYS);
         List<String> garbage = new ArrayList<>();
         String next = afterKey;
@@ -75,7 +80,7 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
             if (name == null) {
                 continue;
             }
-            if (isDeleted(name.uid(), image) && isDeleted(name.uid(), kept)) {
+            if (isDeleted(name.uid(), image) && isDeleted(name.uid(), kept) && !origins.contains(name.uid())) {
                 garbage.add(key);
             } else {
                 // Letters sort after digits, so this skips the other segments of a live partition.

@@ -3,14 +3,28 @@ package io.thalweg.broker.app;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.broker.app.kafka.KafkaCluster;
+import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.tier.Catalog;
+import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.broker.tier.TierStore;
 import io.thalweg.harness.Slow;
+import io.thalweg.metadata.codec.TierSourceCodec;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierSource;
+import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.AckOutcome;
+import io.thalweg.proto.v1.AlterTopicRequest;
+import io.thalweg.proto.v1.AttachTopicRequest;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.FetchCommand;
 import io.thalweg.proto.v1.FetchEvent;
+import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import java.nio.ByteBuffer;
@@ -20,6 +34,9 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
+import java.util.UUID;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
@@ -28,6 +45,7 @@ import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.admin.RecordsToDelete;
 import org.apache.kafka.clients.consumer.CloseOptions;
 import org.apache.kafka.clients.consumer.KafkaConsumer;
+import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
 import org.junit.jupiter.api.AfterAll;
@@ -230,6 +248,84 @@ final class TieredReadsIT {
         assertThat(client.values(topic, 0, 0))
                 .map(value -> Integer.valueOf(value.strip()))
                 .isEqualTo(COMMITTED);
+    }
+
+    @Test
+    void shouldServeAnAttachedTopicToAllReaders(@TempDir Path origin) throws Exception {
+        TierSource source = copyTierTo(origin);
+        topic = "attached";
+        partition = new TopicPartition(topic, 0);
+        var elsewhere = new TierLocation(origin.resolve("absent").toString(), "", "");
+        assertThat(RawWorker.refusal(() -> attach(new TierSource(elsewhere, source.tierId(), source.logs()))))
+                .contains("INVALID_CONFIG");
+        assertThat(origin.resolve("absent")).doesNotExist();
+
+        attach(source);
+
+        long end = source.logs().get(0).root().endOffset();
+        assertThat(offset(OffsetSpec.latest())).isEqualTo(end);
+        assertThat(offset(OffsetSpec.forTimestamp(TIME + 7))).isEqualTo(7);
+        assertThat(client.values(topic, 0, 0))
+                .map(value -> Integer.valueOf(value.strip()))
+                .isEqualTo(COMMITTED);
+        try (var consumer = cluster.consumer("auto.offset.reset", "none")) {
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, 0);
+            assertThat(poll(consumer, COMMITTED.size())).isEqualTo(COMMITTED);
+            client.produce(topic, 0, "-1");
+            consumer.seek(partition, new OffsetAndMetadata(RECORDS + 1, Optional.of(0), ""));
+            assertThat(poll(consumer, 2)).containsExactly(RECORDS - 1, -1);
+        }
+        var atEnd = FetchRequest.newBuilder().setTopic(topic).setOffset(end).setPositionEpoch(0);
+        assertThat(client.fetches().fetch(atEnd.build()).getBatches()).isNotEmpty();
+        RawWorker worker = new RawWorker(client, topic);
+        assertThatThrownBy(() -> worker.take(topic)).hasMessageContaining("waits for the restore");
+        client.admin()
+                .alterTopic(AlterTopicRequest.newBuilder()
+                        .setName(topic)
+                        .putConfig("retention.ms", "-1")
+                        .build());
+        assertThat(Stream.generate(() -> worker.take(topic)).limit(COMMITTED.size()))
+                .map(job -> (int) (job.getTimestampMillis() - TIME))
+                .isEqualTo(COMMITTED);
+        TestCluster.soon(
+                () -> assertThat(cataloged().tier().inheritance().isAttached()).isFalse());
+    }
+
+    /** Stores the topic's segments under another tier id. */
+    private TierSource copyTierTo(Path origin) {
+        TestCluster.soon(() -> assertThat(cataloged().tier().endOffset()).isGreaterThan(RECORDS));
+        Partition stored = cataloged();
+        TierStore from = storeAt(bucket);
+        var keys = new TierKeys(Catalog.tierIds(from).get(0));
+        var tierId = new UUID(9, 9);
+        for (String key : from.list(keys.partition(stored.uid()), "", 1_000)) {
+            storeAt(origin).put(key.replace(keys.tierId(), tierId.toString()), from.get(key));
+        }
+        return TierSource.of(new TierLocation(origin.toString(), "", ""), tierId, List.of(stored));
+    }
+
+    private Partition cataloged() {
+        TierStore store = storeAt(bucket);
+        ClusterImage image = Objects.requireNonNull(
+                        Catalog.newest(store, Catalog.tierIds(store).get(0)))
+                .image();
+        Topic found = image.topic(topic);
+        assertThat(found).isNotNull();
+        return Objects.requireNonNull(
+                image.partition(Objects.requireNonNull(found).partitions().get(0)));
+    }
+
+    private static TierStore storeAt(Path directory) {
+        return new Buckets(Map.of()).open(new TierLocation(directory.toString(), "", ""));
+    }
+
+    private void attach(TierSource source) {
+        var request = AttachTopicRequest.newBuilder().setSource(ByteString.copyFrom(TierSourceCodec.encode(source)));
+        request.getTopicBuilder()
+                .setName(topic)
+                .putConfig("retention.ms", Long.toString(TierSource.RESTORING_RETENTION_MILLIS));
+        client.admin().attachTopic(request.build());
     }
 
     private void awaitRelease(String name) {

@@ -63,6 +63,14 @@ final class History {
         }
     }
 
+    /** A batch that the partition was created with. Its producer and epoch mean nothing here. */
+    Node inherited(RecordBatch batch, long chainBefore, long chainAfter) {
+        var node = new Node(
+                chainAfter, chainBefore, batch.baseOffset(), batch.nextOffset(), -1, -1, -1, batch.crc(), 0, 0);
+        nodes.put(chainAfter, node);
+        return node;
+    }
+
     private void checkCopy(RecordBatch batch, long chainBefore, long chainAfter) {
         long source = batch.baseSequence();
         copies.put(chainAfter, source);

@@ -341,7 +341,9 @@ final class Oracle {
     void checkHolders(PartitionUid uid) {
         ClusterImage image = simulation.metadata().image();
         Partition partition = image.partition(uid);
-        if (partition == null) {
+        // The holders of an attached partition begin with empty logs.
+        if (partition == null
+                || committed(uid).end() == partition.tier().inheritance().endOffset()) {
             return;
         }
         partition.holders().stream().filter(image::validated).forEach(holder -> {

@@ -90,6 +90,8 @@ final class RareEvents {
         READ_FROM_TIER,
         TIME_FOUND_IN_TIER,
         TIER_READ_FAILED,
+        READ_FROM_ORIGIN,
+        LAST_SEGMENT_ADOPTED,
         SEVERAL_PAGES,
         SEGMENT_REPLACED,
         LOST_SEGMENT_UPLOADED,

@@ -21,6 +21,7 @@ final class SimBucket {
     private final TierPlan plan;
     private final Consumer<String> onDelete;
     private final MemoryTierStore stored = new MemoryTierStore();
+    private final MemoryTierStore origin = new MemoryTierStore();
     private final Map<String, byte[]> everSent = new HashMap<>();
     private final Map<String, List<String>> listings = new HashMap<>();
     private final Set<String> lost = new HashSet<>();
@@ -32,6 +33,12 @@ final class SimBucket {
         this.clock = clock;
         this.plan = plan;
         this.onDelete = onDelete;
+        stored.connect(SimOrigin.LOCATION, origin);
+    }
+
+    /** The contents of another cluster's bucket, which has the same faults. */
+    MemoryTierStore origin() {
+        return origin;
     }
 
     /** The contents, without faults. */
@@ -40,7 +47,7 @@ final class SimBucket {
     }
 
     TierStore connect(boolean counted) {
-        return new Connection(counted);
+        return new Connection(counted, false);
     }
 
     int countedRequests() {
@@ -77,14 +84,21 @@ final class SimBucket {
     /** Runs each check as an event of its own, because the caller would treat a violation as a failed request. */
     private final class Connection implements TierStore {
         private final boolean counted;
+        private final boolean toOrigin;
 
-        Connection(boolean counted) {
+        Connection(boolean counted, boolean toOrigin) {
+            this.toOrigin = toOrigin;
             this.counted = counted;
         }
 
         private void begin(String request, String key) {
             clock.note("bucket: %s %s", request, key);
             countedRequests += counted ? 1 : 0;
+            if (toOrigin) {
+                clock.in(
+                        0,
+                        () -> Oracle.require(Set.of("GET", "LIST").contains(request), "T9", () -> request + " " + key));
+            }
             if (fails() && clock.chance(0.05)) {
                 downUntil = clock.now() + clock.between(1, 600);
             }
@@ -104,7 +118,7 @@ final class SimBucket {
 
         @Override
         public TierStore at(TierLocation location) {
-            return stored.at(location);
+            return new Connection(counted, true);
         }
 
         @Override
@@ -118,7 +132,7 @@ final class SimBucket {
             if (lost.contains(key)) {
                 throw new TierFailure(TierFailure.Kind.MISSING, key + " is lost");
             }
-            byte[] content = stored.get(key, position, length);
+            byte[] content = (toOrigin ? origin : stored).get(key, position, length);
             if (content.length == 0 || !fails()) {
                 return content;
             }
@@ -132,7 +146,7 @@ final class SimBucket {
         @Override
         public List<String> list(String prefix, String afterKey, int limit) {
             begin("LIST", prefix);
-            List<String> current = stored.list(prefix, afterKey, limit);
+            List<String> current = (toOrigin ? origin : stored).list(prefix, afterKey, limit);
             List<String> stale = listings.put(prefix + " " + afterKey + " " + limit, current);
             return stale != null && !plan.stableBrokers() && fails() ? stale : current;
         }

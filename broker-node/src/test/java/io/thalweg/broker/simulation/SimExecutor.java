@@ -230,7 +230,7 @@ final class SimExecutor {
             var bucket = Objects.requireNonNull(simulation.tiering()).bucket().stored();
             var partition = Objects.requireNonNull(broker.image()).partition(replica.uid);
             var ports = new RemotePorts(
-                    uid -> new SegmentReader(bucket, SimTiering.KEYS, uid),
+                    uid -> SegmentReader.of(bucket, SimTiering.KEYS, Objects.requireNonNull(partition)),
                     Runnable::run,
                     task -> simulation.clock().in(10, task),
                     simulation.clock()::now);

@@ -72,7 +72,7 @@ final class SimSession {
                         .toList(),
                 Math.max(
                         simulation.metadata().image().counters().featureLevel(),
-                        simulation.tiering() != null ? FeatureLevel.TIERING : supervised ? FeatureLevel.DEMOTION : 1));
+                        simulation.tiering() != null ? simulation.tiering().featureLevel() : supervised ? FeatureLevel.DEMOTION : 1));
     }
 
     private void connect(long life) {

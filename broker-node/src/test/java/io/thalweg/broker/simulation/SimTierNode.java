@@ -129,7 +129,7 @@ final class SimTierNode {
                 retain(image, led);
             }
             if (!tiering.isResting() && layout.isInTier(layout.logStart())) {
-                reader.step(led.replica, layout, tiering.oracle().model(led.replica.uid));
+                reader.step(led.replica, led.partition, layout, tiering.oracle().model(led.replica.uid));
             }
             tiering.load().step(led.replica, led.log);
         }

@@ -14,6 +14,8 @@ import io.thalweg.broker.simulation.RareEvents.Kind;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.TierRule;
 import io.thalweg.broker.tier.TierStore;
+import io.thalweg.metadata.model.Inheritance;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -32,6 +34,7 @@ final class SimTierReader {
     private final Simulation simulation;
     private final SimClock clock;
     private final RemoteReads reads;
+    private final Map<PartitionUid, Partition> attached = new HashMap<>();
     private final Map<PartitionUid, Long> positions = new HashMap<>();
     private final Map<PartitionUid, Long> searchedTimes = new HashMap<>();
 
@@ -41,7 +44,12 @@ final class SimTierReader {
         TierStore store = tiering.bucket().connect(false);
         Set<TierRule> broken = tiering.plan().brokenRules();
         var ports = new RemotePorts(
-                uid -> new SegmentReader(store, SimTiering.KEYS, uid, broken),
+                uid -> {
+                    Partition partition = attached.get(uid);
+                    return partition == null
+                            ? new SegmentReader(store, SimTiering.KEYS, uid, broken)
+                            : SegmentReader.of(store, SimTiering.KEYS, partition);
+                },
                 loaders,
                 task -> clock.in(RemotePorts.TICK_MILLIS, task),
                 clock::now);
@@ -49,7 +57,11 @@ final class SimTierReader {
     }
 
     /** Continues a read and a time lookup, for a layout whose log start is in the tier. */
-    void step(SimReplica replica, LogLayout layout, TierModel model) {
+    void step(SimReplica replica, Partition partition, LogLayout layout, TierModel model) {
+        Inheritance inheritance = partition.tier().inheritance();
+        if (inheritance.endOffset() > 0) {
+            attached.put(replica.uid, partition);
+        }
         var log = new RemoteLog(replica.uid, replica.toString(), replica.seed, layout.tier(), () -> {});
         long start = layout.logStart();
         long position = positions.getOrDefault(replica.uid, start);
@@ -66,6 +78,11 @@ final class SimTierReader {
                     "T3",
                     () -> replica + " returns wrong " + mode + " records at " + offset);
             simulation.rare().seen(Kind.READ_FROM_TIER, true);
+            simulation
+                    .rare()
+                    .seen(
+                            Kind.READ_FROM_ORIGIN,
+                            !inheritance.originsOf(offset, 1).isEmpty());
         }
 
         long time = searchedTimes.computeIfAbsent(replica.uid, unused -> clock.between(0, clock.now()));

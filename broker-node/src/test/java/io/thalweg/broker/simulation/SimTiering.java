@@ -37,11 +37,14 @@ final class SimTiering {
     private final TierOracle oracle;
     private final SimBucket bucket;
     private final SimTierLoad load;
+    private final long attachWithinMillis;
     private final Map<BrokerId, SimTierNode> nodes = new TreeMap<>();
     private long restingSince = Long.MAX_VALUE;
     private long skippedMillis;
 
-    SimTiering(Simulation simulation, Set<TierRule> brokenRules) {
+    /** @param attachWithinMillis when a topic is attached; 0 for never */
+    SimTiering(Simulation simulation, Set<TierRule> brokenRules, long attachWithinMillis) {
+        this.attachWithinMillis = attachWithinMillis;
         this.simulation = simulation;
         this.clock = simulation.clock();
         this.plan = TierPlan.draw(clock, brokenRules);
@@ -74,10 +77,13 @@ final class SimTiering {
     }
 
     private void enable() {
-        simulation.metadata().apply(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+        simulation.metadata().apply(new Command.FinaliseFeatures(featureLevel()));
         Command command = new TierChange.Enable(new TierLocation("s3://bucket/path", "", ""), TIER_ID).command();
         CommandReply reply = simulation.metadata().apply(command);
         require(reply.accepted(), "L", reply::toString);
+        if (attachWithinMillis > 0) {
+            clock.in(clock.between(0, attachWithinMillis - 1), new SimOrigin(simulation, this)::attach);
+        }
     }
 
     private void tick() {
@@ -131,7 +137,9 @@ final class SimTiering {
                 wallMillis + Duration.ofHours(1).toMillis());
     }
 
-    boolean isResting() {
+    int featureLevel() { return attachWithinMillis > 0 ? FeatureLevel.ATTACHED_TOPICS : FeatureLevel.TIERING; }
+
+boolean isResting() {
         return clock.now() >= restingSince;
     }
 

@@ -10,6 +10,7 @@ import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -126,7 +127,7 @@ final class Simulation {
                 clock -> SimPlan.draw(clock, seed % 4 == 1, seed % 2 == 0),
                 new SimVariant(0, seed % 5 == 0, null),
                 rules);
-        SimTiering tiering = new SimTiering(simulation, brokenRules);
+        SimTiering tiering = new SimTiering(simulation, brokenRules, seed % 3 == 0 ? 2_000 : 0);
         simulation.tiering = tiering;
         return run(simulation, seed, () -> {
             simulation.run();
@@ -141,7 +142,7 @@ final class Simulation {
                 clock -> SimPlan.draw(clock, false, true),
                 new SimVariant(0, false, null),
                 ReplicationRules.ALL);
-        simulation.tiering = seed % 2 == 0 ? null : new SimTiering(simulation, Set.of());
+        simulation.tiering = seed % 2 == 0 ? null : new SimTiering(simulation, Set.of(), seed % 3 == 1 ? 1 : 0);
         new SimQuorumLoss(simulation).schedule();
         return run(simulation, seed);
     }
@@ -299,10 +300,14 @@ final class Simulation {
                 new TopicId(new UUID(99, number)), name, false, topicConfig(durability), replicas));
         for (Partition partition : metadata.image().partitions()) {
             if (partition.id().topic().value().getLeastSignificantBits() == number) {
-                producers.add(new SimProducer(this, partition.uid(), Acks.ALL));
-                producers.add(new SimProducer(this, partition.uid(), plan.otherAcks()));
+                addProducers(partition.uid());
             }
         }
+    }
+
+    void addProducers(PartitionUid uid) {
+        producers.add(new SimProducer(this, uid, Acks.ALL));
+        producers.add(new SimProducer(this, uid, plan.otherAcks()));
     }
 
     /**

@@ -21,6 +21,7 @@ final class TierModel {
     private final History history;
     private final TierPlan plan;
     private final Map<Long, RecordBatch> byChain = new HashMap<>();
+    private final Map<Long, RecordBatch> converted = new HashMap<>();
     private long deletableTo;
 
     TierModel(History history, TierPlan plan) {
@@ -46,6 +47,12 @@ final class TierModel {
         permitDeletion(node == null ? 0 : node.next());
     }
 
+    /** Retention counts the stored batch, and readers get the other. */
+    void inherited(RecordBatch stored, RecordBatch served, long chainAfter) {
+        appended(stored, chainAfter);
+        converted.put(chainAfter, served);
+    }
+
     void permitDeletion(long offset) {
         deletableTo = Math.max(deletableTo, offset);
     }
@@ -66,7 +73,7 @@ final class TierModel {
         for (History.Node node = history.at(root.endChain());
                 node != null && node.next() > offset;
                 node = history.at(node.chainBefore())) {
-            found.add(batchOf(node));
+            found.add(converted.getOrDefault(node.chain(), batchOf(node)));
         }
         Collections.reverse(found);
         return found;
@@ -91,7 +98,8 @@ final class TierModel {
     }
 
     private static int matchedBytes(RecordBatch batch, ReadMode mode, ByteBuffer actual) {
-        if (batch.isTransactional() && mode.hidesAborted() && !commits(batch.producerId())) {
+        boolean inheritedGap = batch.isControl() && batch.isCopy();
+if (inheritedGap || (batch.isTransactional() && mode.hidesAborted() && !commits(batch.producerId()))) {
             RecordBatch gap = RecordBatches.of(actual).iterator().next();
             return gap.isControl() && gap.baseOffset() == batch.baseOffset() && gap.nextOffset() == batch.nextOffset()
                     ? gap.length()

@@ -37,6 +37,7 @@ import java.util.Set;
  *   <li>T6: the newest catalog restores each log without gaps or aborted records.
  *   <li>T7: at rest, the bucket holds only referenced objects, and only sweeps make requests.
  *   <li>T8: no replica releases records whose segment the bucket has lost.
+ *   <li>T9: an origin is only read, and at rest no partition needs it.
  * </ul>
  */
 final class TierOracle {
@@ -105,6 +106,10 @@ final class TierOracle {
         for (Partition partition : after.partitions()) {
             Partition old = before.partition(partition.uid());
             TierRoot root = partition.tier();
+            if (old == null && !root.isEmpty()) {
+                referenced.put(partition.uid(), new HashSet<>());
+                checkSegments(partition);
+            }
             if (old == null || (old.tier().equals(root) && old.trimmedTo() == partition.trimmedTo())) {
                 continue;
             }
@@ -161,7 +166,7 @@ final class TierOracle {
         PartitionUid uid = partition.uid();
         List<TierSegment> segments;
         try {
-            segments = new TierLog(root, new SegmentReader(stored(), SimTiering.KEYS, uid))
+            segments = new TierLog(root, SegmentReader.of(stored(), SimTiering.KEYS, partition))
                     .segmentsFrom(partition.trimmedTo());
         } catch (TierFailure failure) {
             throw new Violation("T1", failure.toString());
@@ -169,7 +174,17 @@ final class TierOracle {
         long next = Math.min(partition.trimmedTo(), segments.get(0).baseOffset());
         for (TierSegment segment : segments) {
             String key = SimTiering.KEYS.segment(uid, segment);
-            require(stored().objects().containsKey(key), "T1", () -> key + " is referenced, but missing");
+            if (root.inheritance()
+                    .originsOf(segment.baseOffset(), segment.version())
+                    .isEmpty()) {
+                require(stored().objects().containsKey(key), "T1", () -> key + " is referenced, but missing");
+                SimOrigin.forget(tiering.bucket().origin(), segment);
+                simulation
+                        .rare()
+                        .seen(
+                                Kind.LAST_SEGMENT_ADOPTED,
+                                segment.nextOffset() == root.inheritance().endOffset());
+            }
             require(segment.baseOffset() == next, "T2", () -> "a gap or an overlap precedes " + key);
             requireNonNull(referenced.get(uid)).add(key);
             next = segment.nextOffset();
@@ -239,6 +254,9 @@ final class TierOracle {
         referenced.values().forEach(keys::removeAll);
         for (Partition partition : simulation.metadata().image().partitions()) {
             TierRoot root = partition.tier();
+            if (root.inheritance().isAttached()) {
+                keys.add("the origin of " + partition);
+            }
             if (tiering.plan().settings().eraseAfter() != null
                     && !root.isEmpty()
                     && model(partition.uid())

@@ -2,6 +2,8 @@ package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionUid;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -13,6 +15,7 @@ final class DeletedTopicSweep {
     private final BrokerId self;
     private final SweepTimer timer;
     private long deletedPartitions;
+    private Set<PartitionUid> origins = Set.of();
     private @Nullable String afterKey;
 
     DeletedTopicSweep(BrokerId self, long passMillis) {
@@ -34,11 +37,16 @@ final class DeletedTopicSweep {
                                 .anyMatch(other -> other.active() && other.id().compareTo(self) < 0))) {
             return false;
         }
+        Set<PartitionUid> spared = origins;
+        origins = AttachedOrigins.inOwnTier(step.current());
+        if (!origins.containsAll(spared)) {
+            timer.trigger();
+        }
         if (afterKey == null && timer.take(step.nowMillis())) {
             afterKey = "";
         }
         if (afterKey != null) {
-            afterKey = step.garbage().sweepDeleted(safe, step.kept(), afterKey);
+            afterKey = step.garbage().sweepDeleted(safe, step.kept(), origins, afterKey);
         }
         return afterKey != null;
     }

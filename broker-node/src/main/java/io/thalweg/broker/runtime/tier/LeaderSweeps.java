@@ -4,6 +4,7 @@ import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
+import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -52,7 +53,9 @@ final class LeaderSweeps {
         damage = found;
         int expiredPages = 0;
         int otherPages = 0;
-        for (PartitionUid uid : List.copyOf(sweeps.keySet())) {
+        List<PartitionUid> swept = new ArrayList<>(sweeps.keySet());
+        swept.removeAll(AttachedOrigins.inOwnTier(step.current()));
+        for (PartitionUid uid : swept) {
             PartitionSweep sweep = Objects.requireNonNull(sweeps.get(uid));
             Partition partition = Objects.requireNonNull(step.safe().partition(uid));
             if (sweep.takeCommitRequest(step, partition)) {

@@ -4,6 +4,7 @@ import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.JobSegment;
+import io.thalweg.broker.tier.SegmentAdoption;
 import io.thalweg.broker.tier.SegmentCheck;
 import io.thalweg.broker.tier.SegmentLineage;
 import io.thalweg.broker.tier.SegmentReader;
@@ -51,6 +52,11 @@ final class TierJobs {
 
     private static final int PARALLEL_REPAIR_SEGMENTS = TierSettings.PARALLEL_SEGMENTS / MAX_REPAIRS;
 
+    /** An origin that hangs must leave threads for the uploads. */
+    private static final int MAX_ADOPTIONS = TierSettings.PARALLEL_SEGMENTS / 2;
+
+    private static final int SEGMENTS_PER_ADOPTION = 4;
+
     private final TierSettings settings;
     private final TierPorts ports;
     private final Set<TierRule> brokenRules;
@@ -58,6 +64,7 @@ final class TierJobs {
     private final UploadRate rate;
     private final List<Job> running = new ArrayList<>();
     private final List<CompletableFuture<?>> repairs = new ArrayList<>();
+    private final List<CompletableFuture<?>> adoptions = new ArrayList<>();
     private long runningBytes;
     private int failedPasses;
     private long resumeMillis;
@@ -92,6 +99,7 @@ final class TierJobs {
     void poll(long nowMillis) {
         rate.poll(nowMillis);
         repairs.removeIf(CompletableFuture::isDone);
+        adoptions.removeIf(CompletableFuture::isDone);
         boolean outage = false;
         for (Job job : List.copyOf(running)) {
             if (job.result().isDone()) {
@@ -182,6 +190,21 @@ final class TierJobs {
     CompletableFuture<SegmentCheck> check(TierKeys keys, Partition partition, long from, long to) {
         SegmentReader reader = reader(keys, partition);
         return track(submit(() -> SegmentCheck.of(partition.tier(), reader, from, to, MAX_CHECKED_SEGMENTS)), 0);
+    }
+
+    boolean mayAdopt() {
+        return adoptions.size() < MAX_ADOPTIONS && mayUpload();
+    }
+
+    /** Copies some inherited segments. A failure does not slow the other jobs, because it may be that of the origin. */
+    CompletableFuture<SegmentAdoption.Progress> adopt(TierKeys keys, Partition partition, long from) {
+        long bytes = rate.burst((long) SEGMENTS_PER_ADOPTION * settings.sizes().segmentBytes());
+        var adoption = new SegmentAdoption(ports.store(), keys, partition.uid(), partition.tier());
+        CompletableFuture<SegmentAdoption.Progress> result =
+                CompletableFuture.supplyAsync(() -> adoption.copy(from, bytes), ports.executor());
+        adoptions.add(result);
+        rate.take(Math.min(bytes, partition.tier().bytes()));
+        return result;
     }
 
     boolean mayRepair() {

@@ -36,6 +36,7 @@ final class TierLeader {
     private final ExpirySchedule expiries;
     private final LocalRelease release;
     private final JobMerges merges;
+    private final PartitionAdoption adoption;
     private boolean merging;
     private boolean uploads;
     private boolean early;
@@ -79,6 +80,7 @@ final class TierLeader {
         this.change = change;
         this.unfinished = unfinished;
         this.merges = new JobMerges(settings);
+        this.adoption = new PartitionAdoption(settings, jobs, change);
         this.brokenRules = brokenRules;
         this.backlog = new UploadBacklog(settings);
         this.release = new LocalRelease(settings, jobs);
@@ -149,6 +151,7 @@ final class TierLeader {
     List<DueJob> step(ClusterImage image, TierKeys keys, Partition partition, LedPartition led, PassTime time) {
         long now = time.monotonicMillis();
         unfinished.refresh(now);
+        adoption.poll(partition.tier(), now);
         DueJob next = advance(image, keys, partition, led, time);
         early = false;
         throttled = false;
@@ -175,7 +178,9 @@ final class TierLeader {
         TopicConfig config =
                 Objects.requireNonNull(image.topic(partition.id().topic())).config();
         DueJob check = repairing ? null : release.dueCheck(keys, partition, led, config, time);
-        return Stream.concat(Stream.ofNullable(next), Stream.ofNullable(check)).toList();
+        return Stream.of(next, check, adoption.due(image, keys, partition, now))
+                .flatMap(Stream::ofNullable)
+                .toList();
     }
 
     private @Nullable DueJob advance(
@@ -211,9 +216,9 @@ final class TierLeader {
             return null;
         }
         boolean expired = !root.isEmpty() && logStart >= tierEnd;
-        if (expired || change.hasAbandoned()) {
+        if (expired || change.hasAbandoned() || adoption.hasProgress(root)) {
             merges.setHeld(merges.isHeld() && !expired);
-            TierRoot next = expired ? root.emptied() : root.unchanged();
+            TierRoot next = expired ? root.emptied() : adoption.withProgress(root.unchanged());
             change.propose(
                     new TierProposal(partition.uid(), partition.leaderEpoch(), next, expired ? logStart : 0), now);
             return null;
@@ -339,6 +344,10 @@ final class TierLeader {
 
     private DueJob dueChange(long bytes, long nowMillis, Supplier<CompletableFuture<TierProposal>> job) {
         return new DueJob(change.failures(), bytes, () -> change.start(job.get(), nowMillis));
+    }
+
+    String adoptionError() {
+        return adoption.error();
     }
 
     long failingMillis(long nowMillis) {

@@ -63,6 +63,7 @@ public final class TierPass {
     private final Set<PartitionId> heldByJobs = ConcurrentHashMap.newKeySet();
     private volatile Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues =
             partition -> CompletableFuture.completedFuture(UnfinishedJobs.Uniform.NO_QUEUE);
+    private volatile String adoptionError = "";
     private volatile UploadFigures figures = UploadFigures.NONE;
     private volatile Map<PartitionUid, DamagedSegment> listedDamage = Map.of();
 
@@ -163,7 +164,11 @@ public final class TierPass {
 
     /** Completes when the upload rate allows another sender these bytes. Thread-safe. */
     public CompletableFuture<Void> turn(long bytes) {
-        return jobs.turn(bytes);
+        return jobs.turn(bytes); }
+
+    /** Why the inherited segments of some partition cannot be copied; empty if all can. Thread-safe. */
+    public String adoptionError() {
+        return adoptionError;
     }
 
     /** The figures of the last pass. Thread-safe. */
@@ -223,20 +228,28 @@ public final class TierPass {
         }
     }
 
+    /** AdminRights hides the name in this form from callers who may not see the topic. */
+    private static String name(ClusterImage image, PartitionId id) {
+        return "partition " + Objects.requireNonNull(image.topic(id.topic())).name() + "/" + id.index() + ": ";
+    }
+
     private void publish(ClusterImage image, long nowMillis) {
         long backlogBytes = 0;
         long failingMillis = 0;
         String error = "";
+        String stuck = "";
         for (Map.Entry<PartitionId, TierLeader> entry : leaders.entrySet()) {
             backlogBytes += entry.getValue().backlogBytes();
             TierLeader leader = entry.getValue();
             if (leader.failingMillis(nowMillis) > failingMillis) {
                 failingMillis = leader.failingMillis(nowMillis);
-                Topic topic = Objects.requireNonNull(image.topic(entry.getKey().topic()));
-                // AdminRights hides the name in this form from callers who may not see the topic.
-                error = "partition " + topic.name() + "/" + entry.getKey().index() + ": " + leader.error(nowMillis);
+                error = name(image, entry.getKey()) + leader.error(nowMillis);
+            }
+            if (stuck.isEmpty() && !leader.adoptionError().isEmpty()) {
+                stuck = name(image, entry.getKey()) + leader.adoptionError();
             }
         }
+        adoptionError = stuck;
         if (failingMillis > 0 && figures.failingMillis() == 0) {
             LOG.warn("Tiering is delayed, and records stay on disk until a retry succeeds. {}", error);
         } else if (failingMillis == 0 && figures.failingMillis() > 0) {

@@ -30,6 +30,7 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSource;
 import io.thalweg.metadata.model.TopicId;
 import java.lang.reflect.Proxy;
 import java.time.Duration;
@@ -166,6 +167,23 @@ final class TieredBroker {
         pass.run(metadata.image(), partitions, new PassTime(nowMillis, nowMillis, nowMillis + 3_600_000));
     }
 
+    /** Creates another topic from the first log of a source. */
+    Led attach(TierSource source) {
+        var topic = new TopicId(new UUID(8, metadata.image().index()));
+        var creation = new Command.CreateTopic(
+                topic,
+                "restored",
+                false,
+                Map.of("min.insync.replicas", "1", "retention.ms", "-1", "local.retention.ms", "0"),
+                List.of(List.of(SELF)));
+        metadata.apply(new TierChange.Attach(creation, source).command());
+        var led = new Led(new PartitionId(topic, 0));
+        led.append((int) led.root().endOffset());
+        led.release(led.end());
+        partitions.add(led);
+        return led;
+    }
+
     void alter(Map<String, String> settings) {
         long version = requireNonNull(metadata.image().topic(TOPIC)).version();
         metadata.apply(new Command.AlterTopic(TOPIC, version, settings, Set.of(), partitions.size(), List.of()));
@@ -189,7 +207,7 @@ final class TieredBroker {
 
         private Led(PartitionId id) {
             this.id = id;
-            this.batches = TestLog.created(store, new LogId(id.index() + 1));
+            this.batches = TestLog.created(store, new LogId(partitions.size() + 1));
         }
 
         void append(int count) {

@@ -97,7 +97,7 @@ final class TieredProcess {
                 .replays(log.id()));
     }
 
-    private static long read(List<TierReplay> replays) {
+    static long read(List<TierReplay> replays) {
         long count = 0;
         long offset = 0;
         for (TierReplay replay : replays) {
