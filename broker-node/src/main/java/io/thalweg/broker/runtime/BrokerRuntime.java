@@ -229,7 +229,8 @@ public final class BrokerRuntime implements AutoCloseable {
         if (partition == null) {
             throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "The topic is being created or deleted.");
         }
-        return SegmentReader.of(store, new TierKeys(tiering.id().toString()), partition);
+        return SegmentReader.of(store, new TierKeys(tiering.id().toString()), partition)
+                .preferringOrigin();
     }
 
     private ColdReaders coldReaders(Consumer<Throwable> onFatal) {

@@ -17,8 +17,9 @@ import org.jspecify.annotations.Nullable;
  * A read-only view in which all segments of an attached partition are under its own keys. It is the only code that uses
  * an origin. For one task; thread-safe.
  *
- * <p>A root may be outdated, so a segment that fails in one place is tried in the others: each origin, the partition's
- * own prefix, and each origin's prefix in the cluster's own location. The reader's checksums identify the content.
+ * <p>A root may be outdated, and its origins gone. A segment is therefore looked for under the partition's own prefix,
+ * under each origin's prefix in the cluster's own location, and then in each origin. The reader's checksums identify
+ * the content.
  */
 final class InheritedStore implements TierStore {
     private final TierStore own;
@@ -37,6 +38,10 @@ final class InheritedStore implements TierStore {
         this.keys = keys;
         this.prefix = keys.partition(uid);
         this.inheritance = inheritance;
+    }
+
+    void preferOrigin() {
+        lastUsed = currentPlaceOf(inheritance.origins().get(0));
     }
 
     @Override
@@ -83,7 +88,7 @@ final class InheritedStore implements TierStore {
     public List<String> list(String partitionPrefix, String afterKey, int limit) {
         Set<String> found = new TreeSet<>(own.list(prefix, afterKey, limit));
         for (TierOrigin origin : inheritance.origins()) {
-            Place place = placeOf(origin);
+            Place place = currentPlaceOf(origin);
             List<String> inherited = new ArrayList<>();
             List<String> page = List.of(afterKey.isEmpty() ? "" : keyAt(place, afterKey));
             do {
@@ -113,14 +118,17 @@ final class InheritedStore implements TierStore {
 
     private List<Place> places(List<TierOrigin> origins) {
         Set<Place> places = new LinkedHashSet<>();
-        // The cluster's own tier may have moved since.
-        origins.stream()
-                .filter(origin -> origin.tierId().toString().equals(keys.tierId()))
-                .forEach(origin -> places.add(new Place(null, placeOf(origin).prefix())));
-        origins.forEach(origin -> places.add(placeOf(origin)));
         places.add(new Place(null, prefix));
         origins.forEach(origin -> places.add(new Place(null, placeOf(origin).prefix())));
+        origins.forEach(origin -> places.add(placeOf(origin)));
         return new ArrayList<>(places);
+    }
+
+    /** The cluster's own tier may have moved since it became an origin. */
+    private Place currentPlaceOf(TierOrigin origin) {
+        return origin.tierId().toString().equals(keys.tierId())
+                ? new Place(null, placeOf(origin).prefix())
+                : placeOf(origin);
     }
 
     private static Place placeOf(TierOrigin origin) {

@@ -8,6 +8,7 @@ import java.security.MessageDigest;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -37,12 +38,14 @@ public final class SegmentAdoption {
         this.keys = keys;
         this.uid = uid;
         this.root = root;
-        this.origin =
-                SegmentReader.ofStored(store, keys, uid, root.inheritance()).searching();
+        this.origin = SegmentReader.ofStored(store, keys, uid, root.inheritance())
+                .preferringOrigin()
+                .searching();
     }
 
     /** Begins with the segment of an offset below the inherited end, and ends with the one that reaches a size. */
     public Progress copy(long fromOffset, long maxBytes) {
+        adoptLast();
         List<TierSegment> segments = new ArrayList<>();
         new TierLog(root, origin).visit(fromOffset, segment -> {
             segments.add(segment);
@@ -52,7 +55,7 @@ public final class SegmentAdoption {
         long intactTo = fromOffset;
         long next = fromOffset;
         DamagedSegment damage = null;
-        for (int at = 0; at < segments.size() && copiedBytes < maxBytes; at++) {
+        for (int at = 0; at < segments.size() && (at == 0 || copiedBytes < maxBytes); at++) {
             next = segments.get(at).nextOffset();
             try {
                 adopt(segments.get(at));
@@ -62,6 +65,17 @@ public final class SegmentAdoption {
             }
         }
         return new Progress(intactTo, next, damage);
+    }
+
+    /** The first upload continues the directory of the last inherited segment, and should not need the origin. */
+    private void adoptLast() {
+        try {
+            if (root.endOffset() == root.inheritance().endOffset()) {
+                adopt(Objects.requireNonNull(root.last()));
+            }
+        } catch (DamagedSegment ignored) {
+            // It is reported in its turn.
+        }
     }
 
     private void adopt(TierSegment segment) {

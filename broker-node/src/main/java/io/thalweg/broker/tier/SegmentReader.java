@@ -56,6 +56,14 @@ public final class SegmentReader implements TierParts {
                 inheritance.isAttached() ? new InheritedStore(store, keys, uid, inheritance) : store, keys, uid);
     }
 
+    /** Looks for inherited segments in the origin first, which saves requests if the root is current. Returns this. */
+    public SegmentReader preferringOrigin() {
+        if (store instanceof InheritedStore view) {
+            view.preferOrigin();
+        }
+        return this;
+    }
+
     /** The store in which this reader finds all segments under the partition's own keys. */
     TierStore store() {
         return store;

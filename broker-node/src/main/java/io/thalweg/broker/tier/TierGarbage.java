@@ -1,6 +1,7 @@
 package io.thalweg.broker.tier;
 
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Inheritance;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
@@ -9,6 +10,7 @@ import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
@@ -27,8 +29,11 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>An object is deleted only if it is also garbage in the <i>kept</i> image, that of the oldest catalog. That image
  * comes from the bucket, so it can spare an object but never condemn one.
+ *
+ * @param heirs by their origin in this tier; the segments that they have yet to adopt are spared
  */
-public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRules) {
+public record TierGarbage(
+        TierStore store, TierKeys keys, Set<TierRule> brokenRules, Map<PartitionUid, List<Inheritance>> heirs) {
 
     private static final int PAGE_KEYS = 1_000;
 
@@ -58,13 +63,8 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
         return sweepBelow(Long.MAX_VALUE, uid, root, kept, afterKey, PAGE_KEYS);
     }
 
-    /**
-     * Deletes the objects of deleted partitions, and returns where to continue, or null at the end.
-     *
-     * @param origins are spared, because a restored topic reads their segments
-     */
-    public @Nullable String sweepDeleted(
-            ClusterImage image, ClusterImage kept, Set<PartitionUid> origins, String afterKey) {
+    /** Deletes the objects of deleted partitions, and returns where to continue, or null at the end. */
+    public @Nullable String sweepDeleted(ClusterImage image, ClusterImage kept, String afterKey) {
         List<String> page = store.list(keys.prefix(), afterKey, PAGE_KEYS);
         List<String> garbage = new ArrayList<>();
         String next = afterKey;
@@ -80,15 +80,27 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
             if (name == null) {
                 continue;
             }
-            if (isDeleted(name.uid(), image) && isDeleted(name.uid(), kept) && !origins.contains(name.uid())) {
+            if (isDeleted(name.uid(), image) && isDeleted(name.uid(), kept)) {
                 garbage.add(key);
             } else {
                 // Letters sort after digits, so this skips the other segments of a live partition.
                 next = keys.partition(name.uid()) + "z";
             }
         }
-        store.deleteAll(garbage);
+        delete(garbage);
         return page.size() < PAGE_KEYS ? null : next;
+    }
+
+    private void delete(List<String> garbage) {
+        store.deleteAll(garbage.stream()
+                .filter(key -> !isInherited(Objects.requireNonNull(keys.parse(key))))
+                .toList());
+    }
+
+    private boolean isInherited(TierKeys.SegmentName name) {
+        return heirs.getOrDefault(name.uid(), List.of()).stream()
+                .anyMatch(heir ->
+                        !heir.originsOf(name.baseOffset(), name.version()).isEmpty());
     }
 
     private static boolean isDeleted(PartitionUid uid, ClusterImage image) {
@@ -124,7 +136,7 @@ public record TierGarbage(TierStore store, TierKeys keys, Set<TierRule> brokenRu
                 deferred |= name.baseOffset() < kept.startOffset() || name.baseOffset() >= root.startOffset();
             }
         }
-        store.deleteAll(garbage);
+        delete(garbage);
         return new Progress(next, maxVersion, deferred, !parts.lost().isEmpty(), page);
     }
 

@@ -12,9 +12,11 @@ import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -23,6 +25,7 @@ public final class TierReplay {
 
     private static final int READ_BYTES = 4 << 20;
 
+    private final TierStore own;
     private final TierStore store;
     private final TierKeys keys;
     private final Partition partition;
@@ -44,6 +47,7 @@ public final class TierReplay {
         this.keys = new TierKeys(tierId);
         this.partition = partition;
         SegmentReader reader = SegmentReader.of(store, keys, partition);
+        this.own = store;
         this.store = reader.store();
         this.log = new TierLog(partition.tier(), reader.searching());
         this.inherited = InheritedBatches.of(partition);
@@ -76,11 +80,13 @@ public final class TierReplay {
             return null;
         }
         var reader = new SegmentReader(store, keys, partition.uid());
-        Set<String> listed = reader.listed().between(log.root().startOffset(), endOffset()).stream()
-                .map(keys::segment)
-                .collect(Collectors.toSet());
+        Set<String> listed = listed(own);
+        var listedOrigins = new AtomicBoolean(!partition.tier().inheritance().isAttached());
         try {
             log.visit(startOffset(), each -> {
+                if (!listed.contains(keys.segment(partition.uid(), each)) && !listedOrigins.getAndSet(true)) {
+                    listed.addAll(listedWithOrigins());
+                }
                 // The listing may be stale.
                 if (!listed.contains(keys.segment(partition.uid(), each))) {
                     reader.verifyTrailer(each);
@@ -90,6 +96,22 @@ public final class TierReplay {
             return null;
         } catch (DamagedSegment damage) {
             return damage;
+        }
+    }
+
+    private Set<String> listed(TierStore in) {
+        return new ListedSegments(in, keys, partition.uid())
+                .between(log.root().startOffset(), endOffset()).stream()
+                        .map(keys::segment)
+                        .collect(Collectors.toCollection(HashSet::new));
+    }
+
+    /** An origin that fails may not be needed. If it is, the read of a trailer reports the failure. */
+    private Set<String> listedWithOrigins() {
+        try {
+            return listed(store);
+        } catch (TierFailure failure) {
+            return Set.of();
         }
     }
 

@@ -17,7 +17,6 @@ import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierLocation;
@@ -111,7 +110,7 @@ final class SimOrigin {
     /** Retries while  no broker is active, and sends a late duplicate. */
     void attach() {
         SimMetadata metadata = simulation.metadata();
-        
+
         ClusterImage image = metadata.image();
         var topic = new Command.CreateTopic(
                 RESTORED.topic(),

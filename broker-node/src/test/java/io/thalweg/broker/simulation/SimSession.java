@@ -72,7 +72,9 @@ final class SimSession {
                         .toList(),
                 Math.max(
                         simulation.metadata().image().counters().featureLevel(),
-                        simulation.tiering() != null ? simulation.tiering().featureLevel() : supervised ? FeatureLevel.DEMOTION : 1));
+                        simulation.tiering() != null
+                                ? simulation.tiering().featureLevel()
+                                : supervised ? FeatureLevel.DEMOTION : 1));
     }
 
     private void connect(long life) {

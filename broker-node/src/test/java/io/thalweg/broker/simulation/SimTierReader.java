@@ -48,7 +48,8 @@ final class SimTierReader {
                     Partition partition = attached.get(uid);
                     return partition == null
                             ? new SegmentReader(store, SimTiering.KEYS, uid, broken)
-                            : SegmentReader.of(store, SimTiering.KEYS, partition);
+                            : SegmentReader.of(store, SimTiering.KEYS, partition)
+                                    .preferringOrigin();
                 },
                 loaders,
                 task -> clock.in(RemotePorts.TICK_MILLIS, task),

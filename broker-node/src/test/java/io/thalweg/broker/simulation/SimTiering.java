@@ -137,9 +137,11 @@ final class SimTiering {
                 wallMillis + Duration.ofHours(1).toMillis());
     }
 
-    int featureLevel() { return attachWithinMillis > 0 ? FeatureLevel.ATTACHED_TOPICS : FeatureLevel.TIERING; }
+    int featureLevel() {
+        return attachWithinMillis > 0 ? FeatureLevel.ATTACHED_TOPICS : FeatureLevel.TIERING;
+    }
 
-boolean isResting() {
+    boolean isResting() {
         return clock.now() >= restingSince;
     }
 

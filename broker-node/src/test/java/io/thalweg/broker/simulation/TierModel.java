@@ -99,7 +99,7 @@ final class TierModel {
 
     private static int matchedBytes(RecordBatch batch, ReadMode mode, ByteBuffer actual) {
         boolean inheritedGap = batch.isControl() && batch.isCopy();
-if (inheritedGap || (batch.isTransactional() && mode.hidesAborted() && !commits(batch.producerId()))) {
+        if (inheritedGap || (batch.isTransactional() && mode.hidesAborted() && !commits(batch.producerId()))) {
             RecordBatch gap = RecordBatches.of(actual).iterator().next();
             return gap.isControl() && gap.baseOffset() == batch.baseOffset() && gap.nextOffset() == batch.nextOffset()
                     ? gap.length()

@@ -11,6 +11,7 @@ import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.Set;
 import java.util.function.LongSupplier;
@@ -31,7 +32,7 @@ final class TieredLog {
     final TestLog local = TestLog.created(store);
     final BatchSource source = BatchSource.of(store, local.id());
     final SegmentReader reader = new SegmentReader(bucket, KEYS, UID);
-    final TierGarbage garbage = new TierGarbage(bucket, KEYS, Set.of());
+    final TierGarbage garbage = new TierGarbage(bucket, KEYS, Set.of(), Map.of());
     TierRoot root = TierRoot.NONE;
 
     private final Random nonces = new Random(1);

@@ -6,15 +6,18 @@ import static io.thalweg.broker.rpc.authorization.AdminChange.group;
 import static io.thalweg.broker.rpc.authorization.AdminChange.topic;
 import static java.util.Map.entry;
 
+import com.google.protobuf.InvalidProtocolBufferException;
 import io.grpc.MethodDescriptor;
 import io.thalweg.broker.security.authorization.Authorizer;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AdminServiceGrpc;
+import io.thalweg.proto.v1.AttachTopicRequest;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.SchemaServiceGrpc;
+import io.thalweg.proto.v1.StoredTierSource;
 import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.util.Map;
 import java.util.Set;
@@ -232,6 +235,7 @@ final class MethodTable {
                 AdminServiceGrpc.getAttachTopicMethod(),
                 (caller, request) -> caller.requireFullExport(),
                 request -> topic(request.getTopic().getName())
+                        .with("source", sourceOf(request))
                         .unless(request.getTopic().getValidateOnly()),
                 response -> response.getMetadataIndex());
         change(
@@ -360,6 +364,15 @@ final class MethodTable {
                 request -> CLUSTER.with("location", withoutUserInfo(request.getLocation()))
                         .with("endpoint", withoutUserInfo(request.getEndpoint())),
                 response -> response.getMetadataIndex());
+    }
+
+    private static String sourceOf(AttachTopicRequest request) {
+        try {
+            var tier = StoredTierSource.parseFrom(request.getSource()).getTier();
+            return withoutUserInfo(tier.getPlace()) + "/" + tier.getTierId();
+        } catch (InvalidProtocolBufferException e) {
+            return "invalid";
+        }
     }
 
     /** A URL with a password is rejected, but rejected requests are audited too. */

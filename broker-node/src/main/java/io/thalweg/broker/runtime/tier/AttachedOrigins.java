@@ -9,14 +9,12 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierOrigin;
 import io.thalweg.metadata.model.TierRoot;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.LongSummaryStatistics;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
-import java.util.stream.Collectors;
 
 /** Finds the origins that the attached partitions of an image still need. */
 public final class AttachedOrigins {
@@ -33,7 +31,7 @@ public final class AttachedOrigins {
                 long bytes = TierEstimates.bytesFrom(root, inheritance.adoptedTo())
                         - TierEstimates.bytesFrom(root, inheritance.endOffset());
                 inheritance.origins().stream()
-                        .map(origin -> origin.location().place() + "/" + origin.tierId())
+                        .map(origin -> describe(origin, image))
                         .distinct()
                         .forEach(place -> remaining
                                 .computeIfAbsent(place, unused -> new LongSummaryStatistics())
@@ -42,7 +40,7 @@ public final class AttachedOrigins {
         }
         List<String> warnings = new ArrayList<>();
         remaining.forEach((place, bytes) -> warnings.add("restored records are still read from " + place
-                + "; keep that location until they are copied (about " + Math.max(1, bytes.getSum() >> 20) + " MiB in "
+                + " until they are copied (about " + Math.max(1, bytes.getSum() >> 20) + " MiB in "
                 + bytes.getCount() + (bytes.getCount() == 1 ? " partition)" : " partitions)")));
         if (!adoptionError.isEmpty()) {
             warnings.add("restored records cannot be copied: " + adoptionError);
@@ -51,14 +49,27 @@ public final class AttachedOrigins {
     }
 
     /** The partitions of this cluster, present or deleted, whose segments a restored topic has yet to adopt. */
-    static Set<PartitionUid> inOwnTier(ClusterImage image) {
-        UUID tierId = Objects.requireNonNull(image.tiering()).id();
-        return image.partitions().stream()
-                .map(partition -> partition.tier().inheritance())
-                .filter(Inheritance::isAttached)
-                .flatMap(inheritance -> inheritance.origins().stream())
-                .filter(origin -> origin.tierId().equals(tierId))
-                .map(TierOrigin::uid)
-                .collect(Collectors.toSet());
+    static Map<PartitionUid, List<Inheritance>> inOwnTier(ClusterImage image) {
+        Map<PartitionUid, List<Inheritance>> heirs = new HashMap<>();
+        for (Partition partition : image.partitions()) {
+            Inheritance inheritance = partition.tier().inheritance();
+            for (TierOrigin origin : inheritance.origins()) {
+                if (isOwn(origin, image)) {
+                    heirs.computeIfAbsent(origin.uid(), unused -> new ArrayList<>())
+                            .add(inheritance);
+                }
+            }
+        }
+        return heirs;
+    }
+
+    private static String describe(TierOrigin origin, ClusterImage image) {
+        return isOwn(origin, image)
+                ? "their original topic; its retention and erasure spare them"
+                : origin.location().place() + "/" + origin.tierId() + "; keep that location";
+    }
+
+    private static boolean isOwn(TierOrigin origin, ClusterImage image) {
+        return origin.tierId().equals(Objects.requireNonNull(image.tiering()).id());
     }
 }

@@ -38,7 +38,7 @@ final class DeletedTopicSweep {
             return false;
         }
         Set<PartitionUid> spared = origins;
-        origins = AttachedOrigins.inOwnTier(step.current());
+        origins = step.garbage().heirs().keySet();
         if (!origins.containsAll(spared)) {
             timer.trigger();
         }
@@ -46,7 +46,7 @@ final class DeletedTopicSweep {
             afterKey = "";
         }
         if (afterKey != null) {
-            afterKey = step.garbage().sweepDeleted(safe, step.kept(), origins, afterKey);
+            afterKey = step.garbage().sweepDeleted(safe, step.kept(), afterKey);
         }
         return afterKey != null;
     }

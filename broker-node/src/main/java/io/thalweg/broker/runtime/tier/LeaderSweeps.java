@@ -4,7 +4,6 @@ import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
-import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -27,6 +26,7 @@ final class LeaderSweeps {
     /** The partition that has waited longest comes first. */
     private final Map<PartitionUid, PartitionSweep> sweeps = new LinkedHashMap<>();
 
+    private Set<PartitionUid> origins = Set.of();
     private volatile Map<PartitionUid, DamagedSegment> damage = Map.of();
 
     LeaderSweeps(BrokerId self, long passMillis, Consumer<PartitionUid> requestCommit) {
@@ -46,6 +46,8 @@ final class LeaderSweeps {
 
     /** Returns whether work may be left. A partition whose sweep fails goes last, so it cannot block the others. */
     boolean run(SweepStep step) {
+        origins.stream().filter(uid -> !step.garbage().heirs().containsKey(uid)).forEach(this::request);
+        origins = step.garbage().heirs().keySet();
         refresh(step);
         Map<PartitionUid, DamagedSegment> found = new LinkedHashMap<>();
         sweeps.forEach((uid, sweep) ->
@@ -53,9 +55,7 @@ final class LeaderSweeps {
         damage = found;
         int expiredPages = 0;
         int otherPages = 0;
-        List<PartitionUid> swept = new ArrayList<>(sweeps.keySet());
-        swept.removeAll(AttachedOrigins.inOwnTier(step.current()));
-        for (PartitionUid uid : swept) {
+        for (PartitionUid uid : List.copyOf(sweeps.keySet())) {
             PartitionSweep sweep = Objects.requireNonNull(sweeps.get(uid));
             Partition partition = Objects.requireNonNull(step.safe().partition(uid));
             if (sweep.takeCommitRequest(step, partition)) {

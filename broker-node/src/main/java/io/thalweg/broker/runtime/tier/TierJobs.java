@@ -55,6 +55,7 @@ final class TierJobs {
     /** An origin that hangs must leave threads for the uploads. */
     private static final int MAX_ADOPTIONS = TierSettings.PARALLEL_SEGMENTS / 2;
 
+    private static final int MAX_OTHER_ORIGIN_JOBS = 2;
     private static final int SEGMENTS_PER_ADOPTION = 4;
 
     private final TierSettings settings;
@@ -65,6 +66,7 @@ final class TierJobs {
     private final List<Job> running = new ArrayList<>();
     private final List<CompletableFuture<?>> repairs = new ArrayList<>();
     private final List<CompletableFuture<?>> adoptions = new ArrayList<>();
+    private final List<Job> usingOrigin = new ArrayList<>();
     private long runningBytes;
     private int failedPasses;
     private long resumeMillis;
@@ -106,7 +108,7 @@ final class TierJobs {
                 running.remove(job);
                 runningBytes -= job.bytes();
                 Throwable failure = failureOf(job.result());
-                outage |= failure instanceof TierFailure bucket && !bucket.isDamage();
+                outage |= !usingOrigin.remove(job) && failure instanceof TierFailure bucket && !bucket.isDamage();
                 failedPasses = failure == null ? 0 : failedPasses;
             }
         }
@@ -190,6 +192,17 @@ final class TierJobs {
     CompletableFuture<SegmentCheck> check(TierKeys keys, Partition partition, long from, long to) {
         SegmentReader reader = reader(keys, partition);
         return track(submit(() -> SegmentCheck.of(partition.tier(), reader, from, to, MAX_CHECKED_SEGMENTS)), 0);
+    }
+
+    /** The same job, for one that may read from an origin. Few run at once, and their failures are no outage. */
+    DueJob usingOrigin(DueJob job) {
+        return new DueJob(job.failures(), job.bytes(), () -> {
+            if (usingOrigin.size() < MAX_OTHER_ORIGIN_JOBS) {
+                int before = running.size();
+                job.start().run();
+                usingOrigin.addAll(running.subList(before, running.size()));
+            }
+        });
     }
 
     boolean mayAdopt() {

@@ -237,7 +237,7 @@ final class TierLeader {
             if (expiry != null) {
                 unfinished.onExpiry(rule, topic.name(), time.earliestMillis());
             }
-            due = expiry == null ? due : expiry;
+            due = expiry == null ? due : readingInherited(partition, expiry);
         }
         if (due == null && gap) {
             throw unexplainedGap(storedStart);
@@ -279,7 +279,7 @@ final class TierLeader {
             return null;
         }
         var range = new TierJobs.Range(logStart(partition, log.layout()), backlog.from(), end, bytes);
-        return new DueJob(change.failures(), backlog.bytes(), () -> {
+        DueJob upload = new DueJob(change.failures(), backlog.bytes(), () -> {
             // Also if the upload must wait, so that the rate limit delays neither retention nor an erasure.
             lastExpiry = null;
             throttled = !jobs.mayUpload();
@@ -287,6 +287,11 @@ final class TierLeader {
                 change.start(jobs.upload(keys, partition, log, range), time.monotonicMillis());
             }
         });
+        return tierEnd == partition.tier().inheritance().endOffset() ? readingInherited(partition, upload) : upload;
+    }
+
+    private DueJob readingInherited(Partition partition, DueJob job) {
+        return partition.tier().inheritance().isAttached() ? jobs.usingOrigin(job) : job;
     }
 
     private @Nullable DueJob dueExpiry(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis) {

@@ -164,7 +164,8 @@ public final class TierPass {
 
     /** Completes when the upload rate allows another sender these bytes. Thread-safe. */
     public CompletableFuture<Void> turn(long bytes) {
-        return jobs.turn(bytes); }
+        return jobs.turn(bytes);
+    }
 
     /** Why the inherited segments of some partition cannot be copied; empty if all can. Thread-safe. */
     public String adoptionError() {

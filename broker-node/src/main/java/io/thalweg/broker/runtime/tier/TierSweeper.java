@@ -95,11 +95,14 @@ public final class TierSweeper {
             waiting = image;
         }
         if (safe != null) {
-            TierGarbage garbage =
-                    new TierGarbage(store, new TierKeys(tiering.id().toString()), brokenRules);
+            var keys = new TierKeys(tiering.id().toString());
             ClusterImage covered = safe;
             Supplier<SweepStep> step = () -> new SweepStep(
-                    garbage, covered, oldest == null ? covered : oldest.image(image, nowMillis), image, nowMillis);
+                    new TierGarbage(store, keys, brokenRules, AttachedOrigins.inOwnTier(image)),
+                    covered,
+                    oldest == null ? covered : oldest.image(image, nowMillis),
+                    image,
+                    nowMillis);
             lanes.forEach(lane -> advance(lane, step, nowMillis));
         }
     }

@@ -62,7 +62,11 @@ final class AdoptionTest {
                 .isLessThan(3 * RECORDS);
         origin.setDown(true);
         assertThat(read(target, log.partition())).isEqualTo(RECORDS);
+        int requests = origin.requests();
         assertThat(read(target, outdated)).isEqualTo(RECORDS);
+        assertThat(new TierReplay(target.broker.bucket, TieredProcess.TIER, outdated).missing())
+                .isNull();
+        assertThat(origin.requests()).isEqualTo(requests);
     }
 
     @ParameterizedTest
@@ -111,9 +115,11 @@ final class AdoptionTest {
         origin.setDown(true);
         TieredBroker.Led log = attach();
         log.append(30);
-        target.log.append(1_000);
         target.settle(Duration.ZERO);
-        assertThat(target.readTier()).isEqualTo(1_000);
+        target.log.append(1_600);
+        // Eight segments in every second pass, which is the rate without failures.
+        target.broker.run(40);
+        assertThat(target.readTier()).isEqualTo(1_600);
         assertThat(warnings()).contains("the bucket is down");
 
         target.broker.bucket.objects().putAll(origin.objects());
@@ -121,6 +127,21 @@ final class AdoptionTest {
 
         assertThat(warnings()).isEmpty();
         assertThat(read(target, log.partition())).isEqualTo(RECORDS + 30);
+    }
+
+    @Test
+    void shouldUploadWithoutTheOriginOnceTheAdoptionHasBegun() {
+        TieredBroker.Led log = attach();
+        for (int pass = 0; pass < 1_000 && target.segments().isEmpty(); pass++) {
+            target.step();
+        }
+        origin.setDown(true);
+
+        log.append(30);
+        target.settle(Duration.ZERO);
+
+        assertThat(log.root().inheritance().isAttached()).isTrue();
+        assertThat(log.storedStart).isEqualTo(RECORDS + 30);
     }
 
     @Test
@@ -152,14 +173,17 @@ final class AdoptionTest {
     @ValueSource(booleans = {true, false})
     void shouldKeepTheDeletedSegmentsOfTheSameClusterUntilTheyAreAdopted(boolean topicDeleted) {
         TierSource before = sourceAt(new TierLocation("/bucket", "", ""), source.log.partition());
+        source.log.append(30);
+        source.settle(Duration.ZERO);
         if (topicDeleted) {
             source.deleteTopic();
         } else {
-            source.log.trim(RECORDS);
+            source.log.trim(RECORDS + 30);
         }
         TieredBroker.Led log = source.broker.attach(before);
         source.broker.partitions.remove(log);
         source.settle(Duration.ofDays(8));
+        assertThat(source.segments()).as("only the inherited segments stay").hasSize(20);
 
         source.broker.partitions.add(log);
         source.settle(Duration.ZERO);

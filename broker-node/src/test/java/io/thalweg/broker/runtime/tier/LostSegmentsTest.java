@@ -141,7 +141,7 @@ final class LostSegmentsTest {
     @Test
     void shouldDeleteWhatIsTrimmedBeforeAHoleAndNothingThatIsPutBackIntoIt() {
         Map<String, byte[]> all = Map.copyOf(broker.bucket.objects());
-        var garbage = new TierGarbage(broker.bucket, tierKeys(), Set.of());
+        var garbage = new TierGarbage(broker.bucket, tierKeys(), Set.of(), Map.of());
         releaseTo(100);
         lose("56789");
         log.trim(65);
