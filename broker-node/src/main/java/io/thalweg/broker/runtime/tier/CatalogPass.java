@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime.tier;
 
+import static java.util.Objects.requireNonNull;
+import io.thalweg.broker.tier.MoveMarks;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.CatalogWriter;
@@ -138,6 +140,10 @@ public final class CatalogPass {
         String problem = "";
         try {
             marks.deleteOldHeartbeats();
+Tiering tiering = requireNonNull(marks.image().tiering());
+var ofMove = new MoveMarks(store, tiering.id().toString());
+// A write that failed during a move can take effect after it.
+if (tiering.move() == null && ofMove.keys().stream().anyMatch(marks.listed()::contains)) { ofMove.clear(); }
             if (marks.disputes().isEmpty()) {
                 writer.prune(marks.listed(), earliestMillis, monotonicMillis.getAsLong());
             } else {

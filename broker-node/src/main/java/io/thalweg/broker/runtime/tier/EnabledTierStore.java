@@ -1,5 +1,8 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.metadata.model.TierMove;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.MoveMarks;
 import io.thalweg.broker.tier.TierFailure;
@@ -18,7 +21,9 @@ import java.util.function.Supplier;
 /** The store at the image's location. While the tier moves, it changes both locations. Thread-safe. */
 public final class EnabledTierStore implements TierStore {
 
-    private final Supplier<ClusterImage> image;
+    private static final Logger LOG = LoggerFactory.getLogger(EnabledTierStore.class);
+
+private final Supplier<ClusterImage> image;
     private final Function<TierLocation, TierStore> open;
 
     /** An object beside the catalogs, which is cheaper to find again than a listing of a whole day's catalogs. */
@@ -89,6 +94,12 @@ public final class EnabledTierStore implements TierStore {
             requireMounted(location);
             open.apply(location).put(key, body);
         });
+Tiering tiering = tiering();
+TierMove move = tiering.move();
+if (move != null && move.switched() && key.startsWith(tiering.id().toString())) {
+// A quorum recovery from an older image looks for segments at the old location until that is marked.
+try { requireMounted(move.other()); open.apply(move.other()).put(key, body); } catch (TierFailure e) { LOG.debug("The old location of the tier is gone", e); }
+}
     }
 
     /** A write to an empty mount point would succeed, and all replicas would then release the records. */

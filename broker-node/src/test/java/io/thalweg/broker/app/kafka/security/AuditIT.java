@@ -67,7 +67,7 @@ final class AuditIT {
             DescribeTopic DescribeCluster DescribePartitions DescribeVoters DescribeReplicas ReportReplicas
             PlanRebalance ListReassignments ListGroupSettings DescribeFeatures DescribeTopicUsage AwaitMirrorFence
             FindTransactionCoordinator InitTransactions EndTransaction ListTransactions DescribeTransaction
-            Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs ExportQueueState
+            Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs ExportQueueState DescribeTiering
             GetSchema FindSchema CheckSchema ListSubjects ListSchemas GetSchemaConfig TakeCut ListCutOffsets
             Login WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess""";
 
