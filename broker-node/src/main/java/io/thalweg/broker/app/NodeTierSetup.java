@@ -22,6 +22,10 @@ final class NodeTierSetup {
                         .call(peer, PeerTierServiceGrpc.getProbeTierMethod(), request, timeoutMillis),
                 threads.pool("tier-probe", PROBE_THREADS),
                 TierProbes.TIMEOUT_MILLIS);
-        return new TierEnabler(probes, location -> TierLocations.resolve(location, System.getenv()), UUID::randomUUID);
+        return new TierEnabler(
+                probes,
+                location -> TierLocations.resolve(location, System.getenv()),
+                UUID::randomUUID,
+                System::currentTimeMillis);
     }
 }

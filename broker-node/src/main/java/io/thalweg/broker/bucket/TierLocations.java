@@ -19,6 +19,11 @@ public final class TierLocations {
     public static TierLocation resolve(TierLocation requested, Map<String, String> variables) {
         Map<String, String> environment = Buckets.variables(variables, requested.envPrefix());
         var location = new StoreLocation(requested.place(), requested.endpoint(), requested.region());
+        String prefix = requested.envPrefix();
+        if (!prefix.isEmpty() && variables.keySet().stream().noneMatch(name -> name.startsWith(prefix + "AWS_"))) {
+            throw new IllegalArgumentException(
+                    "this broker has no variable that starts with " + prefix + "AWS_; restart the brokers with them");
+        }
         if (location.isBucket()) {
             String region = orVariable(location.region(), environment, "AWS_REGION", "AWS_DEFAULT_REGION");
             String endpoint = orVariable(location.endpoint(), environment, "AWS_ENDPOINT_URL_S3", "AWS_ENDPOINT_URL");

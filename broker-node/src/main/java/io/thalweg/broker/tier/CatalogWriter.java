@@ -4,10 +4,12 @@ import static java.util.Objects.requireNonNull;
 
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.Tiering;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.List;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -157,6 +159,7 @@ public final class CatalogWriter {
     private static boolean restoresAlike(ClusterImage before, ClusterImage after) {
         // The uid counter reveals a topic that came and went in between, which another writer's catalog may contain.
         return before.counters().nextPartitionUid() == after.counters().nextPartitionUid()
+                && restoresAlike(requireNonNull(before.tiering()), requireNonNull(after.tiering()))
                 && before.access().equals(after.access())
                 && before.schemas().revision() == after.schemas().revision()
                 && before.groupSettings().equals(after.groupSettings())
@@ -169,5 +172,12 @@ public final class CatalogWriter {
         return before.tier().equals(after.tier())
                 && before.trimmedTo() == after.trimmedTo()
                 && before.replicas().size() == after.replicas().size();
+    }
+
+    /** A quorum recovery takes these from the newest catalog. */
+    private static boolean restoresAlike(Tiering before, Tiering after) {
+        return before.location().equals(after.location())
+                && Objects.equals(before.move(), after.move())
+                && before.backsUp() == after.backsUp();
     }
 }

@@ -14,12 +14,38 @@ public record MoveMarks(TierStore store, String tierId) {
 
     private static final String INCOMPLETE = "incomplete";
     private static final String MOVED = "moved";
+    private static final String PROBE = "move-probe";
 
     /** Prepares the target of a move. A location with current catalogs may be the same bucket, and gets no mark. */
     public void prepare(TierLocation source) {
         if (!hasCatalog() || movedTo() != null) {
             write(INCOMPLETE, source);
             store.delete(key(MOVED));
+        }
+    }
+
+    /** Marks a target that had catalogs as incomplete, unless the source is the same bucket. */
+    public void distinguish(TierStore source, TierLocation location) {
+        if (isComplete()) {
+            write(PROBE, location);
+            boolean same = new MoveMarks(source, tierId).read(PROBE) != null;
+            store.delete(key(PROBE));
+            if (!same) {
+                write(INCOMPLETE, location);
+            }
+        }
+    }
+
+    /** Fails if the location has nothing of the tier, as after a move. */
+    public void requireTier(TierLocation location) {
+        if (store.list(Catalog.prefix(tierId), "", 1).isEmpty()) {
+            throw new TierFailure(
+                    TierFailure.Kind.UNAVAILABLE,
+                    location + " has no catalog of this cluster. If it is a directory, mount it. If the tier has moved,"
+                            + " create the object " + key(MOVED)
+                            + " with four lines: the new endpoint, region, prefix of"
+                            + " variables and location. If the tier is lost, create the empty object " + key("mounted")
+                            + ".");
         }
     }
 
@@ -56,7 +82,7 @@ public record MoveMarks(TierStore store, String tierId) {
     }
 
     public List<String> keys() {
-        return List.of(key(INCOMPLETE), key(MOVED));
+        return List.of(key(INCOMPLETE), key(MOVED), key(PROBE));
     }
 
     private void write(String name, TierLocation at) {
@@ -69,7 +95,7 @@ public record MoveMarks(TierStore store, String tierId) {
     private @Nullable TierLocation read(String name) {
         try {
             String[] lines = new String(store.get(key(name)), UTF_8).split("\n", 4);
-            return new TierLocation(lines[3], lines[0], lines[1], lines[2]);
+            return new TierLocation(lines[3].strip(), lines[0], lines[1], lines[2]);
         } catch (IllegalArgumentException | IndexOutOfBoundsException e) {
             throw new TierFailure(TierFailure.Kind.CORRUPT, key(name) + " names no location. Delete that object.", e);
         } catch (TierFailure e) {

@@ -23,7 +23,9 @@ import java.util.stream.Stream;
 public final class ObjectCopies {
 
     public static final int THREADS = 4;
-    private static final int CHUNK_BYTES = 2 << 20;
+
+    /** With its header, an array fills whole regions of the heap. */
+    private static final int CHUNK_BYTES = (2 << 20) - 64;
 
     private final Executor executor;
     private final LongFunction<CompletableFuture<Void>> turns;

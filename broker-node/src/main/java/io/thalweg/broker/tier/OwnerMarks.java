@@ -34,6 +34,12 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
     private static final String DISPUTE = "dispute-";
     private static final String REVOKED = "revoked-";
 
+    public static List<String> heartbeats(TierStore store, String tierId) {
+        return Catalog.keys(store, tierId).stream()
+                .filter(HEARTBEAT.asMatchPredicate())
+                .toList();
+    }
+
     public void writeHeartbeat() {
         long since = image.brokers().stream()
                 .filter(Broker::active)

@@ -39,7 +39,14 @@ record TieringEdit(ImageEdit edit, Tiering tiering) {
         if (backup.index() != change.seenIndex() || backup.mode() == Mode.OFF) {
             return backup.writer().equals(change.writer()) ? CommandReply.done() : STALE;
         }
-        boolean hung = !backup.writer().term().isEmpty() && backup.problem().isEmpty();
+        Broker last = backup.writer().term().isEmpty()
+                ? null
+                : edit.broker(new BrokerId(backup.writer().broker()));
+        boolean hung = last != null
+                && last.active()
+                && !last.stopping()
+                && last.epoch().value() < backup.index()
+                && backup.problem().isEmpty();
         String problem = hung
                 ? "its writer on broker " + backup.writer().broker() + " stopped making progress"
                 : backup.problem();

@@ -339,7 +339,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void describeTiering(DescribeTieringRequest request, StreamObserver<DescribeTieringResponse> client) {
-        Replies.send(CompletableFuture.completedFuture(TierEnabler.describe(view.image())), client);
+        Replies.send(CompletableFuture.completedFuture(tiering.describe(view.image())), client);
     }
 
     @Override

@@ -24,6 +24,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
@@ -33,7 +34,8 @@ import java.util.stream.Stream;
  *
  * @param resolver returns the canonical location with this broker's defaults; throws {@code IllegalArgumentException}
  */
-public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolver, Supplier<UUID> ids) {
+public record TierEnabler(
+        TierProbes probes, UnaryOperator<TierLocation> resolver, Supplier<UUID> ids, LongSupplier wallMillis) {
     private static final int MAX_NAMED_TOPICS = 10;
 
     CompletableFuture<EnableTieringResponse> enable(
@@ -59,17 +61,20 @@ public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolve
                     case MOVE ->
                         locate(request.getMove(), request.getEnvPrefix(), image)
                                 .thenCompose(target -> propose(
-                                        image, new TierChange.Move(target), () -> prepare(image, target), proposals));
+                                        image,
+                                        new TierChange.Move(target),
+                                        () -> prepare(image, request.getMove(), target),
+                                        proposals));
                     case CHANGE_NOT_SET ->
                         TierEnabler.<Long>invalid("The request has no change that this broker knows.");
                 })
                 .thenCompose(index -> images.next().exceptionallyCompose(MetadataChanges::unconfirmed))
-                .thenApply(TierEnabler::describe);
+                .thenApply(this::describe);
     }
 
-    static DescribeTieringResponse describe(ClusterImage image) {
+    DescribeTieringResponse describe(ClusterImage image) {
         var response = DescribeTieringResponse.newBuilder()
-                .setNowMillis(image.timeMillis())
+                .setNowMillis(wallMillis.getAsLong())
                 .setMetadataIndex(image.index());
         Tiering tiering = image.tiering();
         if (tiering == null) {
@@ -89,7 +94,7 @@ public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolve
                 .build();
     }
 
-    private CompletableFuture<Void> prepare(ClusterImage image, TierLocation target) {
+    private CompletableFuture<Void> prepare(ClusterImage image, EnableTieringRequest request, TierLocation target) {
         Tiering tiering = Objects.requireNonNull(image.tiering());
         if (target.equals(tiering.location()) || target.equals(tiering.target())) {
             return CompletableFuture.allOf();
@@ -97,6 +102,14 @@ public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolve
         if (target.endpoint().equals(tiering.location().endpoint())
                 && target.place().startsWith(tiering.location().place() + "/")) {
             return invalid("The new location is inside the old one, and would be deleted with it. Choose another.");
+        }
+        String current = tiering.location().endpoint();
+        // The default may be AWS, which must not receive the credentials of another server by mistake.
+        if (request.getEndpoint().isEmpty()
+                && !List.of("", current).contains(target.endpoint())
+                && !current.isEmpty()
+                && !current.contains(".amazonaws.com")) {
+            return invalid("The tier is at " + current + ". Specify the new location's server with --s3-endpoint.");
         }
         return check(image, target)
                 .thenCompose(checked -> probes.run(
@@ -135,7 +148,11 @@ public record TierEnabler(TierProbes probes, UnaryOperator<TierLocation> resolve
                     new TierLocation(request.getLocation(), request.getEndpoint(), request.getRegion(), envPrefix);
             Stream<TierLocation> known = tiering == null
                     ? Stream.of()
-                    : Stream.concat(Stream.of(tiering.location()), Stream.ofNullable(tiering.target()));
+                    : Stream.concat(Stream.ofNullable(tiering.target()), Stream.of(tiering.location()));
+            // If both locations match, only the complete current one cancels a move.
+            if (tiering != null && requested.equals(tiering.location())) {
+                return CompletableFuture.completedFuture(requested);
+            }
             return CompletableFuture.completedFuture(known.filter(stored -> matches(stored, requested))
                     .findFirst()
                     .orElseGet(() -> resolver.apply(requested)));

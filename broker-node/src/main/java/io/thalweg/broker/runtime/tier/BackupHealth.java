@@ -17,7 +17,8 @@ public record BackupHealth(BackupState backup, long nowMillis) {
         long since = backup.cut().name().isEmpty()
                 ? backup.sinceMillis()
                 : backup.cut().timeMillis();
-        return enabled() ? Math.max(0, nowMillis - since) : 0;
+        // A time in the future comes from a wrong clock, which must not hide a stalled backup.
+        return enabled() ? Math.abs(nowMillis - since) : 0;
     }
 
     public Optional<String> warning() {

@@ -84,7 +84,7 @@ public final class BackupPass {
             // A broker whose writer still hangs must not claim again.
             term = term.isClosed() ? null : term;
         } else if (eligible && nowMillis - seenMillis >= waitMillis(image)) {
-            term = new BackupTerm(self, seen, passMillis, ports);
+            term = new BackupTerm(self, seen, fruitlessTerms == SHORT_LEASES, passMillis, ports);
         }
     }
 

@@ -17,7 +17,6 @@ import io.thalweg.metadata.model.BrokerId;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.CompletionException;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.Future;
 import java.util.concurrent.FutureTask;
@@ -42,9 +41,11 @@ final class BackupTerm implements BackupWriter.Term {
     private static final long BUCKET_PATIENCE_MILLIS = 6_000;
 
     private static final long PATIENCE_MILLIS = 60_000;
+    private static final long LONG_PATIENCE_MILLIS = 3_600_000;
 
     private final BrokerId self;
     private final long passMillis;
+    private final long patienceMillis;
     private final BackupPass.Ports ports;
     private final String secret;
     private final String name;
@@ -64,8 +65,10 @@ final class BackupTerm implements BackupWriter.Term {
     private long reportedProgress;
     private String problem;
 
-    BackupTerm(BrokerId self, BackupState seen, long passMillis, BackupPass.Ports ports) {
+    /** @param patient whether other brokers have tried in vain, so that another would only repeat the uploads */
+    BackupTerm(BrokerId self, BackupState seen, boolean patient, long passMillis, BackupPass.Ports ports) {
         this.self = self;
+        this.patienceMillis = patient ? LONG_PATIENCE_MILLIS : PATIENCE_MILLIS;
         this.passMillis = passMillis;
         this.ports = ports;
         this.secret = ports.secrets().get();
@@ -164,8 +167,9 @@ final class BackupTerm implements BackupWriter.Term {
         failingSinceMillis =
                 nowMillis - callMillis > PATIENCE_MILLIS ? nowMillis : Math.min(failingSinceMillis, callMillis);
         long investedMillis = failingSinceMillis - succeededMillis;
-        long patience = failure instanceof TierFailure ? BUCKET_PATIENCE_MILLIS : PATIENCE_MILLIS;
-        return nowMillis - failingSinceMillis >= (investedMillis > PATIENCE_MILLIS ? investedMillis : patience);
+        long patience = failure instanceof TierFailure ? BUCKET_PATIENCE_MILLIS : patienceMillis;
+        return nowMillis - failingSinceMillis
+                >= Math.max(patience, investedMillis > PATIENCE_MILLIS ? investedMillis : 0);
     }
 
     private String describe(Throwable failure) {
@@ -232,8 +236,11 @@ final class BackupTerm implements BackupWriter.Term {
 
     private static <T> T await(CompletableFuture<T> response) {
         try {
-            return response.join();
-        } catch (CompletionException e) {
+            return response.get();
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+            throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "the term has ended", e);
+        } catch (ExecutionException e) {
             throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "the metadata leader has not responded", e);
         }
     }

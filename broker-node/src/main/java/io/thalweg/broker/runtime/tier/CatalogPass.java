@@ -1,10 +1,11 @@
 package io.thalweg.broker.runtime.tier;
 
 import static java.util.Objects.requireNonNull;
-import io.thalweg.broker.tier.MoveMarks;
+
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.CatalogWriter;
+import io.thalweg.broker.tier.MoveMarks;
 import io.thalweg.broker.tier.OwnerMarks;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
@@ -12,9 +13,11 @@ import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.Tiering;
 import java.time.Duration;
 import java.util.List;
+import java.util.TreeSet;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
 import org.slf4j.Logger;
@@ -117,7 +120,13 @@ public final class CatalogPass {
 
     private List<String> list(Tiering tiering) {
         try {
-            return Catalog.keys(store, tiering.id().toString());
+            var keys = new TreeSet<>(Catalog.keys(store, tiering.id().toString()));
+            TierLocation target = tiering.target();
+            if (target != null) {
+                // The original of this cluster may have finished the same move.
+                keys.addAll(OwnerMarks.heartbeats(store.at(target), tiering.id().toString()));
+            }
+            return List.copyOf(keys);
         } catch (TierFailure e) {
             ownership.listingFailed();
             throw e;
@@ -140,10 +149,12 @@ public final class CatalogPass {
         String problem = "";
         try {
             marks.deleteOldHeartbeats();
-Tiering tiering = requireNonNull(marks.image().tiering());
-var ofMove = new MoveMarks(store, tiering.id().toString());
-// A write that failed during a move can take effect after it.
-if (tiering.move() == null && ofMove.keys().stream().anyMatch(marks.listed()::contains)) { ofMove.clear(); }
+            Tiering tiering = requireNonNull(marks.image().tiering());
+            var ofMove = new MoveMarks(store, tiering.id().toString());
+            // A write that failed during a move can take effect after it.
+            if (tiering.move() == null && ofMove.keys().stream().anyMatch(marks.listed()::contains)) {
+                ofMove.clear();
+            }
             if (marks.disputes().isEmpty()) {
                 writer.prune(marks.listed(), earliestMillis, monotonicMillis.getAsLong());
             } else {

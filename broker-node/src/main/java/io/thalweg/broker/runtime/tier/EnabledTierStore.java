@@ -1,14 +1,12 @@
 package io.thalweg.broker.runtime.tier;
 
-import io.thalweg.metadata.model.TierMove;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.MoveMarks;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TierMove;
 import io.thalweg.metadata.model.Tiering;
 import java.util.ArrayList;
 import java.util.List;
@@ -17,13 +15,15 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /** The store at the image's location. While the tier moves, it changes both locations. Thread-safe. */
 public final class EnabledTierStore implements TierStore {
 
     private static final Logger LOG = LoggerFactory.getLogger(EnabledTierStore.class);
 
-private final Supplier<ClusterImage> image;
+    private final Supplier<ClusterImage> image;
     private final Function<TierLocation, TierStore> open;
 
     /** An object beside the catalogs, which is cheaper to find again than a listing of a whole day's catalogs. */
@@ -42,7 +42,11 @@ private final Supplier<ClusterImage> image;
         TierLocation next = tiering == null ? null : tiering.location();
         while (tiering != null && next != null && !path.contains(next)) {
             path.add(next);
-            next = new MoveMarks(open.apply(next), tiering.id().toString()).movedTo();
+            var marks = new MoveMarks(open.apply(next), tiering.id().toString());
+            if (tiering.catalogIndex() > 0) {
+                marks.requireTier(next);
+            }
+            next = marks.movedTo();
         }
         return new EnabledTierStore(() -> image, any -> open.apply(path.get(path.size() - 1)));
     }
@@ -94,12 +98,17 @@ private final Supplier<ClusterImage> image;
             requireMounted(location);
             open.apply(location).put(key, body);
         });
-Tiering tiering = tiering();
-TierMove move = tiering.move();
-if (move != null && move.switched() && key.startsWith(tiering.id().toString())) {
-// A quorum recovery from an older image looks for segments at the old location until that is marked.
-try { requireMounted(move.other()); open.apply(move.other()).put(key, body); } catch (TierFailure e) { LOG.debug("The old location of the tier is gone", e); }
-}
+        Tiering tiering = tiering();
+        TierMove move = tiering.move();
+        if (move != null && move.switched() && key.startsWith(tiering.id().toString())) {
+            // A quorum recovery from an older image looks for segments at the old location until that is marked.
+            try {
+                requireMounted(move.other());
+                open.apply(move.other()).put(key, body);
+            } catch (TierFailure e) {
+                LOG.debug("The old location of the tier is gone", e);
+            }
+        }
     }
 
     /** A write to an empty mount point would succeed, and all replicas would then release the records. */

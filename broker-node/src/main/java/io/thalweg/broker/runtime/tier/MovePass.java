@@ -169,6 +169,13 @@ public final class MovePass {
         if (!running.step(image)) {
             return true;
         }
+        if (image.partitions().stream()
+                .flatMap(partition -> partition.tier().inheritance().origins().stream())
+                .anyMatch(origin ->
+                        origin.location().place().equals(tiering.location().place()))) {
+            throw new TierFailure(
+                    TierFailure.Kind.UNAVAILABLE, "restored topics still copy their history from the old location");
+        }
         // A catalog from after the beginning is in both locations.
         if (tiering.catalogIndex() >= moveIndex) {
             new MoveMarks(

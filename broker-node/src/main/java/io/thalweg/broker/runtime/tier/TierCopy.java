@@ -43,6 +43,7 @@ final class TierCopy {
     private final AtomicLong copiedBytes = new AtomicLong();
     private String afterKey = "";
     private int verifiedUid;
+    private boolean marked;
 
     TierCopy(TierStore from, TierStore to, String tierId, ObjectCopies copies) {
         this.from = from;
@@ -63,6 +64,11 @@ final class TierCopy {
 
     /** Returns whether the copy is complete. */
     boolean step(ClusterImage image) throws InterruptedException {
+        if (!marked) {
+            new MoveMarks(to, keys.tierId())
+                    .distinguish(from, requireNonNull(image.tiering()).location());
+            marked = true;
+        }
         if (!missing.isEmpty()) {
             List<String> next = missing.subList(0, Math.min(missing.size(), STEP_OBJECTS));
             Set<String> done = ConcurrentHashMap.newKeySet();
@@ -120,7 +126,8 @@ final class TierCopy {
         var marks = new MoveMarks(to, keys.tierId());
         String cut = requireNonNull(image.tiering()).backup().cut().name();
         if (!marks.isComplete() || !marks.hasCatalog()) {
-            return Optional.of("it is not the same bucket");
+            return Optional.of("it is not the same bucket. If the old one is lost for good, create it again with the"
+                    + " empty object " + Catalog.prefix(keys.tierId()) + "mounted");
         }
         if (!cut.isEmpty()
                 && list(to, "continuous/" + keys.tierId() + "/cuts/", "", null).stream()

@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.admin;
 
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.thalweg.broker.bucket.TierLocations;
@@ -14,6 +15,8 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.proto.v1.AlterTieringRequest;
+import io.thalweg.proto.v1.DescribeTieringResponse;
 import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.EnableTieringResponse;
 import io.thalweg.proto.v1.ErrorReason;
@@ -63,6 +66,27 @@ final class TierEnablerTest {
 
         assertThat(again.getChanged()).isFalse();
         assertThat(again.getTierId()).isEqualTo(first.getTierId());
+    }
+
+    @Test
+    void shouldNotMoveWhileOlderBrokersMayRun() {
+        enable(PLACE);
+        assertThatThrownBy(() -> move("s3://other", "", "")).hasMessageContaining("level 5");
+        assertThat(bucket.objects()).isEmpty();
+    }
+
+    @Test
+    void shouldNeitherCancelAMoveNorChooseAServerByDefault() {
+        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
+        enable(PLACE);
+        environment.put("AWS_ENDPOINT_URL", SERVER + "1");
+        assertThatThrownBy(() -> move("s3://other", "", "")).hasMessageContaining("--s3-endpoint");
+        assertThatThrownBy(() -> move("s3://other", SERVER, "NEW_")).hasMessageContaining("NEW_AWS_");
+
+        move(PLACE, SERVER + "2", "");
+        assertThat(move(PLACE, "", "").getNextEndpoint()).isEqualTo(SERVER + "2");
+        assertThatThrownBy(() -> move("s3://other", SERVER, "")).hasMessageContaining("is moving");
+        assertThat(move(PLACE, SERVER, "").getNextLocation()).isEmpty();
     }
 
     @Test
@@ -157,7 +181,16 @@ final class TierEnablerTest {
     private EnableTieringResponse enable(String place) {
         var request = EnableTieringRequest.newBuilder().setLocation(place).build();
         metadata.holds = true;
-        var response = newEnabler().enable(request, new FreshImages(metadata.changes), metadata.changes);
+        return await(newEnabler().enable(request, new FreshImages(metadata.changes), metadata.changes));
+    }
+
+    private DescribeTieringResponse move(String place, String endpoint, String envPrefix) {
+        var request = AlterTieringRequest.newBuilder().setEnvPrefix(envPrefix);
+        request.getMoveBuilder().setLocation(place).setEndpoint(endpoint);
+        return await(newEnabler().alter(request.build(), new FreshImages(metadata.changes), metadata.changes));
+    }
+
+    private <T> T await(CompletableFuture<T> response) {
         while (!metadata.held.isEmpty()) {
             metadata.catchUp();
             metadata.held.remove().run();
@@ -166,7 +199,8 @@ final class TierEnablerTest {
     }
 
     private TierEnabler newEnabler() {
-        return new TierEnabler(probes(1), location -> TierLocations.resolve(location, environment), UUID::randomUUID);
+        return new TierEnabler(
+                probes(1), location -> TierLocations.resolve(location, environment), UUID::randomUUID, () -> 0);
     }
 
     private TierProbes probes(int broker) {

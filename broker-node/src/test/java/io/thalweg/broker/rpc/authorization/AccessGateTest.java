@@ -7,15 +7,24 @@ import io.grpc.Metadata;
 import io.grpc.MethodDescriptor;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
+import io.grpc.ServerInterceptor;
 import io.grpc.ServiceDescriptor;
 import io.grpc.Status;
 import io.grpc.health.v1.HealthGrpc;
 import io.grpc.reflection.v1.ServerReflectionGrpc;
 import io.thalweg.broker.rpc.authentication.CallerPrincipal;
+import io.thalweg.broker.rpc.peer.BackupGate;
+import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.security.audit.AuditEvent;
+import io.thalweg.broker.security.authentication.BackupSecret;
 import io.thalweg.broker.security.authentication.CredentialKind;
 import io.thalweg.broker.security.authentication.Principal;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.TierChange;
+import io.thalweg.metadata.model.BackupState;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
@@ -45,6 +54,7 @@ import java.io.InputStream;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -73,6 +83,8 @@ final class AccessGateTest {
 
     private final ScriptedAccess access = new ScriptedAccess();
     private final AccessGate gate = new AccessGate(access.authorizer, access.quotas, access.audited::add);
+    private ServerInterceptor outermost = gate;
+    private String clientId = "";
     private CredentialKind adminCredential = CredentialKind.ADMIN_SECRET;
     private Runnable inHandler = () -> {};
     private Runnable beforeHalfClose = () -> {};
@@ -131,10 +143,10 @@ final class AccessGateTest {
         "GROUP, ALTER_CONFIGS, AlterGroupSettings",
         "CLUSTER, ALTER_CONFIGS, AlterBrokerRates",
         "CLUSTER, CREATE, CreateTopic",
-        "CLUSTER, DESCRIBE, DescribeCluster DescribeVoters ListReassignments",
+        "CLUSTER, DESCRIBE, DescribeCluster DescribeVoters ListReassignments DescribeTiering",
         "CLUSTER, ALTER, DescribeCluster DescribeVoters ListReassignments DescribeReplicas DrainBroker ChangeVoters"
                 + " RecoverPartition ReassignPartition CancelReassignment DecommissionBroker FinaliseFeatureLevel"
-                + " ReassignPartitions PlanRebalance DemoteBroker ImportSchemas AwaitMirrorFence"
+                + " ReassignPartitions PlanRebalance DemoteBroker ImportSchemas AwaitMirrorFence DescribeTiering"
     })
     void shouldOpenExactlyTheseAdminMethods(ResourceType type, Operation operation, String methods) {
         allow(new Right(operation, type, "*"));
@@ -193,6 +205,31 @@ final class AccessGateTest {
         assertThat(call("admin", enable).code).isEqualTo(Status.Code.PERMISSION_DENIED);
         assertThat(call("admin", AdminServiceGrpc.getAttachTopicMethod()).code)
                 .isEqualTo(Status.Code.PERMISSION_DENIED);
+    }
+
+    @Test
+    void shouldLetOnlyTheCurrentWriterOfTheBackupReadOnThePeerPort() {
+        var metadata = new DirectMetadata(new UUID(1, 1));
+        metadata.apply(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED));
+        metadata.apply(new TierChange.Enable(new TierLocation("/tier", "", ""), new UUID(2, 2)).command());
+        metadata.apply(new TierChange.SetBackup(true).command());
+        var writer = new BackupState.Writer(1, BackupSecret.term("secret"));
+        metadata.apply(new TierChange.ClaimBackup(writer, metadata.image().index()).command());
+        outermost = new BackupGate(metadata::image, gate, gate);
+        inHandler = () -> assertThat(Caller.current().client().toString()).doesNotContain("secret");
+        var read = AdminServiceGrpc.getDescribeTopicMethod();
+
+        for (String wrong : List.of("secret", BackupGate.CLIENT_ID, BackupGate.CLIENT_ID + writer.term())) {
+            clientId = wrong;
+            assertThat(call("", read).handled).isFalse();
+        }
+        clientId = BackupGate.CLIENT_ID + "secret";
+        assertThat(call("", read).code).isEqualTo(Status.Code.OK);
+        assertThat(call("", AdminServiceGrpc.getDeleteTopicMethod()).handled).isFalse();
+        assertThat(call("", AccessServiceGrpc.getExportAccessMethod()).handled).isFalse();
+
+        metadata.apply(new TierChange.SetBackup(false).command());
+        assertThat(call("", read).handled).isFalse();
     }
 
     @Test
@@ -338,7 +375,9 @@ final class AccessGateTest {
                         CallerPrincipal.KEY,
                         user.equals("admin") ? new Principal(user, adminCredential, true, Principal.NEVER) : principal)
                 .run(() -> {
-                    ServerCall.Listener<Q> listener = gate.interceptCall(call, new Metadata(), handler);
+                    var sent = new Metadata();
+                    sent.put(AccessGate.CLIENT_ID, clientId);
+                    ServerCall.Listener<Q> listener = outermost.interceptCall(call, sent, handler);
                     listener.onMessage(request);
                     beforeHalfClose.run();
                     listener.onHalfClose();

@@ -149,6 +149,11 @@ final class MovingCluster {
         }
 
         @Override
+        public TierStore at(TierLocation location) {
+            return buckets.apply(location);
+        }
+
+        @Override
         public void delete(String key) {
             store.delete(key);
         }

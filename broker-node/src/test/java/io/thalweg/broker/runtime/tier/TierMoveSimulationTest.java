@@ -169,15 +169,49 @@ final class TierMoveSimulationTest {
         assertMoved(60);
     }
 
-    @Test void shouldDeleteAMarkThatArrivesAfterTheMove() {
-cluster.move(NEW);
-Map<String, byte[]> marks = Map.copyOf(next.objects());
-cluster.run(200);
-next.objects().putAll(marks);
-cluster.run(40);
-assertMoved(60); }
+    @Test
+    void shouldDeleteAMarkThatArrivesAfterTheMove() {
+        cluster.move(NEW);
+        Map<String, byte[]> marks = Map.copyOf(next.objects());
+        cluster.run(200);
+        next.objects().putAll(marks);
+        cluster.run(40);
+        assertMoved(60);
+    }
 
-@Test
+    @Test
+    void shouldNotSwitchToAPrefilledBucketDuringAnOutageOfTheOldOne() {
+        next.objects().putAll(old.objects());
+        old.put("segments/later", new byte[1]);
+        cluster.move(NEW);
+        cluster.run(4);
+        old.setDown(true);
+        cluster.run(100);
+        assertThat(cluster.tiering().location()).isEqualTo(OLD);
+    }
+
+    @Test
+    void shouldProtectTheNewLocationAfterTheOldOneWasEmptied() {
+        cluster.run(40);
+        cluster.move(NEW);
+        ClusterImage outdated = cluster.image();
+        cluster.run(200);
+        assertThat(requireNonNull(requireNonNull(Catalog.newest(next, TIER))
+                                .image()
+                                .tiering())
+                        .location())
+                .isEqualTo(NEW);
+        old.objects().clear();
+        next.written.clear();
+        assertThatThrownBy(() -> EnabledTierStore.forRecovery(outdated, this::at))
+                .hasMessageContaining("/moved");
+
+        old.put(Catalog.prefix(TIER) + "mounted", new byte[0]);
+        start(outdated).run(400);
+        assertThat(next.written).isEmpty();
+    }
+
+    @Test
     void shouldMoveATierThatHasLostASegment() {
         old.objects().remove(secondSegment());
         cluster.move(NEW);
@@ -187,7 +221,7 @@ assertMoved(60); }
 
     @Test
     void shouldCopyEachObjectOnceDespiteARestart() {
-        byte[] large = new byte[6 << 20];
+        byte[] large = new byte[3 * ((2 << 20) - 64)];
         random.nextBytes(large);
         old.objects()
                 .putAll(Map.of("segments/large", large, "manifests/empty", new byte[0], "foreign/object", new byte[1]));
@@ -204,7 +238,7 @@ assertMoved(60); }
                 .isEqualTo(2_101);
         assertThat(Arrays.equals(next.get("segments/large"), large)).isTrue();
         assertThat(next.objects()).containsKey("manifests/empty").doesNotContainKey("foreign/object");
-        assertThat(next.requests(MemoryTierStore.Request.LIST)).isLessThan(60);
+        assertThat(next.requests(MemoryTierStore.Request.LIST)).isLessThan(70);
         assertThat(new MoveMarks(old, TIER).movedTo()).isEqualTo(NEW);
     }
 

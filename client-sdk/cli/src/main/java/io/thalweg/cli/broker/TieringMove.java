@@ -7,6 +7,7 @@ import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.TieringState;
+import java.util.Objects;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -50,8 +51,12 @@ final class TieringMove implements Callable<Integer> {
     @Override
     public Integer call() throws InterruptedException {
         try (var client = cluster.connect("cluster-tiering")) {
+            TieringState before = cluster.await(client.admin().describeTiering());
             TieringState begun = cluster.await(
                     client.admin().moveTier(location, tier.endpoint(location), tier.region(location), envPrefix));
+            if (!before.nextLocation().isEmpty() && !destination(before).equals(destination(begun))) {
+                terminal.note("canceled the move to " + destination(before));
+            }
             TieringState state = TieringView.await(
                     client.admin(),
                     terminal,
@@ -76,8 +81,7 @@ final class TieringMove implements Callable<Integer> {
     }
 
     private static String destination(TieringState state) {
-        boolean moving = !state.nextLocation().isEmpty();
-        String endpoint = moving ? state.nextEndpoint() : state.endpoint();
-        return (moving ? state.nextLocation() : state.location()) + (endpoint.isEmpty() ? "" : " at " + endpoint);
+        return Objects.requireNonNullElse(
+                TieringView.movingTo(state), TieringView.name(state.location(), state.endpoint()));
     }
 }

@@ -41,7 +41,7 @@ public final class TieringView {
             }
             TieringState next = admin.describeTiering().join();
             // Another broker may not know of the change yet.
-            state = next.now().isAfter(first.now()) ? next : state;
+            state = next.metadataIndex() >= state.metadataIndex() ? next : state;
         }
         return state;
     }
@@ -71,7 +71,7 @@ public final class TieringView {
     }
 
     static @Nullable String movingTo(TieringState state) {
-        return state.nextLocation().isEmpty() ? null : state.nextLocation();
+        return state.nextLocation().isEmpty() ? null : name(state.nextLocation(), state.nextEndpoint());
     }
 
     static Object backupJson(TieringState state) {
@@ -84,5 +84,9 @@ public final class TieringView {
                 state.backupTime().map(Instant::toString).orElse(null),
                 "ageMillis",
                 state.backupAge().map(Duration::toMillis).orElse(null));
+    }
+
+    static String name(String location, String endpoint) {
+        return location + (endpoint.isEmpty() ? "" : " at " + endpoint);
     }
 }

@@ -10,7 +10,6 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.TieringState;
 import io.thalweg.metadata.model.FeatureLevel;
-import java.time.Duration;
 import java.time.Instant;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -24,9 +23,6 @@ import picocli.CommandLine.Parameters;
         name = "enable",
         description = "Back up the cluster continuously to the tier's location. With LOCATION, also enable tiering.")
 final class BackupEnable implements Callable<Integer> {
-
-    /** The cluster's time lags by less than this. */
-    private static final Duration CLOCK_STEP = Duration.ofSeconds(1);
 
     private final Terminal terminal;
 
@@ -64,7 +60,7 @@ final class BackupEnable implements Callable<Integer> {
                         .forEach(terminal::note);
             }
             TieringState enabled = cluster.await(admin.enableBackup());
-            Instant after = enabled.now().plus(CLOCK_STEP);
+            Instant after = enabled.now();
             TieringState state = TieringView.await(
                     admin,
                     terminal,

@@ -35,7 +35,7 @@ public final class HostedWriter implements BackupProvider {
             builder.tls(Tls.trusting(requireNonNull(tls.authorities())))
                     .credentials(Credentials.certificate(tls.certificate(), tls.key()));
         }
-        ThalwegClient client = builder.connect();
+        ThalwegClient client = builder.connectInBackground().connect();
         return new Running(
                 client,
                 new CutWriter(

@@ -15,7 +15,8 @@ import java.util.Optional;
  * @param backupEnabled whether the continuous backup is on
  * @param backupWriter the broker that writes it; 0 for none
  * @param backupTime the backup has everything that was acknowledged before this time; empty if it cannot be restored
- * @param now the cluster's time
+ * @param now the time of the broker that responded
+ * @param metadataIndex is higher in a response that knows later changes
  */
 public record TieringState(
         String location,
@@ -26,10 +27,11 @@ public record TieringState(
         boolean backupEnabled,
         int backupWriter,
         Optional<Instant> backupTime,
-        Instant now) {
+        Instant now,
+        long metadataIndex) {
 
     /** How much a loss of the cluster would lose; empty if the backup cannot be restored. */
     public Optional<Duration> backupAge() {
-        return backupTime.map(time -> time.isAfter(now) ? Duration.ZERO : Duration.between(time, now));
+        return backupTime.map(time -> Duration.between(time, now).abs());
     }
 }

@@ -65,6 +65,7 @@ record GrpcTieringCalls(Function<BrokerAddress, AdminServiceGrpc.AdminServiceStu
                 tier.getBackupEnabled(),
                 tier.getBackupWriter(),
                 tier.getCutMillis() == 0 ? Optional.empty() : Optional.of(Instant.ofEpochMilli(tier.getCutMillis())),
-                Instant.ofEpochMilli(tier.getNowMillis()));
+                Instant.ofEpochMilli(tier.getNowMillis()),
+                tier.getMetadataIndex());
     }
 }
