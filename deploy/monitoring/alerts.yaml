@@ -276,6 +276,14 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} cannot delete objects from the bucket."
           runbook: docs/operations/alerts.md#thalwegtierdeletionsfailing
+      - alert: ThalwegContinuousBackupBehind
+        # A broker that is cut off from the metadata reports too high an age.
+        expr: min by (job) (thalweg_backup_age_seconds and thalweg_backup_enabled == 1) > 60
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: "The continuous backup lacks the last {{ $value | humanizeDuration }}."
+          runbook: docs/operations/alerts.md#thalwegcontinuousbackupbehind
   - name: thalweg-security
     rules:
       - alert: ThalwegNotSecured

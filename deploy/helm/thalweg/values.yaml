@@ -152,13 +152,19 @@ console:
 
 # Moves older records to a bucket. See docs/operations/kubernetes-helm.md#tiered-storage.
 tiering:
-  # s3://BUCKET/PATH. Once tiering is enabled, the location cannot change, and removing the value does not disable it.
+  # s3://BUCKET/PATH. Removing the value does not disable tiering, and changing it needs `move`.
   s3Url: ""
   # The S3 server, as https://HOST[:PORT], and its region.
   endpoint: ""
   region: ""
   # A Secret with AWS_ACCESS_KEY_ID and AWS_SECRET_ACCESS_KEY for the brokers. For an IAM role, set serviceAccountAnnotations.
   secretName: ""
+  # true turns the continuous backup on, and false turns it off. If empty, the chart does not change it.
+  continuousBackup: ""
+  # Whether a changed s3Url or endpoint moves the tier. Otherwise, the upgrade fails.
+  move: false
+  # With NEW_, the brokers use NEW_AWS_ACCESS_KEY_ID and so on for the location that they move to.
+  envPrefix: ""
 
 # A CronJob that creates, verifies and prunes backups. See docs/operations/kubernetes-helm.md#backups.
 backup:

@@ -114,3 +114,28 @@ tests:
             exp_annotations:
               summary: The disk of b1 is nearly full, or will be within a day.
               runbook: docs/operations/alerts.md#thalwegdisknearlyfull
+
+  # b2 is cut off from the metadata, and b3 has not received any yet.
+  - interval: 1m
+    input_series:
+      - series: thalweg_backup_age_seconds{job="thalweg", instance="b1"}
+        values: 20x4 80+60x5
+      - series: thalweg_backup_age_seconds{job="thalweg", instance="b2"}
+        values: 100+60x10
+      - series: thalweg_backup_age_seconds{job="thalweg", instance="b3"}
+        values: 0x10
+      - series: thalweg_backup_enabled{job="thalweg", instance="b1"}
+        values: 1x10
+      - series: thalweg_backup_enabled{job="thalweg", instance="b2"}
+        values: 1x10
+      - series: thalweg_backup_enabled{job="thalweg", instance="b3"}
+        values: 0x10
+    alert_rule_test:
+      - {alertname: ThalwegContinuousBackupBehind, eval_time: 6m, exp_alerts: []}
+      - alertname: ThalwegContinuousBackupBehind
+        eval_time: 7m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: thalweg}
+            exp_annotations:
+              summary: The continuous backup lacks the last 3m 20s.
+              runbook: docs/operations/alerts.md#thalwegcontinuousbackupbehind

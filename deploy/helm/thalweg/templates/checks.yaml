@@ -60,6 +60,9 @@
 {{- if and (or .endpoint .region) (not .s3Url) }}
 {{- fail "tiering.endpoint and tiering.region have no effect on their own: set tiering.s3Url." }}
 {{- end }}
+{{- if and (or .continuousBackup .move .envPrefix) (not .s3Url) }}
+{{- fail "tiering.continuousBackup, tiering.move and tiering.envPrefix need a bucket: set tiering.s3Url." }}
+{{- end }}
 {{- end }}
 
 {{- if .Values.backup.enabled }}

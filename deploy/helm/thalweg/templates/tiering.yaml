@@ -10,7 +10,13 @@
 {{- $arguments = append $arguments (print "--s3-region=" .) }}
 {{- end }}
 {{- /* The command fails until every pod has restarted with the credentials, so the Job retries for most of its deadline. */}}
-{{- $script := printf "%s\n%s" (include "thalweg.awaitBrokers" .) `exec thalweg cluster tiering enable "$@"` }}
+{{- $script := printf "%s\n%s" (include "thalweg.awaitBrokers" .) `thalweg cluster tiering enable "$@" --if-not-enabled` }}
+{{- if $tiering.move }}
+{{- $script = printf "%s || true\nthalweg cluster tiering move \"$@\" --s3-env-prefix '%s'" $script ($tiering.envPrefix | default "") }}
+{{- end }}
+{{- if kindIs "bool" $tiering.continuousBackup }}
+{{- $script = printf "%s\nthalweg backup %s" $script ($tiering.continuousBackup | ternary "enable" "disable") }}
+{{- end }}
 {{- $job := dict "root" . "job" "tiering" "script" $script "options" (dict "extraArgs" $arguments) }}
 apiVersion: batch/v1
 kind: Job

@@ -113,6 +113,21 @@ final class ChartOptionsTest {
     }
 
     @Test
+    void shouldChangeTheBackupAndMoveTheTierOnlyOnRequest() throws Exception {
+        assertThat(tieringScript("")).endsWith("--if-not-enabled");
+        assertThat(tieringScript("continuousBackup: true")).endsWith("--if-not-enabled\nthalweg backup enable");
+        assertThat(tieringScript("continuousBackup: false, move: true, envPrefix: NEW_"))
+                .endsWith("tiering move \"$@\" --s3-env-prefix 'NEW_'\nthalweg backup disable");
+    }
+
+    private String tieringScript(String values) throws Exception {
+        return text(
+                        render("tiering: {s3Url: 's3://logs', " + values + "}").object("Job", "thalweg-tiering"),
+                        "/spec/template/spec/containers/0/command/2")
+                .strip();
+    }
+
+    @Test
     void shouldRenderTheValuesOfAChartWithoutTiering() throws Exception {
         assertThat(render("tiering: null").objects("Job")).isEmpty();
     }
