@@ -61,18 +61,26 @@ final class InheritedStore implements TierStore {
 
     /** An object counts as damaged only if every place has responded. */
     private <T> T read(String key, BiFunction<TierStore, String, T> request) {
-        List<Place> places = places(originsOf(key));
+        List<TierOrigin> origins = originsOf(key);
+        if (origins.isEmpty()) {
+            return request.apply(own, key);
+        }
+        List<Place> places = places(origins);
         Place preferred = lastUsed;
-        if (preferred != null && places.remove(preferred)) {
+        if (preferred == null) {
+            preferred = places.stream()
+                    .filter(place -> place.location() != null || ListedSegments.isListed(own, keyAt(place, key)))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        if (places.remove(preferred)) {
             places.add(0, preferred);
         }
         TierFailure reported = null;
         for (Place place : places) {
             try {
                 T result = request.apply(storeOf(place), keyAt(place, key));
-                if (places.size() > 1) {
-                    lastUsed = place;
-                }
+                lastUsed = place;
                 return result;
             } catch (TierFailure failure) {
                 reported = reported == null || (reported.isDamage() && failure.kind() != TierFailure.Kind.MISSING)

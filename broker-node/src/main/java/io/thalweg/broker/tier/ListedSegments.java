@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  */
 record ListedSegments(TierStore store, TierKeys keys, PartitionUid uid) {
     private static final int PAGE_KEYS = 1_000;
+    private static final int SIMILAR_KEYS = 16;
 
     /** How many objects {@link #before} looks for, and the factor by which its range grows. */
     private static final int NEAR_OBJECTS = 256;
@@ -54,6 +55,13 @@ record ListedSegments(TierStore store, TierKeys keys, PartitionUid uid) {
             }
         } while (page.size() == PAGE_KEYS);
         return names;
+    }
+
+    /** Tests for a segment that is probably absent, where a GET would count as a failure. The result may be stale. */
+    static boolean isListed(TierStore store, String key) {
+        String directory = key.substring(0, key.lastIndexOf('/') + 1);
+        return store.list(directory, key.substring(0, key.length() - 1), SIMILAR_KEYS)
+                .contains(key);
     }
 
     /** Null if the object is damaged. A trailer has no checksum, so it must agree with the key, size and index. */

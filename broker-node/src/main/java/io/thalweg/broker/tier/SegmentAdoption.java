@@ -98,6 +98,9 @@ public final class SegmentAdoption {
 
     /** An earlier leader may have copied the segment, or an erasure may have written it. */
     private boolean isAdopted(TierSegment segment) {
+        if (!ListedSegments.isListed(store, keys.segment(uid, segment))) {
+            return false;
+        }
         try {
             new SegmentReader(store, keys, uid).verifyTrailer(segment);
             return true;

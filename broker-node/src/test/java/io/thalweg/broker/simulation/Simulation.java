@@ -127,12 +127,16 @@ final class Simulation {
                 clock -> SimPlan.draw(clock, seed % 4 == 1, seed % 2 == 0),
                 new SimVariant(0, seed % 5 == 0, null),
                 rules);
-        SimTiering tiering = new SimTiering(simulation, brokenRules, seed % 3 == 0 ? 2_000 : 0);
+        SimTiering tiering = new SimTiering(simulation, brokenRules, attaches(seed) ? 2_000 : 0);
         simulation.tiering = tiering;
         return run(simulation, seed, () -> {
             simulation.run();
             tiering.rest();
         });
+    }
+
+    static boolean attaches(long tieringSeed) {
+        return tieringSeed % 3 == 0;
     }
 
     /** Runs random faults, during which all brokers but one are lost. Odd seeds have tiering. */

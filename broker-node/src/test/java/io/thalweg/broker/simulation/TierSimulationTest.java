@@ -109,6 +109,10 @@ final class TierSimulationTest {
 
     private static void assertViolates(String invariant, ReplicationRules rules, Set<TierRule> broken) {
         for (long seed = 1; seed <= MAX_MUTATION_SEEDS; seed++) {
+            if (Simulation.attaches(seed) && broken.isEmpty()) {
+                // An attached topic needs the restart even without a recovery.
+                continue;
+            }
             if (Simulation.runTiering(seed, rules, broken, false).failure() instanceof Violation violation
                     && String.valueOf(violation.getMessage()).startsWith(invariant + ":")) {
                 System.out.println("tiering seed " + seed + " without " + broken + ": " + violation.getMessage());
