@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.metadata.command.TierChange;
 import static io.thalweg.broker.runtime.tier.TieredBroker.BATCH_BYTES;
 import static io.thalweg.broker.runtime.tier.TieredBroker.SEGMENT_BATCHES;
 import static org.assertj.core.api.Assertions.assertThat;
@@ -81,6 +82,37 @@ final class UploadPolicyTest {
         broker.nowMillis += PressureWarnings.SHOWN_MILLIS;
         broker.run(1);
         assertThat(broker.pass.pressureWarnings()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"-1", "3600000"})
+    void shouldUploadOnlyTheLargestTailsEarlyAndOnlyForTheBackup(String retentionMillis) {
+        int[] tails = {5, 9, 1, 7, 8, 6, 1, 1, 1};
+        TieredBroker broker = broker(tails.length, 0, Map.of("retention.ms", retentionMillis));
+        broker.partitions.forEach(log -> log.append(tails[log.id().index()]));
+        broker.run(30);
+        assertThat(broker.puts()).isZero();
+
+        broker.metadata.apply(new TierChange.SetBackup(true).command());
+        broker.run(30);
+
+        assertThat(broker.partitions).extracting(log -> (int) log.root().endOffset()).containsExactly(0, 9, 0, 0, 8, 0, 0, 0, 0);
+        assertThat(broker.partitions).allMatch(log -> log.storedStart == 0);
+    }
+
+    @Test
+    void shouldNotUploadSmallSegmentsInPlaceOfATailThatIsHeldBack() {
+        TieredBroker broker = broker(2, 0, Map.of());
+        broker.metadata.apply(new TierChange.SetBackup(true).command());
+        broker.partitions.get(0).durableEnd = 0;
+        broker.partitions.get(0).append(10 * TAIL_BATCHES);
+
+        for (int pass = 0; pass < 55; pass++) {
+            broker.partitions.get(1).append(1);
+            broker.run(1);
+        }
+
+        assertThat(broker.puts()).isEqualTo(5);
     }
 
     private static TieredBroker broker(int partitions, long batchesPerSecond, Map<String, String> topic) {
