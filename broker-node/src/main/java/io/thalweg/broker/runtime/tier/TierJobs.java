@@ -118,6 +118,10 @@ final class TierJobs {
         }
     }
 
+    void endPass() {
+        rate.endPass();
+    }
+
     boolean hasCapacity(long nowMillis) {
         if (failedPasses > 0) {
             return running.isEmpty() && nowMillis >= resumeMillis;
@@ -136,6 +140,7 @@ final class TierJobs {
     CompletableFuture<TierProposal> upload(TierKeys keys, Partition partition, LogicalLog log, Range range) {
         long bytes =
                 failedPasses > 0 ? Math.min(range.bytes(), settings.sizes().segmentBytes()) : rate.burst(range.bytes());
+        rate.take(bytes);
         Supplier<Upload> begin = () -> {
             SegmentReader reader = reader(keys, partition);
             var upload = new Upload(keys, partition, partition.tier(), reader, log, range);
@@ -154,7 +159,7 @@ final class TierJobs {
     /** Drops the expired segments from the root, and if asked to, replaces a partly deleted one. */
     CompletableFuture<TierProposal> expire(TierKeys keys, Partition partition, TierExpiry expiry, boolean erase) {
         SegmentReader parts = reader(keys, partition);
-        Consumer<SegmentUpload> send = upload -> upload.send(ports.store(), keys, partition.uid());
+        Consumer<SegmentUpload> send = upload -> sendRewritten(upload, keys, partition);
         CompletableFuture<TierProposal> result = submit(() -> {
             TierRoot next = erase ? expiry.erase(parts, ports.random().getAsLong(), send) : expiry.expire(parts);
             return proposal(partition, expiry, next);
@@ -177,10 +182,15 @@ final class TierJobs {
             if (upload == null) {
                 throw new CancellationException();
             }
-            upload.send(ports.store(), keys, partition.uid());
+            sendRewritten(upload, keys, partition);
             return proposal(partition, expiry, expiry.startingWith(upload.segment()));
         });
         return track(result, settings.sizes().segmentBytes());
+    }
+
+    private void sendRewritten(SegmentUpload upload, TierKeys keys, Partition partition) {
+        upload.send(ports.store(), keys, partition.uid());
+        rate.onSent(upload.length());
     }
 
     private static TierProposal proposal(Partition partition, TierExpiry expiry, TierRoot next) {
@@ -329,7 +339,6 @@ final class TierJobs {
     private <T> CompletableFuture<T> track(CompletableFuture<T> result, long bytes) {
         running.add(new Job(result, bytes));
         runningBytes += bytes;
-        rate.take(bytes);
         return result;
     }
 

@@ -118,6 +118,7 @@ public final class TierPass {
                 job.start().run();
             }
         }
+        jobs.endPass();
         if (tiering.backsUp() && settings.maxTailBytes() > 0) {
             shortenTails();
         }

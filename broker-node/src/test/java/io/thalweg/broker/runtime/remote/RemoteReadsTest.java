@@ -51,6 +51,7 @@ final class RemoteReadsTest {
     private static final TierKeys KEYS = new TierKeys("tier");
     private static final int END = 400;
     private static final long ABORTED = 6;
+    private static final long SCHEDULED = 9;
     private static final int BLOCK_BYTES = 4 * batch(0).length();
     private static final long CACHE_BYTES = 24L * BLOCK_BYTES;
 
@@ -161,6 +162,16 @@ final class RemoteReadsTest {
         }
 
         assertThat(requests()).isEqualTo(100 + 25 + 7);
+    }
+
+    @Test
+    void shouldEvictOtherFinishedBlocksBeforeOneWithScheduledJobs() {
+        for (int offset : IntStream.range(0, END).toArray()) {
+            await(() -> read(offset));
+        }
+
+        assertThat(read(SCHEDULED)).isInstanceOf(Outcome.Found.class);
+        assertThat(read(SCHEDULED + 4)).isInstanceOf(Outcome.Refused.class);
     }
 
     @Test
@@ -386,7 +397,7 @@ final class RemoteReadsTest {
         BatchBuilder builder =
                 new BatchBuilder(SEED).producer(1, 0, offset).add(new byte[0], new byte[4_000], 1_000 + offset);
         RecordBatch batch = TransactionFixtures.transactional(builder.build(), offset + 1);
-        batch.stamp(offset, epochAt(offset), 2_000);
+        batch.stamp(offset, epochAt(offset), offset == SCHEDULED ? -60_000 : 2_000);
         return batch;
     }
 }

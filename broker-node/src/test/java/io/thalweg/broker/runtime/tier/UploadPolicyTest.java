@@ -1,15 +1,16 @@
 package io.thalweg.broker.runtime.tier;
 
-import io.thalweg.metadata.command.TierChange;
 import static io.thalweg.broker.runtime.tier.TieredBroker.BATCH_BYTES;
 import static io.thalweg.broker.runtime.tier.TieredBroker.SEGMENT_BATCHES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
 import java.time.Duration;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -48,6 +49,24 @@ final class UploadPolicyTest {
             assertThat(small.root().startOffset()).isEqualTo(start);
         }
         assertThat(small.root().endOffset()).isEqualTo(30);
+    }
+
+    @Test
+    void shouldShareTheRateBetweenUploadsAndALongCopy() {
+        TieredBroker broker = broker(1, 2, Map.of());
+        broker.partitions.get(0).append(500);
+        CompletableFuture<Void> turn = CompletableFuture.completedFuture(null);
+        int copiedBatches = 0;
+        for (int pass = 0; pass < 200; pass++) {
+            if (turn.isDone()) {
+                turn = broker.pass.turn(5L * BATCH_BYTES);
+                copiedBatches += 5;
+            }
+            broker.run(1);
+        }
+
+        assertThat(broker.puts()).isBetween(9, 11);
+        assertThat(copiedBatches).isBetween(90, 115);
     }
 
     @Test
@@ -96,7 +115,9 @@ final class UploadPolicyTest {
         broker.metadata.apply(new TierChange.SetBackup(true).command());
         broker.run(30);
 
-        assertThat(broker.partitions).extracting(log -> (int) log.root().endOffset()).containsExactly(0, 9, 0, 0, 8, 0, 0, 0, 0);
+        assertThat(broker.partitions)
+                .extracting(log -> (int) log.root().endOffset())
+                .containsExactly(0, 9, 0, 0, 8, 0, 0, 0, 0);
         assertThat(broker.partitions).allMatch(log -> log.storedStart == 0);
     }
 
