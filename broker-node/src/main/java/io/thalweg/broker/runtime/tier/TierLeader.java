@@ -203,12 +203,7 @@ final class TierLeader {
             tierEnd = root.endOffset();
             backlog.uploaded();
         }
-        uploads = image.uploadsToTier(topic)
-                && !log.layout().hasWithheld()
-                && (!UploadBacklog.expiresLocally(topic.config())
-                        || led.diskPressure()
-                        || merges.isHeld()
-                        || Objects.requireNonNull(image.tiering()).backsUp());
+        uploads = uploads(image, topic, led);
         if (uploads || !root.isEmpty()) {
             backlog.measure(log, Math.max(logStart, gap ? storedStart : tierEnd));
         }
@@ -256,6 +251,15 @@ final class TierLeader {
         TierRoot root = partition.tier();
         long deletedTo = Math.max(Math.max(partition.trimmedTo(), expiredTo), layout.trimmedTo());
         return !root.isEmpty() && deletedTo < root.endOffset() ? deletedTo : Math.max(deletedTo, layout.earliest());
+    }
+
+    private boolean uploads(ClusterImage image, Topic topic, LedPartition led) {
+        return image.uploadsToTier(topic)
+                && !led.log().layout().hasWithheld()
+                && (!UploadBacklog.expiresLocally(topic.config())
+                        || led.diskPressure()
+                        || merges.isHeld()
+                        || Objects.requireNonNull(image.tiering()).backsUp());
     }
 
     private TierFailure unexplainedGap(long storedStart) {
