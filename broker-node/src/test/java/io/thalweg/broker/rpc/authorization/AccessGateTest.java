@@ -203,6 +203,8 @@ final class AccessGateTest {
 
         adminCredential = CredentialKind.API_TOKEN;
         assertThat(call("admin", enable).code).isEqualTo(Status.Code.PERMISSION_DENIED);
+        assertThat(call("admin", AdminServiceGrpc.getAlterTieringMethod()).code)
+                .isEqualTo(Status.Code.PERMISSION_DENIED);
         assertThat(call("admin", AdminServiceGrpc.getAttachTopicMethod()).code)
                 .isEqualTo(Status.Code.PERMISSION_DENIED);
     }
