@@ -100,7 +100,10 @@ final class BackupSimulation {
     private void runWriter() {
         CutWriter writer = idle.pop();
         try {
-            seen.add(writer.write() ? "committed" : "overtaken");
+            if (writer.write()) {
+long committed = cluster.commits.get(cluster.commits.size() - 1).sequence();
+assertThat(cluster.cuts.listFrom(committed + 2)).as("cuts from before a rollback that hide the new one").isEmpty();
+} else { seen.add("overtaken"); }
             writer.sweep();
         } catch (TierFailure | ThalwegException e) {
             assertThat(e.getMessage()).containsAnyOf("simulated", "before the backup has read them");

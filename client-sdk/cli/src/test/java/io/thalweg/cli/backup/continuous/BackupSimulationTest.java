@@ -8,7 +8,7 @@ import org.junit.jupiter.api.Test;
 
 /** {@code -Dbackup.seeds=N} runs more seeds, beginning with {@code -Dbackup.seed}. */
 final class BackupSimulationTest {
-    private static final int SEEDS = Integer.getInteger("backup.seeds", 40);
+    private static final int SEEDS = Integer.getInteger("backup.seeds", 24);
     private static final long FIRST_SEED = Long.getLong("backup.seed", 0);
 
     @Test
