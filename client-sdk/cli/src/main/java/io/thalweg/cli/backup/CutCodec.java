@@ -5,6 +5,10 @@ import static java.util.Objects.requireNonNull;
 import com.google.protobuf.CodedInputStream;
 import com.google.protobuf.CodedOutputStream;
 import io.thalweg.broker.tier.Catalog;
+import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.metadata.codec.ImageCodec;
 import java.io.ByteArrayInputStream;
@@ -12,11 +16,13 @@ import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
@@ -25,6 +31,8 @@ import java.util.zip.InflaterInputStream;
 final class CutCodec {
     private static final int FORMAT = 1;
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
+    private static final Manifest EMPTY =
+            new Manifest("", "", Instant.EPOCH, List.of(), Map.of(), Map.of(), null, GroupSettings.NONE, List.of());
 
     private CutCodec() {}
 
@@ -51,7 +59,7 @@ final class CutCodec {
     }
 
     private static void write(StoredCut cut, CodedOutputStream out) throws IOException {
-        out.writeByteArrayNoTag(ManifestJson.content(cut.manifest()));
+        out.writeByteArrayNoTag(ManifestJson.content(withPositions(cut.manifest(), Map.of(), Map.of())));
         out.writeByteArrayNoTag(ImageCodec.head(cut.catalog().image()));
         Map<String, Integer> numbers = new HashMap<>();
         out.writeInt32NoTag(cut.packs().size());
@@ -77,7 +85,33 @@ final class CutCodec {
                 write(piece, numbers, out);
             }
             out.writeInt64NoTag(tail.cleanedEnd());
+            for (StoredCut.Exclusion range : tail.exclusions()) {
+                out.writeInt64NoTag(range.producerId());
+                out.writeInt64NoTag(range.number());
+            }
         }
+        // Each group and queue is a separate document, because the JSON of all may not fit into a broker's heap.
+        out.writeInt32NoTag(cut.manifest().groupCount());
+        for (var group : cut.manifest().groups().entrySet()) {
+            out.writeByteArrayNoTag(ManifestJson.content(withPositions(EMPTY, Map.ofEntries(group), Map.of())));
+        }
+        for (var queue : cut.manifest().queues().entrySet()) {
+            out.writeByteArrayNoTag(ManifestJson.content(withPositions(EMPTY, Map.of(), Map.ofEntries(queue))));
+        }
+    }
+
+    private static Manifest withPositions(
+            Manifest rest, Map<String, Map<TopicPartition, CommittedOffset>> groups, Map<String, QueueCopy> queues) {
+        return new Manifest(
+                rest.id(),
+                rest.clusterId(),
+                rest.began(),
+                rest.topics(),
+                groups,
+                queues,
+                rest.access(),
+                rest.groupSettings(),
+                rest.schemas());
     }
 
     private static void write(Piece piece, Map<String, Integer> packs, CodedOutputStream out) throws IOException {
@@ -122,9 +156,22 @@ final class CutCodec {
             for (int left = in.readInt32(); left > 0; left--) {
                 pieces.add(piece(in, packs));
             }
-            tails.put(log.name(), new StoredCut.Tail(pieces, in.readInt64()));
+            long cleanedEnd = in.readInt64();
+            List<StoredCut.Exclusion> exclusions = new ArrayList<>();
+            for (var range : log.excluded().entrySet()) {
+                exclusions.add(
+                        new StoredCut.Exclusion(range.getKey(), range.getValue(), in.readInt64(), in.readInt64()));
+            }
+            tails.put(log.name(), new StoredCut.Tail(pieces, cleanedEnd, exclusions));
         }
-        return new StoredCut(manifest, catalog, tails, schemas, packs, inherited);
+        Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
+        Map<String, QueueCopy> queues = new TreeMap<>();
+        for (int left = in.readInt32(); left > 0; left--) {
+            Manifest positions = ManifestJson.parse(in.readByteArray());
+            groups.putAll(positions.groups());
+            queues.putAll(positions.queues());
+        }
+        return new StoredCut(withPositions(manifest, groups, queues), catalog, tails, schemas, packs, inherited);
     }
 
     private static Piece piece(CodedInputStream in, List<Pack> packs) throws IOException {

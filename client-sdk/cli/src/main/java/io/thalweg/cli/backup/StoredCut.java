@@ -30,7 +30,10 @@ public record StoredCut(
      * @param pieces in the order of their offsets, which may have holes
      * @param cleanedEnd the end of the compacted part of the log when the pieces were last read from the log start
      */
-    public record Tail(List<Piece> pieces, long cleanedEnd) {}
+    public record Tail(List<Piece> pieces, long cleanedEnd, List<Exclusion> exclusions) {}
+
+    /** One of a log's excluded ranges, and the transaction that wrote it. The producer of an aborted one is -1. */
+    public record Exclusion(long from, long to, long producerId, long number) {}
 
     public List<Piece> pieces(LogName log) {
         return requireNonNull(tails.get(log)).pieces();

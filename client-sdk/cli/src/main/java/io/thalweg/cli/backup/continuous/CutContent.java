@@ -8,9 +8,12 @@ import io.thalweg.cli.backup.Piece;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
 import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -26,7 +29,6 @@ import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
-import java.util.function.ToIntFunction;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
@@ -82,13 +84,27 @@ final class CutContent {
         return tails.values();
     }
 
-    /** Fails before the list of pieces can exhaust the broker's heap. */
-    void requireRoom() {
-        ToIntFunction<TailCopy> count = tail -> tail.pieces().all().size();
-        if (tails().stream().mapToInt(count).sum() > settings.maxPieces()) {
+    /** Fails before a cut can exhaust the broker's heap. */
+    void requireRoom(ReaderPositions positions) {
+        long positionBytes = Stream.concat(
+                        positions.groups().values().stream()
+                                .flatMap(group -> group.values().stream())
+                                .map(CommittedOffset::metadata),
+                        positions.queues().values().stream()
+                                .flatMap(queue -> queue.states().values().stream())
+                                .map(QueueState::encoded))
+                .mapToLong(text -> 128 + 4L * text.length())
+                .sum();
+        if (positionBytes > settings.maxStateBytes()) {
             throw ThalwegException.of(
                     ErrorReason.OVERLOADED,
-                    Collections.max(tails(), Comparator.comparingInt(count)).subject()
+                    "the offsets and queue states are too large for a cut; delete unused groups, or increase the brokers' heap");
+        }
+        if (tails().stream().mapToLong(TailCopy::heapBytes).sum() > settings.maxStateBytes()) {
+            throw ThalwegException.of(
+                    ErrorReason.OVERLOADED,
+                    Collections.max(tails(), Comparator.comparingLong(TailCopy::heapBytes))
+                                    .subject()
                             + "this and other partitions have more records outside the tier than the backup can index; let large topics upload, or increase the brokers' heap");
         }
     }

@@ -170,7 +170,7 @@ final class CutRound implements CopySource {
         content.tails().removeIf(tail -> !decided.logs().containsKey(tail.name()));
         topics.forEach(
                 topic -> topic.logs().forEach(log -> content.tail(log).begin(before, topic, decided, requestedMillis)));
-        content.requireRoom();
+        content.requireRoom(cut.positions());
         lanes = content.tails().stream()
                 .filter(tail -> !tail.isComplete())
                 .sorted(Comparator.comparing(tail -> !tail.isUrgent()))

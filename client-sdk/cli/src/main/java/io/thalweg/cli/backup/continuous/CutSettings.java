@@ -11,9 +11,9 @@ import org.jspecify.annotations.Nullable;
  * @param purgeMillis the age from which a pack is rewritten if it has any unused bytes
  * @param packBytes the size of a full pack; all other sizes are proportional to it
  * @param threads how many logs are read at a time
- * @param maxPieces how many pieces the heap may describe
+ * @param maxStateBytes the heap for the index of the tails, and again for offsets and queue states
  */
-public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int threads, long maxPieces) {
+public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int threads, long maxStateBytes) {
     private static final int MAX_PACK_BYTES = 8 << 20;
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
@@ -23,7 +23,7 @@ public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int 
         long heapBytes = Runtime.getRuntime().maxMemory();
         // Each thread may hold a pack and a few pieces.
         long packBytes = Math.min(MAX_PACK_BYTES, heapBytes / 80);
-        return new CutSettings(undoMillis, purgeMillis, (int) packBytes, CopyMode.ONCE.threads(), heapBytes / 2_048);
+        return new CutSettings(undoMillis, purgeMillis, (int) packBytes, CopyMode.ONCE.threads(), heapBytes / 8);
     }
 
     /** A batch is never split, so large batches leave memory for fewer threads. */

@@ -1,49 +1,64 @@
 package io.thalweg.cli.backup.continuous;
 
+import io.thalweg.cli.backup.StoredCut.Exclusion;
 import io.thalweg.client.api.copy.ClusterCut;
-import io.thalweg.client.api.copy.SourceBatch;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Collection;
 import java.util.NavigableMap;
 import java.util.TreeMap;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The stored batches of one log that are outside the cut. Their transactions may have been open when they were read,
- * so a cut that does not exclude them must read them again. For one thread at a time.
+ * so a cut that does not exclude one must find its outcome. For one thread at a time.
  */
 final class Exclusions {
-    private record Excluded(long producerId, long number) {}
+    private static final long ABORTED = -1;
 
-    private final Map<Excluded, Long> firstOffsets = new HashMap<>();
-    private final NavigableMap<Long, Long> ranges = new TreeMap<>();
+    private final NavigableMap<Long, Exclusion> byOffset = new TreeMap<>();
 
-    void add(SourceBatch read) {
-        long offset = read.batch().offset();
-        firstOffsets.putIfAbsent(new Excluded(read.producerId(), read.transactionNumber()), offset);
-        Map.Entry<Long, Long> last = ranges.lastEntry();
-        ranges.put(
-                last != null && last.getValue() == offset ? last.getKey() : offset,
-                read.batch().nextOffset());
+    Collection<Exclusion> all() {
+        return byOffset.values();
     }
 
-    /** The first offset of the transactions that have ended before this cut, or {@link Long#MAX_VALUE}. */
-    long firstEnded(ClusterCut cut) {
-        return firstOffsets.entrySet().stream()
-                .filter(entry -> !cut.excludes(
-                        entry.getKey().producerId(), entry.getKey().number()))
-                .mapToLong(Map.Entry::getValue)
-                .min()
-                .orElse(Long.MAX_VALUE);
+    /** Adds a range after all others. */
+    void add(Exclusion range) {
+        Exclusion last = byOffset.isEmpty() ? range : byOffset.lastEntry().getValue();
+        long from = last.to() == range.from() && sameTransaction(last, range) ? last.from() : range.from();
+        byOffset.put(from, new Exclusion(from, range.to(), range.producerId(), range.number()));
     }
 
-    void truncate(long end) {
-        firstOffsets.values().removeIf(offset -> offset >= end);
-        ranges.tailMap(end, true).clear();
-        ranges.replaceAll((from, to) -> Math.min(to, end));
+    private static boolean sameTransaction(Exclusion one, Exclusion other) {
+        return one.producerId() == other.producerId() && one.number() == other.number();
+    }
+
+    /** The first range whose transaction has ended before a cut, with an outcome that is not known yet. */
+    @Nullable
+    Exclusion firstEnded(ClusterCut cut) {
+        return all().stream()
+                .filter(range -> range.producerId() != ABORTED && !cut.excludes(range.producerId(), range.number()))
+                .findFirst()
+                .orElse(null);
+    }
+
+    /** Applies an outcome to all ranges of a transaction. Aborted ones stay excluded. */
+    void decide(Exclusion ended, boolean committed) {
+        if (committed) {
+            all().removeIf(range -> sameTransaction(range, ended));
+        } else {
+            byOffset.replaceAll((from, range) ->
+                    sameTransaction(range, ended) ? new Exclusion(from, range.to(), ABORTED, 0) : range);
+        }
+    }
+
+    /** @param end not inside a range */
+    void retain(long start, long end) {
+        all().removeIf(range -> range.to() <= start || range.from() >= end);
     }
 
     /** As {@code LogCut.excluded}. */
     NavigableMap<Long, Long> ranges() {
-        return new TreeMap<>(ranges);
+        NavigableMap<Long, Long> ranges = new TreeMap<>();
+        all().forEach(range -> ranges.put(range.from(), range.to()));
+        return ranges;
     }
 }

@@ -27,7 +27,7 @@ final class Pieces {
 
     void remove(long from, long to) {
         for (var last = byOffset.lowerEntry(to);
-                last != null && last.getValue().to() > from;
+                from < to && last != null && last.getValue().to() > from;
                 last = byOffset.lowerEntry(to)) {
             Piece piece = last.getValue();
             byOffset.remove(piece.from());
@@ -38,6 +38,19 @@ final class Pieces {
                 byOffset.put(to, piece.within(to, Long.MAX_VALUE));
             }
         }
+    }
+
+    /** The first offset from this one on that is not inside a piece. */
+    long boundary(long offset) {
+        var last = byOffset.lowerEntry(offset);
+        return last == null ? offset : Math.max(offset, last.getValue().to());
+    }
+
+    /** The size of the pieces that begin after an offset. */
+    long bytesAfter(long offset) {
+        return byOffset.tailMap(offset, false).values().stream()
+                .mapToLong(Piece::length)
+                .sum();
     }
 
     /** Returns consecutive small pieces below an offset that are worth a merge, newest first; usually none. */

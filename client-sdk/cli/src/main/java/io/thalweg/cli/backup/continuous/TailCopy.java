@@ -15,6 +15,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
@@ -46,6 +47,9 @@ final class TailCopy {
     private long next;
     private long lastEpoch = -1;
 
+    /** As {@link Exclusions#firstEnded}. */
+    private StoredCut.@Nullable Exclusion ended;
+
     private long deleteRetentionMillis;
     private long requestedMillis;
 
@@ -71,7 +75,6 @@ final class TailCopy {
         this.monotonicMillis = monotonicMillis;
     }
 
-    /** Continues a stored cut, which does not name the transactions that it excludes. */
     void resume(Manifest.Log log, StoredCut cut) {
         confirm(cut.catalog().image());
         StoredCut.Tail tail = requireNonNull(cut.tails().get(name));
@@ -82,7 +85,7 @@ final class TailCopy {
         start = log.start();
         next = log.end();
         lastEpoch = log.lastEpoch();
-        truncate(log.excluded().isEmpty() ? next : log.excluded().firstKey());
+        tail.exclusions().forEach(exclusions::add);
     }
 
     /** @param beforeMillis a monotonic time before the request of the cut, which was made after the image was read */
@@ -101,7 +104,8 @@ final class TailCopy {
         logStart = Math.max(logStart, Math.max(range.start(), partition.trimmedTo()));
         start = Math.max(logStart, tierEnd);
         pieces.remove(0, start);
-        truncate(exclusions.firstEnded(cut));
+        truncate(Long.MAX_VALUE);
+        ended = exclusions.firstEnded(cut);
         if (isComplete()) {
             syncedMillis = requestedMillis;
         }
@@ -142,12 +146,12 @@ final class TailCopy {
 
     private void truncate(long end) {
         pieces.remove(end, Long.MAX_VALUE);
-        exclusions.truncate(end);
+        exclusions.retain(start, end);
         next = Math.max(start, Math.min(next, end));
     }
 
     boolean isComplete() {
-        return next >= range.end();
+        return next >= range.end() && ended == null;
     }
 
     /** Whether a cleaning or a deletion is likely to overtake the copy. */
@@ -155,8 +159,37 @@ final class TailCopy {
         return cleanedEnd > 0 || next == logStart;
     }
 
-    /** Copies one piece. */
+    /** Finds the outcome of one transaction, or copies one piece. */
     StepResult copy(Cut cut) {
+        StepResult result = ended == null ? copyPiece(cut) : decide(cut, ended);
+        if (isComplete()) {
+            syncedMillis = requestedMillis;
+            return StepResult.DONE;
+        }
+        return result;
+    }
+
+    /** One batch shows the outcome, unless a cleaning has passed it. A short remainder is simply read again. */
+    private StepResult decide(Cut cut, StoredCut.Exclusion first) {
+        List<SourceBatch> sample = List.of();
+        if (pieces.bytesAfter(first.from()) > reader.pieceBytes()) {
+            long offset = Math.max(start, first.from());
+            TailReader.Content content = reader.read(cut, name, offset, offset + 1);
+            if (content == null || content.to() == offset) {
+                return content == null ? StepResult.OUTDATED : StepResult.IDLE;
+            }
+            sample = content.compactedEnd() == 0 ? content.batches() : List.of();
+        }
+        if (sample.isEmpty()) {
+            truncate(first.from());
+        } else {
+            exclusions.decide(first, !sample.get(0).batch().control());
+        }
+        ended = exclusions.firstEnded(requireNonNull(cut.transactions()));
+        return StepResult.ADVANCED;
+    }
+
+    private StepResult copyPiece(Cut cut) {
         TailReader.Content content = reader.read(cut, name, next, range.end());
         if (content == null || content.to() == next) {
             return content == null ? StepResult.OUTDATED : StepResult.IDLE;
@@ -173,26 +206,22 @@ final class TailCopy {
             reliesOnRetention = true;
             mayBeCleaned = true;
         }
-        store(content);
+        store(content.bytes(), content.from(), content.to());
         for (SourceBatch each : content.batches()) {
             // Each cleaning appends control batches.
             mayBeCleaned |= each.batch().control();
             lastEpoch = each.batch().leaderEpoch();
             if (!each.batch().control() && !requireNonNull(cut.transactions()).contains(name, each)) {
-                exclusions.add(each);
+                exclusions.add(new StoredCut.Exclusion(
+                        each.batch().offset(), each.batch().nextOffset(), each.producerId(), each.transactionNumber()));
             }
         }
         next = content.to();
-        syncedMillis = isComplete() ? requestedMillis : syncedMillis;
-        return isComplete() ? StepResult.DONE : StepResult.ADVANCED;
+        return StepResult.ADVANCED;
     }
 
     private boolean isFromLaterCleaning(TailReader.Content content) {
         return content.compactedEnd() != 0 && content.compactedEnd() != cleanedEnd;
-    }
-
-    private void store(TailReader.Content content) {
-        store(content.bytes(), content.from(), content.to());
     }
 
     /** Replaces a range of offsets. */
@@ -223,10 +252,11 @@ final class TailCopy {
                 completed,
                 Math.max(start, replacedTo),
                 replacingEnd,
-                content -> content.compactedEnd() == replacingEnd
-                        && (interruptions >= MAX_INTERRUPTIONS || hasBudget.getAsBoolean()));
+                content -> content.compactedEnd() == replacingEnd,
+                () -> interruptions >= MAX_INTERRUPTIONS || hasBudget.getAsBoolean());
         if (replacedTo >= replacingEnd) {
             cleanedEnd = replacingEnd;
+            exclusions.retain(cleanedEnd, Long.MAX_VALUE);
             mayBeCleaned = false;
         }
     }
@@ -239,21 +269,33 @@ final class TailCopy {
                     completed,
                     small.get(small.size() - 1).from(),
                     small.get(0).to(),
-                    content -> !isFromLaterCleaning(content));
+                    content -> !isFromLaterCleaning(content),
+                    () -> true);
         }
     }
 
-    /** Returns the offset up to which the pieces were replaced. */
-    private long readAgain(Cut cut, long from, long to, Predicate<TailReader.Content> accepted) {
+    /**
+     * Returns the offset up to which the pieces were replaced. It stops early only at the end of an old piece, because
+     * a cleaned batch can end inside its original, which a restore would then write too.
+     */
+    private long readAgain(
+            Cut cut, long from, long to, Predicate<TailReader.Content> accepted, BooleanSupplier hasBudget) {
+        List<Piece> replacements = new ArrayList<>();
         long offset = from;
-        while (offset < to) {
-            TailReader.Content content = reader.read(cut, name, offset, to);
+        long end = to;
+        while (offset < end) {
+            TailReader.Content content = reader.read(cut, name, offset, end);
             if (content == null || content.to() == offset || !accepted.test(content)) {
-                break;
+                return from;
             }
-            store(content);
+            if (!content.batches().isEmpty()) {
+                replacements.add(packs.add(content.bytes(), offset, content.to()));
+            }
             offset = content.to();
+            end = hasBudget.getAsBoolean() ? end : Math.min(end, pieces.boundary(offset));
         }
+        pieces.remove(from, offset);
+        replacements.forEach(pieces::put);
         return offset;
     }
 
@@ -266,6 +308,11 @@ final class TailCopy {
         return "partition " + name.partition().topic() + "/" + name.partition().partition() + ": ";
     }
 
+    /** An estimate, which includes the encoding of a cut. */
+    long heapBytes() {
+        return 256L * pieces.all().size() + 512L * exclusions.all().size();
+    }
+
     Pieces pieces() {
         return pieces;
     }
@@ -275,6 +322,6 @@ final class TailCopy {
     }
 
     StoredCut.Tail tail() {
-        return new StoredCut.Tail(List.copyOf(pieces.all()), cleanedEnd);
+        return new StoredCut.Tail(List.copyOf(pieces.all()), cleanedEnd, List.copyOf(exclusions.all()));
     }
 }

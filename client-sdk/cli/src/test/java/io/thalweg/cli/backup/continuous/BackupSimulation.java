@@ -50,7 +50,7 @@ final class BackupSimulation {
         this.random = new Random(new SplittableRandom(seed).nextLong());
         this.seen = seen;
         cluster = new ModelCluster(
-                new CutSettings(seed % 3 * 120_000, 100_000, 1_600 << random.nextInt(5), 1, 10_000), random);
+                new CutSettings(seed % 3 * 120_000, 100_000, 1_600 << random.nextInt(5), 1, 1 << 30), random);
         cluster.create("events", 2, false);
         cluster.create("table", 2, true);
         cluster.onCut = cut -> {
@@ -101,9 +101,13 @@ final class BackupSimulation {
         CutWriter writer = idle.pop();
         try {
             if (writer.write()) {
-long committed = cluster.commits.get(cluster.commits.size() - 1).sequence();
-assertThat(cluster.cuts.listFrom(committed + 2)).as("cuts from before a rollback that hide the new one").isEmpty();
-} else { seen.add("overtaken"); }
+                long committed = cluster.commits.get(cluster.commits.size() - 1).sequence();
+                assertThat(cluster.cuts.listFrom(committed + 2))
+                        .as("cuts from before a rollback that hide the new one")
+                        .isEmpty();
+            } else {
+                seen.add("overtaken");
+            }
             writer.sweep();
         } catch (TierFailure | ThalwegException e) {
             assertThat(e.getMessage()).containsAnyOf("simulated", "before the backup has read them");
@@ -116,6 +120,7 @@ assertThat(cluster.cuts.listFrom(committed + 2)).as("cuts from before a rollback
     }
 
     private boolean interleave() {
+        cluster.nowMillis += oneIn(20, "slow call") ? 5_000 : 0;
         if (random.nextInt(3) == 0) {
             change();
         }
@@ -197,6 +202,7 @@ assertThat(cluster.cuts.listFrom(committed + 2)).as("cuts from before a rollback
         StoredCut cut = cluster.cuts.read(id);
         Expected source = requireNonNull(expected.get(id.time().toEpochMilli()));
         assertThat(cut.tails().keySet()).isEqualTo(source.rows().keySet());
+        assertThat(cut.manifest().queues()).containsOnlyKeys("jobs");
         assertThat(cut.manifest().groups()).isEqualTo(source.cut().positions());
         List<Object> versions = new ArrayList<>();
         cluster.cuts.schemas(cut).read(part -> versions.addAll(part.versions()));

@@ -21,7 +21,7 @@ final class CutWriterTest {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     private final ModelCluster cluster =
-            new ModelCluster(new CutSettings(DAY_MILLIS, DAY_MILLIS, 8 << 20, 1, 20_000), new Random(1));
+            new ModelCluster(new CutSettings(DAY_MILLIS, DAY_MILLIS, 8 << 20, 1, 1 << 30), new Random(1));
     private final ModelBucket bucket = cluster.bucket;
     private final CutWriter writer = cluster.writer();
 
@@ -128,15 +128,21 @@ final class CutWriterTest {
         assertRestorable();
     }
 
-    @Test
-    void shouldCopyTheRecordsBehindAnOpenTransactionOnce() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCopyTheRecordsBehindAnOpenTransactionOnce(boolean aborted) throws InterruptedException {
         cluster.create("t", 1, false);
         cluster.open.add(new ModelLog.Transaction(1));
         firstLog().append(0, ++cluster.values, cluster.open.get(0));
 
-        run(6, 1);
+        run(3, 6_000);
+        assertRestorable();
+        ModelLog.Transaction ended = cluster.open.remove(0);
+        ended.open = false;
+        ended.aborted = aborted;
+        cluster.cycle(cluster.writer());
 
-        assertThat(bucket.count("pack bytes")).isEqualTo(7 * ModelLog.BATCH_BYTES);
+        assertThat(bucket.count("pack bytes")).isEqualTo(18_001 * ModelLog.BATCH_BYTES);
         assertRestorable();
     }
 
@@ -169,7 +175,7 @@ final class CutWriterTest {
 
     @Test
     void shouldLimitItsHeapAndContinueAfterAnUpload() throws InterruptedException {
-        var small = new ModelCluster(new CutSettings(0, 0, 8 << 20, 1, 2), new Random(1));
+        var small = new ModelCluster(new CutSettings(0, 0, 8 << 20, 1, 600), new Random(1));
         small.create("t", 3, false);
         small.logs.values().forEach(log -> log.append(0, 1, null));
         CutWriter limited = small.writer();
@@ -179,6 +185,9 @@ final class CutWriterTest {
 
         small.logs.values().forEach(small::upload);
         small.cycle(limited);
+
+        small.create("read", 2, false);
+        assertThatThrownBy(limited::write).hasMessageContainingAll("offsets", "heap");
     }
 
     @Test

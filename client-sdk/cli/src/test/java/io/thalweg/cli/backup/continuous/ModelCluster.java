@@ -228,7 +228,7 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
     /** The new leader lacks the last batches, and appends as many others. */
     void recover(ModelLog log, int lost) {
         Partition old = partition(log);
-        log.truncate(Math.max(old.tier().endOffset(), log.end - lost));
+        log.truncate(Math.max(old.tier().endOffset(), log.end - (long) lost * ModelLog.BATCH_OFFSETS));
         edit(edit -> edit.replace(
                 old,
                 old.withRecovery(
@@ -286,7 +286,7 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
     @Override
     public Map<String, QueueCopy> queues(List<TopicShape> topics) {
         call();
-        return Map.of();
+        return Map.of("jobs", new QueueCopy(Map.of("schedule", "none"), Map.of(), Map.of()));
     }
 
     @Override

@@ -23,9 +23,10 @@ import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
-/** One partition, with one offset per batch. */
+/** One partition, whose batches have one key and three offsets. A cleaning leaves only their first offset. */
 final class ModelLog {
     static final int BATCH_BYTES = 100;
+    static final int BATCH_OFFSETS = 3;
 
     /** Each has its own producer. */
     static final class Transaction {
@@ -45,13 +46,14 @@ final class ModelLog {
         }
 
         /** The timestamps of the header hold the key and the value. */
-        ByteBuffer bytes() {
+        ByteBuffer bytes(int offsets) {
             return ByteBuffer.allocate(BATCH_BYTES)
                     .put(0, (byte) 1)
                     .putShort(1, (short) (value == 0 ? 1 << 5 : 0))
                     .putInt(4, BATCH_BYTES)
                     .putLong(8, offset)
-                    .putInt(36, 1)
+                    .putInt(36, offsets)
+                    .putInt(40, offsets - 1)
                     .putLong(44, key)
                     .putLong(52, value)
                     .putLong(60, -1)
@@ -95,12 +97,17 @@ final class ModelLog {
     void append(long key, long value, @Nullable Transaction transaction) {
         var appended = new Appended(new Row(end, key, value), epoch, transaction);
         history.put(end, appended);
-        present.put(end++, appended);
+        present.put(end, appended);
+        end += BATCH_OFFSETS;
+    }
+
+    private static long batchAt(long offset) {
+        return offset - offset % BATCH_OFFSETS;
     }
 
     long stable() {
         while (stable < end && !requireNonNull(history.get(stable)).isOpen()) {
-            stable++;
+            stable += BATCH_OFFSETS;
         }
         return stable;
     }
@@ -115,7 +122,7 @@ final class ModelLog {
     }
 
     private List<Row> committed(NavigableMap<Long, Appended> batches) {
-        return batches.tailMap(start).values().stream()
+        return batches.tailMap(batchAt(start)).values().stream()
                 .filter(each -> !each.isOpen())
                 .map(Appended::shown)
                 .filter(row -> row.value() != 0)
@@ -138,7 +145,7 @@ final class ModelLog {
     }
 
     void truncate(long offset) {
-        end = Math.max(offset, Math.max(start, cleaningEnd));
+        end = Math.max(offset, Math.max(batchAt(start + BATCH_OFFSETS - 1), cleaningEnd));
         stable = Math.min(stable, end);
         history.tailMap(end).clear();
         present.tailMap(end).clear();
@@ -149,10 +156,12 @@ final class ModelLog {
             throw ThalwegException.of(ErrorReason.OFFSET_OUT_OF_RANGE, "out of range");
         }
         List<SourceBatch> batches = new ArrayList<>();
-        for (Appended each : present.tailMap(offset).values()) {
+        for (Appended each : present.tailMap(offset < compactedEnd ? offset : batchAt(offset))
+                .values()) {
             Row row = each.shown();
+            int count = row.offset() < compactedEnd ? 1 : BATCH_OFFSETS;
             var batch = new StoredBatch(
-                    row.offset(), row.offset() + 1, 1, each.epoch(), 0, row.value() == 0, -1, row.bytes());
+                    row.offset(), row.offset() + count, count, each.epoch(), 0, row.value() == 0, -1, row.bytes(count));
             Transaction transaction = batch.control() || row.offset() < compactedEnd ? null : each.transaction();
             batches.add(
                     transaction == null ? SourceBatch.plain(batch) : new SourceBatch(batch, transaction.producerId, 1));
@@ -164,11 +173,12 @@ final class ModelLog {
     }
 
     /** The stored batches of an uncompacted log, in which only the value 0 marks an aborted batch. */
-    LogSlice slice(long from, long to) {
+    LogSlice slice(long offset, long to) {
+        long from = batchAt(offset);
         ByteBuffer bytes = ByteBuffer.allocate((int) (to - from) * BATCH_BYTES);
         history.subMap(from, to)
                 .values()
-                .forEach(each -> bytes.put(each.shown().bytes().putShort(1, (short) 0)));
+                .forEach(each -> bytes.put(each.shown().bytes(BATCH_OFFSETS).putShort(1, (short) 0)));
         return new LogSlice(from, to, bytes.flip());
     }
 }
