@@ -144,10 +144,18 @@ final class CutRestoreIT {
         production.run(restore + " --prefix earlier- --without-groups", bucket).ended(0, "\"attachedTopics\":1");
         production.run("topic delete typo").ended(0);
         awaitCut();
+        await().atMost(PATIENCE).until(() -> {
+            var image =
+                    requireNonNull(Catalog.newest(cuts.store(), cuts.tierId())).image();
+            return image.topic("typo") == null && image.topic("earlier-typo") != null;
+        });
+        drill.run(restore, bucket).ended(0, "is about to delete them", "\"attachedTopics\":0");
 
         production.run("backup restore --topic typo", bucket).ended(3, "--as-of");
         production.run("backup restore --topic typo --as-of 1d", bucket).ended(3, "cuts from");
-        production.run(restore, bucket).ended(0, "\"pointInTime\":\"" + time, "\"notCopied\":[]");
+        production
+                .run(restore, bucket)
+                .ended(0, "\"attachedTopics\":1", "\"pointInTime\":\"" + time, "\"notCopied\":[]");
 
         assertThat(records).isEqualTo(production.records("earlier-typo", 0)).isEqualTo(production.records("typo", 0));
         assertThat(production.committed("billing", "typo").offset()).isEqualTo(77);

@@ -132,6 +132,13 @@ public final class Attachments implements TopicHistories {
             replay(log.name().toString(), "the tier has changed since the restored state");
             return Optional.empty();
         }
+        // A cluster keeps the segments that its own topics have attached, but cannot know of another cluster's.
+        if (mode == Mode.IF_POSSIBLE
+                && source.isExpiring(log.name())
+                && !client.clusterId().equals(source.manifest().clusterId())) {
+            replay(log.name().toString(), "the source cluster is about to delete them; if it is lost, add --attach");
+            return Optional.empty();
+        }
         try {
             Workers.rethrow(replay.missing());
         } catch (TierFailure e) {

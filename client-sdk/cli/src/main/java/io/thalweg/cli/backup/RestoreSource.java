@@ -14,6 +14,7 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.TreeMap;
@@ -32,6 +33,7 @@ public final class RestoreSource {
     private final @Nullable Manifest backup;
     private final @Nullable CutTails tails;
     private final Map<String, Set<String>> omissions = new TreeMap<>();
+    private final Set<LogName> expiring = new HashSet<>();
     private final Manifest manifest;
 
     /** The newer of the backup and the catalog is first. The older may have the schemas of a deleted topic. */
@@ -109,6 +111,29 @@ public final class RestoreSource {
         if (backup != null) {
             omitOnlyIn(backup);
         }
+    }
+
+    /** Finds the logs whose first segment the newest catalog has dropped. */
+    void findExpiring(TieredCluster newest) {
+        if (newest.catalog().image().index()
+                <= requireNonNull(tier).catalog().image().index()) {
+            return;
+        }
+        for (Manifest.Log log : manifest.logs()) {
+            TierReplay now = newest.replay(log.name());
+            if (log.needsTier()
+                    && (now == null
+                            || !Objects.equals(
+                                    now.partition().tier().first(),
+                                    replays(log).get(0).partition().tier().first()))) {
+                expiring.add(log.name());
+            }
+        }
+    }
+
+    /** Whether the source cluster is about to delete segments of this log of an earlier cut. */
+    boolean isExpiring(LogName log) {
+        return expiring.contains(log);
     }
 
     private void omitOnlyIn(Manifest other) {

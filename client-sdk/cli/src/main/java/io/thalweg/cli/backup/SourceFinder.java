@@ -185,7 +185,9 @@ public record SourceFinder(
         }
         // The last cut of a lost predecessor stays, and precedes every later time.
         TieredCluster tier = only(continued.isEmpty() ? tiers : continued, tierId);
-        return cut(tier, requireNonNull(chosen.get(tier.id())), null);
+        RestoreSource source = cut(tier, requireNonNull(chosen.get(tier.id())), null);
+        source.findExpiring(tier);
+        return source;
     }
 
     private RestoreSource cut(TieredCluster tier, CutId id, @Nullable Manifest backup) {
