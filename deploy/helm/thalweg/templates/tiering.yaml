@@ -10,7 +10,9 @@
 {{- $arguments = append $arguments (print "--s3-region=" .) }}
 {{- end }}
 {{- /* The command fails until every pod has restarted with the credentials, so the Job retries for most of its deadline. */}}
-{{- $script := printf "%s\n%s" (include "thalweg.awaitBrokers" .) `thalweg cluster tiering enable "$@" --if-not-enabled` }}
+{{- /* The image may be that of 0.4.0, which lacks the option. */}}
+{{- $enable := `thalweg cluster tiering enable "$@" $(thalweg cluster tiering enable --help | grep -om1 -e --if-not-enabled)` }}
+{{- $script := printf "%s\n%s" (include "thalweg.awaitBrokers" .) $enable }}
 {{- if $tiering.move }}
 {{- $script = printf "%s || true\nthalweg cluster tiering move \"$@\" --s3-env-prefix '%s'" $script ($tiering.envPrefix | default "") }}
 {{- end }}

@@ -114,8 +114,8 @@ final class ChartOptionsTest {
 
     @Test
     void shouldChangeTheBackupAndMoveTheTierOnlyOnRequest() throws Exception {
-        assertThat(tieringScript("")).endsWith("--if-not-enabled");
-        assertThat(tieringScript("continuousBackup: true")).endsWith("--if-not-enabled\nthalweg backup enable");
+        assertThat(tieringScript("")).endsWith("--if-not-enabled)");
+        assertThat(tieringScript("continuousBackup: true")).endsWith("--if-not-enabled)\nthalweg backup enable");
         assertThat(tieringScript("continuousBackup: false, move: true, envPrefix: NEW_"))
                 .endsWith("tiering move \"$@\" --s3-env-prefix 'NEW_'\nthalweg backup disable");
     }

@@ -4,6 +4,8 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.tier.MoveMarks;
+import io.thalweg.broker.tier.OwnerMarks;
+import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
@@ -24,6 +26,7 @@ import java.util.List;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import java.util.function.UnaryOperator;
@@ -63,7 +66,7 @@ public record TierEnabler(
                                 .thenCompose(target -> propose(
                                         image,
                                         new TierChange.Move(target),
-                                        () -> prepare(image, request.getMove(), target),
+                                        () -> prepare(image, request.getMove(), target, images),
                                         proposals));
                     case CHANGE_NOT_SET ->
                         TierEnabler.<Long>invalid("The request has no change that this broker knows.");
@@ -94,7 +97,8 @@ public record TierEnabler(
                 .build();
     }
 
-    private CompletableFuture<Void> prepare(ClusterImage image, EnableTieringRequest request, TierLocation target) {
+    private CompletableFuture<Void> prepare(
+            ClusterImage image, EnableTieringRequest request, TierLocation target, FreshImages images) {
         Tiering tiering = Objects.requireNonNull(image.tiering());
         if (target.equals(tiering.location()) || target.equals(tiering.target())) {
             return CompletableFuture.allOf();
@@ -111,9 +115,21 @@ public record TierEnabler(
                 && !current.contains(".amazonaws.com")) {
             return invalid("The tier is at " + current + ". Specify the new location's server with --s3-endpoint.");
         }
+        String id = tiering.id().toString();
+        List<String> heartbeats = new CopyOnWriteArrayList<>();
         return check(image, target)
-                .thenCompose(checked -> probes.run(
-                        target, store -> new MoveMarks(store, tiering.id().toString()).prepare(tiering.location())));
+                .thenCompose(
+                        checked -> probes.run(target, store -> heartbeats.addAll(OwnerMarks.heartbeats(store, id))))
+                // The target may be the same bucket, so the image must be newer than the listing.
+                .thenCompose(listed -> images.next())
+                .thenCompose(fresh -> probes.run(target, store -> {
+                    if (new OwnerMarks(store, fresh, heartbeats).foreignObject() != null) {
+                        throw new TierFailure(
+                                TierFailure.Kind.DENIED,
+                                "another cluster with a copy of these disks has moved its tier there");
+                    }
+                    new MoveMarks(store, id).prepare(tiering.location());
+                }));
     }
 
     private CompletableFuture<Void> check(ClusterImage image, TierLocation location) {

@@ -56,7 +56,9 @@ record TopicAttachment(TierEnabler tiering, ByteString encodedSource) implements
     private CompletableFuture<TierLocation> probe(ClusterImage image, TierSource source, TierLocation requested) {
         TierLocation location;
         try {
-            location = tiering.resolver().apply(requested);
+            boolean own =
+                    requested.equals(Objects.requireNonNull(image.tiering()).location());
+            location = own ? requested : tiering.resolver().apply(requested);
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(new RejectedException(
                     Failure.of(ErrorReason.ERROR_REASON_INVALID_CONFIG, String.valueOf(e.getMessage()))));

@@ -83,6 +83,12 @@ final class TierEnablerTest {
         assertThatThrownBy(() -> move("s3://other", "", "")).hasMessageContaining("--s3-endpoint");
         assertThatThrownBy(() -> move("s3://other", SERVER, "NEW_")).hasMessageContaining("NEW_AWS_");
 
+        String foreign =
+                "catalogs/" + requireNonNull(metadata.image().tiering()).id() + "/owner-" + "0".repeat(19) + "1-1";
+        bucket.put(foreign, new byte[0]);
+        assertThatThrownBy(() -> move("s3://other", SERVER, "")).hasMessageContaining("another cluster");
+        bucket.delete(foreign);
+
         move(PLACE, SERVER + "2", "");
         assertThat(move(PLACE, "", "").getNextEndpoint()).isEqualTo(SERVER + "2");
         assertThatThrownBy(() -> move("s3://other", SERVER, "")).hasMessageContaining("is moving");
