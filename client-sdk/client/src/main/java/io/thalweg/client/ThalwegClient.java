@@ -123,12 +123,12 @@ public final class ThalwegClient implements AutoCloseable {
             if (cause != null) {
                 LOG.warn(
                         "client {} is {} and keeps trying: {}; {}",
-                        core.settings().clientId(),
+                        core.name(),
                         state,
                         cause.getMessage(),
                         cause.remedy());
             } else if (state == ClientState.CONNECTED) {
-                LOG.info("client {} is connected to cluster {}", core.settings().clientId(), clusterId());
+                LOG.info("client {} is connected to cluster {}", core.name(), clusterId());
             }
         });
         core.watch().start();

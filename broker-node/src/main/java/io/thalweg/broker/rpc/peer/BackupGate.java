@@ -27,7 +27,7 @@ import java.util.function.Supplier;
 public record BackupGate(Supplier<ClusterImage> image, ServerInterceptor peers, AccessGate access)
         implements ServerInterceptor {
 
-    /** The writer's client id is this, followed by the secret. */
+    /** The writer's client id is this, followed by the secret: a UUID, which the client omits from its logs. */
     public static final String CLIENT_ID = "thalweg-backup";
 
     private static final Set<String> READS = Set.of(

@@ -57,7 +57,7 @@ public final class ClientCore {
             String name) {
         this.settings = settings;
         this.options = options;
-        this.meters = new Meters(settings.clientId());
+        this.meters = new Meters(nameOf(settings));
         this.interceptors = new Interceptors(options.interceptors());
         this.network = network;
         this.callIds = callIds;
@@ -350,5 +350,15 @@ public final class ClientCore {
             watch.hint(partition, error);
             return false;
         }
+    }
+
+    /** The client id for logs and metrics. */
+    public String name() {
+        return nameOf(settings());
+    }
+
+    /** The id of a broker's own client ends with a secret. */
+    private static String nameOf(ClientSettings settings) {
+        return settings.clientId().replaceFirst("(?<=^thalweg-backup)[0-9a-f-]{36}$", "");
     }
 }
