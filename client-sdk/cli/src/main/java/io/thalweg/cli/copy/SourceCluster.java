@@ -163,6 +163,15 @@ public final class SourceCluster {
     /** Adds the complete progress of the queues. It must be read before the logs, like the offsets of groups. */
     public Map<String, QueueCopy> withStates(
             Map<String, QueueCopy> queues, Collection<TopicShape> topics, Consumer<String> notes) {
+        return withStates(queues, topics, notes, state -> {});
+    }
+
+    /** @param onState receives each state, on any thread, and may end the export with an exception */
+    public Map<String, QueueCopy> withStates(
+            Map<String, QueueCopy> queues,
+            Collection<TopicShape> topics,
+            Consumer<String> notes,
+            Consumer<QueueState> onState) {
         if (queues.isEmpty()) {
             return queues;
         }
@@ -180,7 +189,8 @@ public final class SourceCluster {
             complete.put(name, new QueueCopy(queue.settings(), queue.startOffsets(), states));
             for (TopicPartition partition : queue.startOffsets().keySet()) {
                 var log = new LogName(partition, Objects.requireNonNull(ids.get(partition.topic())));
-                exports.add(() -> export(name, log, notes).ifPresent(state -> states.put(partition, state)));
+                exports.add(() ->
+                        export(name, log, notes).ifPresent(onState.andThen(state -> states.put(partition, state))));
             }
         });
         Workers.each(exports, Runnable::run);

@@ -8,9 +8,11 @@ import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.SourceRead;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Consumer;
 
 /** Reads a cluster with a client, which needs only the permissions to read and to describe. */
 public final class ClientCluster implements BackedUpCluster {
@@ -22,8 +24,8 @@ public final class ClientCluster implements BackedUpCluster {
 
     /** A restore reports each queue whose state could not be exported. */
     @Override
-    public Map<String, QueueCopy> queues(List<TopicShape> topics) {
-        return source.withStates(source.queues(topics, new TopicChoice()), topics, unused -> {});
+    public Map<String, QueueCopy> queues(List<TopicShape> topics, Consumer<QueueState> onState) {
+        return source.withStates(source.queues(topics, new TopicChoice()), topics, unused -> {}, onState);
     }
 
     @Override

@@ -93,19 +93,29 @@ final class CutContent {
                         positions.queues().values().stream()
                                 .flatMap(queue -> queue.states().values().stream())
                                 .map(QueueState::encoded))
-                .mapToLong(text -> 128 + 4L * text.length())
+                .mapToLong(CutContent::heapBytes)
                 .sum();
-        if (positionBytes > settings.maxStateBytes()) {
-            throw ThalwegException.of(
-                    ErrorReason.OVERLOADED,
-                    "the offsets and queue states are too large for a cut; delete unused groups, or increase the brokers' heap");
-        }
+        requireRoomForPositions(positionBytes);
         if (tails().stream().mapToLong(TailCopy::heapBytes).sum() > settings.maxStateBytes()) {
             throw ThalwegException.of(
                     ErrorReason.OVERLOADED,
                     Collections.max(tails(), Comparator.comparingLong(TailCopy::heapBytes))
                                     .subject()
                             + "this and other partitions have more records outside the tier than the backup can index; let large topics upload, or increase the brokers' heap");
+        }
+    }
+
+    /** An estimate for an offset or a queue state with this text. */
+    static long heapBytes(String text) {
+        return 128 + 4L * text.length();
+    }
+
+    /** For any thread. */
+    void requireRoomForPositions(long positionBytes) {
+        if (positionBytes > settings.maxStateBytes()) {
+            throw ThalwegException.of(
+                    ErrorReason.OVERLOADED,
+                    "the offsets and queue states are too large for a cut; delete unused groups, or increase the brokers' heap");
         }
     }
 

@@ -32,6 +32,7 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -126,7 +127,10 @@ final class CutRound implements CopySource {
     private void readQueues() {
         coveredMillis = host.wallMillis();
         List<TopicShape> known = shapes(before);
-        queues = cluster.queues(known);
+        var bytes = new AtomicLong();
+        queues = cluster.queues(
+                known,
+                state -> content.requireRoomForPositions(bytes.addAndGet(CutContent.heapBytes(state.encoded()))));
         queueTopics = TopicShape.ids(known);
         queuesMillis = host.monotonicMillis();
     }

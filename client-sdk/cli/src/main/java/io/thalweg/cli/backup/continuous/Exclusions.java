@@ -53,6 +53,11 @@ final class Exclusions {
     /** @param end not inside a range */
     void retain(long start, long end) {
         all().removeIf(range -> range.to() <= start || range.from() >= end);
+        // A restore attaches a tier only if nothing below its end is excluded.
+        if (byOffset.lowerKey(start) != null) {
+            Exclusion first = byOffset.pollFirstEntry().getValue();
+            byOffset.put(start, new Exclusion(start, first.to(), first.producerId(), first.number()));
+        }
     }
 
     /** As {@code LogCut.excluded}. */

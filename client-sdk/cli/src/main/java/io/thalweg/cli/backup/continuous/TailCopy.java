@@ -173,7 +173,7 @@ final class TailCopy {
     private StepResult decide(Cut cut, StoredCut.Exclusion first) {
         List<SourceBatch> sample = List.of();
         if (pieces.bytesAfter(first.from()) > reader.pieceBytes()) {
-            long offset = Math.max(start, first.from());
+            long offset = first.from();
             TailReader.Content content = reader.read(cut, name, offset, offset + 1);
             if (content == null || content.to() == offset) {
                 return content == null ? StepResult.OUTDATED : StepResult.IDLE;

@@ -219,6 +219,7 @@ final class BackupSimulation {
             }
             assertThat(restored).isEqualTo(rows);
             if (!log.excluded().isEmpty()) {
+                assertThat(log.excluded().firstKey()).isGreaterThanOrEqualTo(log.start());
                 seen.add("exclusion");
             }
         }

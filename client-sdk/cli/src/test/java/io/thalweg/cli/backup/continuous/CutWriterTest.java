@@ -7,6 +7,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.harness.ReleaseOnly;
 import java.time.Duration;
 import java.time.Instant;
@@ -186,6 +187,9 @@ final class CutWriterTest {
         small.logs.values().forEach(small::upload);
         small.cycle(limited);
 
+        small.exported.add(new QueueState(0, 0, 0, "x".repeat(200)));
+        assertThatThrownBy(limited::write).hasMessageContaining("queue states");
+        small.exported.clear();
         small.create("read", 2, false);
         assertThatThrownBy(limited::write).hasMessageContainingAll("offsets", "heap");
     }

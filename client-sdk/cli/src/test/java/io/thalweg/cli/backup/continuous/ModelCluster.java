@@ -23,6 +23,7 @@ import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.TopicShape;
@@ -31,7 +32,9 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.SourceRead;
+import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
@@ -87,6 +90,7 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
     final Map<LogName, ModelLog> logs = new LinkedHashMap<>();
     final List<ModelLog.Transaction> open = new ArrayList<>();
     final List<Commit> commits = new ArrayList<>();
+    final List<QueueState> exported = new ArrayList<>();
     final CutSettings settings;
     final Random random;
     long nowMillis = 1_790_000_000_000L;
@@ -270,11 +274,17 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
                 .forEach(piece ->
                         RecordBatches.of(ByteBuffer.wrap(cuts.read(piece))).forEach(batches::add));
         return batches.stream()
-                .filter(batch -> !batch.isControl())
+                .filter(batch -> !batch.isControl() && !isMasked(log, batch))
                 .map(ModelLog.Row::of)
-                .filter(row -> log.excluded().headMap(row.offset(), true).values().stream()
-                        .allMatch(to -> to <= row.offset()))
                 .toList();
+    }
+
+    private static boolean isMasked(Manifest.Log log, RecordBatch batch) {
+        var stored = new StoredBatch(batch.baseOffset(), batch.nextOffset(), 1, 0, 0, false, -1, batch.bytes());
+        return new LogCut(log.end(), log.excluded())
+                .mask(List.of(stored))
+                .get(0)
+                .control();
     }
 
     private void call() {
@@ -284,8 +294,9 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
     }
 
     @Override
-    public Map<String, QueueCopy> queues(List<TopicShape> topics) {
+    public Map<String, QueueCopy> queues(List<TopicShape> topics, Consumer<QueueState> onState) {
         call();
+        exported.forEach(onState);
         return Map.of("jobs", new QueueCopy(Map.of("schedule", "none"), Map.of(), Map.of()));
     }
 
