@@ -90,10 +90,14 @@ public record SourceFinder(
         if (tierId == null && newest != null && !tier.made(newest)) {
             throw severalClusters(tiers + ", and backup " + newest.id() + " of cluster " + newest.clusterId());
         }
-        all.stream()
-                .filter(other -> !other.id().equals(tier.id()))
-                .forEach(other -> notes.accept("ignoring " + other + ", which --tier selects"));
+        noteOthers(all, tier);
         return latest(tier, tier.made(newest) ? newest : backups.newestOf(tier.clusterId()), target);
+    }
+
+    private void noteOthers(List<TieredCluster> all, TieredCluster chosen) {
+        all.stream()
+                .filter(other -> !other.id().equals(chosen.id()))
+                .forEach(other -> notes.accept("ignoring " + other + ", which --tier selects"));
     }
 
     private static List<TieredCluster> candidates(
@@ -162,7 +166,8 @@ public record SourceFinder(
 
     private RestoreSource cutAmong(Function<List<CutId>, Optional<CutId>> choice, String wanted) {
         List<TieredCluster> tiers = new ArrayList<>();
-        List<TieredCluster> continued = new ArrayList<>();
+        List<Instant> firstCuts = new ArrayList<>();
+        Map<String, Instant> ended = new HashMap<>();
         Map<String, CutId> chosen = new HashMap<>();
         var ranges = new StringBuilder();
         for (TieredCluster tier : TieredCluster.find(backups, tierId)) {
@@ -171,7 +176,9 @@ public record SourceFinder(
                 tiers.add(tier);
                 chosen.put(tier.id(), id);
                 if (!id.equals(ids.get(ids.size() - 1))) {
-                    continued.add(tier);
+                    firstCuts.add(ids.get(0).time());
+                } else {
+                    ended.put(tier.id(), id.time());
                 }
             });
             ranges.append(ids.isEmpty() ? "" : "; " + range(tier, ids));
@@ -184,7 +191,13 @@ public record SourceFinder(
                     "cuts need `thalweg backup enable`, and expire after tier.deletion.delay; select another time, a backup with --id, or uploaded records with --deleted-since");
         }
         // The last cut of a lost predecessor stays, and precedes every later time.
-        TieredCluster tier = only(continued.isEmpty() ? tiers : continued, tierId);
+        TieredCluster tier = only(
+                tiers.stream()
+                        .filter(each ->
+                                firstCuts.stream().noneMatch(ended.getOrDefault(each.id(), Instant.MAX)::isBefore))
+                        .toList(),
+                tierId);
+        noteOthers(tiers, tier);
         RestoreSource source = cut(tier, requireNonNull(chosen.get(tier.id())), null);
         source.findExpiring(tier);
         return source;

@@ -73,7 +73,7 @@ final class BucketDrillIT {
 
     @Test
     void shouldRestoreALostClusterFromItsBucket() throws IOException {
-        drill(new Plan(20, 30, 2, 1, "-Xmx384m -Dthalweg.tier.segment.bytes=524288 -Dthalweg.tier.pass.millis=50"));
+        drill(new Plan(20, 30, 2, 1, "-Xmx384m -Dthalweg.tier.segment.bytes=524288 -Dthalweg.tier.pass.millis=100"));
     }
 
     @Test
