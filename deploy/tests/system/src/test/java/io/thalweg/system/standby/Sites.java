@@ -96,10 +96,9 @@ final class Sites implements AutoCloseable {
     }
 
     /** Runs the page's first such command against a cluster, and returns its output. */
-    String runDocumented(String prefix, BrokerSet cluster, String... options) throws IOException {
+    String runDocumented(String prefix, BrokerSet cluster) throws IOException {
         List<String> command = documented(prefix);
         Collections.addAll(command, "-b", cluster.bootstrap(), "--timeout=2m");
-        Collections.addAll(command, options);
         return run(command);
     }
 
