@@ -16,7 +16,7 @@ final class NodeTierSetup {
     static TierEnabler create(NodeMembership membership, NodeThreads threads) {
         TierProbes probes = new TierProbes(
                 membership.self(),
-                new Buckets(System.getenv())::shared,
+                new Buckets(System.getenv())::open,
                 (peer, request, timeoutMillis) -> membership
                         .channels()
                         .call(peer, PeerTierServiceGrpc.getProbeTierMethod(), request, timeoutMillis),

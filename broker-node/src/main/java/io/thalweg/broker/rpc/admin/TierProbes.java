@@ -145,10 +145,12 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
 
     /** Reads the newest segment, and the oldest that the source has not adopted from its own origins. */
     private static void read(TierStore store, TierSource source) {
+        // A restore probes once per topic, so it reuses the connections. Other probes must test new credentials.
+        TierStore origin = store.at(source.location());
         for (TierSource.Log log : source.logs()) {
             Inheritance inheritance = log.root().inheritance();
             var reader =
-                    SegmentReader.ofStored(store, new TierKeys(source.tierId().toString()), log.uid(), inheritance);
+                    SegmentReader.ofStored(origin, new TierKeys(source.tierId().toString()), log.uid(), inheritance);
             try {
                 reader.verifyTrailer(Objects.requireNonNull(log.root().last()));
                 if (inheritance.isAttached()) {
