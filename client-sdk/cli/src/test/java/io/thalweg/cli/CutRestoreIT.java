@@ -12,9 +12,11 @@ import io.thalweg.cli.backup.CutId;
 import io.thalweg.cli.backup.StoredCuts;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.TierLocation;
+import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.objectstore.FolderStore;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -205,6 +207,19 @@ final class CutRestoreIT {
         assertThat(drill.records("abandoned-busy", 0)).isEqualTo(production.records("busy", 0));
         assertThat(drill.client().admin().describeTopic("resumed-busy").join().config())
                 .doesNotContainKey("retention.ms");
+    }
+
+    @Test
+    void shouldWarnThatTheCutOfAStandbyCanSplitTransactions() {
+        var admin = production.client().admin();
+        String staging = TopicNames.MIRROR_PREFIX + "staged."
+                + admin.describeTopic("orders").join().topicId();
+        admin.createTopic(NewTopic.named(staging).partitions(1)).join();
+        Instant time = awaitCut();
+        admin.deleteTopic(staging).join();
+
+        drill.run("backup restore --topic orders --prefix standby- --as-of " + time, bucket)
+                .ended(0, "a part of a mirrored transaction");
     }
 
     @Test

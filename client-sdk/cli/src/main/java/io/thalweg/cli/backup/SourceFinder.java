@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.metadata.model.TopicNames;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -207,7 +208,12 @@ public record SourceFinder(
         notes.accept("reading the cut of " + id.time() + " in the continuous backup of cluster " + tier.clusterId()
                 + "; --as-of selects another"
                 + (backup == null ? "" : ", and --id " + backup.id() + " the last backup"));
-        return new RestoreSource(backups, backup, tier.cuts(), tier.read(id), selected);
+        var stored = tier.read(id);
+        if (stored.catalog().image().topics().stream().anyMatch(topic -> TopicNames.stagedFor(topic.name()) != null)) {
+            notes.accept(
+                    "that cluster was a standby that was not promoted, so the cut can contain a part of a mirrored transaction");
+        }
+        return new RestoreSource(backups, backup, tier.cuts(), stored, selected);
     }
 
     private static String range(TieredCluster tier, List<CutId> ids) {
