@@ -29,7 +29,3 @@ images:
   - name: thalweg
     newName: thalweg/thalweg
     newTag: 0.5.0-SNAPSHOT
-patches:
-  - target: {kind: Namespace, name: IfNotPresent}
-    patch: |-
-      - {op: replace, path: /metadata/name, value: Never}

@@ -60,8 +60,8 @@ spec:
       containers:
         - name: broker
           image: thalweg
-          # Becomes Never for the default image name: see pull-policy.yaml.
-          imagePullPolicy: IfNotPresent
+          # The default of Kubernetes, but Never for the default image name: see pull-policy.yaml.
+          imagePullPolicy: ""
           # Makes `kubectl describe pod` show why the broker failed to start.
           terminationMessagePolicy: FallbackToLogsOnError
           # The entrypoint of the image is `thalweg`.

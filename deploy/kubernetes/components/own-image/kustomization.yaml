@@ -1,5 +1,5 @@
-# Lets nodes pull an image that is not set with `images`, but with a patch or after rendering. Never use it with the default
-# image name. See docs/operations/kubernetes.md#the-image.
+# Removes the marker in base/pull-policy.yaml, so that nodes can pull an image that is set with a patch or after rendering.
+# See docs/operations/kubernetes.md#the-image.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

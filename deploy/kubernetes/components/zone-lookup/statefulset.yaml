@@ -8,7 +8,7 @@ spec:
       initContainers:
         - name: zone
           image: thalweg
-          imagePullPolicy: IfNotPresent
+          imagePullPolicy: ""
           args: [node-zone, $(NODE_NAME), /run/thalweg/topology/zone, "--api-server=https://kubernetes.default.svc", --account=/run/account]
           terminationMessagePolicy: FallbackToLogsOnError
           env:

@@ -11,6 +11,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 import tools.jackson.databind.JsonNode;
 
 /** Nodes never pull the default image name, and may pull every other. */
@@ -29,8 +30,9 @@ final class ImageNameTest {
     @CsvSource(delimiter = '|', textBlock = """
             namespace: other | Never
             images: [{name: thalweg/thalweg, newTag: loaded}] | Never
-            images: [{name: thalweg/thalweg, newName: registry.example.com/thalweg/thalweg}] | IfNotPresent
-            components: [../../components/own-image] | IfNotPresent
+            images: [{name: thalweg/thalweg, newName: registry.example.com/thalweg/thalweg}] | ''
+            images: [{name: thalweg/thalweg, newName: mine, newTag: latest}] | ''
+            components: [../../components/own-image] | ''
             """)
     void shouldChooseThePullPolicyOfAnOverlayByItsImage(String line, String policy) throws Exception {
         Overlays overlays = new Overlays(folder);
@@ -42,6 +44,39 @@ final class ImageNameTest {
 
         assertThat(all(overlay.objects(), "imagePullPolicy")).containsExactly(policy, policy);
         assertThat(overlay.objects("Namespace")).isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "thalweg/thalweg:loaded, IfNotPresent, '', Never",
+        "registry.example.com/t:1, Always, '', Always",
+        "registry.example.com/t:1, IfNotPresent, ../../components/own-image, IfNotPresent"
+    })
+    void shouldPullAPatchedImageOnlyOnRequest(String image, String patched, String component, String policy)
+            throws Exception {
+        Path overlay = new Overlays(folder).write("mine", """
+                resources: [../../base]
+                components: [%s]
+                patches:
+                  - target: {kind: StatefulSet}
+                    patch: |-
+                      - {op: replace, path: /spec/template/spec/containers/0/image, value: "%s"}
+                      - {op: add, path: /spec/template/spec/containers/0/imagePullPolicy, value: %s}
+                """.formatted(component, image, patched));
+
+        assertThat(all(Kustomize.render(overlay), "imagePullPolicy")).containsExactly(policy);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"namespace: other", "components: [../../components/own-image]"})
+    void shouldPullTheDefaultNameInNoneOfSeveralClusters(String line) throws Exception {
+        Overlays overlays = new Overlays(folder);
+        overlays.write("a", "resources: [../../base]\nnamePrefix: a-");
+        overlays.write("b", "resources: [../../base]\nnamePrefix: b-\n" + line);
+
+        List<JsonNode> objects = Kustomize.render(overlays.write("both", "resources: [../a, ../b]"));
+
+        assertThat(all(objects, "imagePullPolicy")).containsExactly("Never", "Never");
     }
 
     @Test
