@@ -45,7 +45,7 @@ probes:
 # With several voters, it is also the default of probes.readiness.initialDelaySeconds, which does the same for drains.
 minReadySeconds: 30
 # Limits how long a stopping broker waits for another broker that is down. The chart sets shutdown.timeout to 15 s less.
-terminationGracePeriodSeconds: 300
+terminationGracePeriodSeconds: 3600
 # Guards the rollouts and the scaling of all releases, so enable it in only one. Requires Kubernetes 1.30 and cluster-wide
 # permissions. See docs/operations/kubernetes-operations.md#admission-policies.
 admissionPolicies: false

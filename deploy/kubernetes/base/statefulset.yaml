@@ -32,7 +32,7 @@ spec:
       automountServiceAccountToken: false
       enableServiceLinks: false
       # On SIGTERM, the broker waits until the others can do without it, and transfers leadership of its partitions.
-      terminationGracePeriodSeconds: 300
+      terminationGracePeriodSeconds: 3600
       securityContext:
         runAsNonRoot: true
         runAsUser: 10001
@@ -123,6 +123,7 @@ spec:
             periodSeconds: 5
             timeoutSeconds: 5
             failureThreshold: 120
+            terminationGracePeriodSeconds: 300
           readinessProbe:
             httpGet:
               path: /health/ready
@@ -139,6 +140,8 @@ spec:
             periodSeconds: 10
             timeoutSeconds: 5
             failureThreshold: 6
+            # A broker that hangs must not get the pod's grace period.
+            terminationGracePeriodSeconds: 300
           resources:
             requests:
               cpu: 500m

@@ -71,8 +71,8 @@
 {{- with .Values.clusterId }}
 cluster.id: {{ quote . }}
 {{- end }}
-{{- $grace := .Values.terminationGracePeriodSeconds | default 300 | int }}
-{{- if ne $grace 300 }}
+{{- $grace := .Values.terminationGracePeriodSeconds | default 3600 | int }}
+{{- if ne $grace 3600 }}
 shutdown.timeout: {{ sub $grace 15 }}s
 {{- end }}
 {{- if .Values.rackFromZone }}

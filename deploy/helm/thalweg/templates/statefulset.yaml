@@ -29,7 +29,7 @@ spec:
       annotations: {{- mergeOverwrite $scrape $evict .Values.podAnnotations | toYaml | nindent 8 }}
     spec:
       serviceAccountName: {{ $name }}
-      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 300 | int }}
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 3600 | int }}
       {{- include "thalweg.podFields" . | nindent 6 }}
       {{- range $field, $value := pick .Values "nodeSelector" "tolerations" "priorityClassName" }}
       {{- if $value }}
@@ -120,6 +120,7 @@ spec:
               exec: {command: [sleep, "5"]}
           startupProbe:
             httpGet: {path: /health/live, port: http{{ $scheme }}}
+            terminationGracePeriodSeconds: 300
             {{- toYaml .Values.probes.startup | nindent 12 }}
           readinessProbe:
             httpGet: {path: /health/ready, port: http{{ $scheme }}}
@@ -129,6 +130,7 @@ spec:
             {{- toYaml .Values.probes.readiness | nindent 12 }}
           livenessProbe:
             httpGet: {path: /health/live, port: http{{ $scheme }}}
+            terminationGracePeriodSeconds: 300
             {{- toYaml .Values.probes.liveness | nindent 12 }}
           resources: {{- toYaml .Values.resources | nindent 12 }}
           volumeMounts:

@@ -158,7 +158,7 @@ final class HelmChartTest {
                 clusterId: 5b8f1c2e-3a4d-4e5f-8a9b-0c1d2e3f4a5b
                 replicas: 6
                 voters: 5
-                terminationGracePeriodSeconds: 3600
+                terminationGracePeriodSeconds: 600
                 image: {repository: registry.example.com/t, tag: "1.2", pullSecrets: [pull]}
                 settings: {replication.bulk.bytes.per.second: 50000000, http.tls: true}
                 storage: {className: fast}
@@ -182,8 +182,8 @@ final class HelmChartTest {
         assertThat(settings.node().clusterId()).hasToString("5b8f1c2e-3a4d-4e5f-8a9b-0c1d2e3f4a5b");
         assertThat(settings.node().rack()).isEqualTo("r");
         assertThat(settings.quorum().voters()).hasSize(5);
-        assertThat(settings.shutdownTimeout()).hasSeconds(3585);
-        assertThat(pod.getSpec().getTerminationGracePeriodSeconds()).isEqualTo(3600);
+        assertThat(settings.shutdownTimeout()).hasSeconds(585);
+        assertThat(pod.getSpec().getTerminationGracePeriodSeconds()).isEqualTo(600);
         assertThat(settings.bulkBytesPerSecond()).isEqualTo(50_000_000);
         assertThat(release.container().getImage()).isEqualTo("registry.example.com/t:1.2");
         assertThat(release.container().getLivenessProbe().getHttpGet().getScheme())

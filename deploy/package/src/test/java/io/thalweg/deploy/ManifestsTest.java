@@ -232,8 +232,9 @@ final class ManifestsTest {
                 container().getLifecycle().getPreStop().getExec().getCommand().get(1));
 
         assertThat(Duration.ofSeconds(pod().getTerminationGracePeriodSeconds()))
-                .isEqualTo(Duration.ofSeconds(300))
-                .isGreaterThanOrEqualTo(settings(1).shutdownTimeout().plusSeconds(10L + delaySeconds));
+                .isEqualTo(Duration.ofHours(1))
+                .isEqualTo(settings(1).shutdownTimeout().plusSeconds(10L + delaySeconds));
+        assertThat(container().getLivenessProbe().getTerminationGracePeriodSeconds()).isEqualTo(300);
     }
 
     @Test
