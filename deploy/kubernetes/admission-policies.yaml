@@ -94,3 +94,36 @@ spec:
       matchLabels: {app.kubernetes.io/name: thalweg}
       matchExpressions: [{key: thalweg-unguarded, operator: DoesNotExist}]
     parameterNotFoundAction: Allow
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicy
+metadata:
+  name: thalweg-start
+spec:
+  failurePolicy: Ignore
+  # A stopped cluster has no pods, so its claims show which brokers it has.
+  paramKind: {apiVersion: v1, kind: PersistentVolumeClaim}
+  matchConstraints:
+    resourceRules:
+      - {apiGroups: [apps], apiVersions: [v1], operations: [UPDATE], resources: [statefulsets, statefulsets/scale]}
+  matchConditions:
+    - name: started
+      expression: object.spec.?replicas.orValue(0) > 0 && oldObject.spec.?replicas.orValue(0) == 0
+  validations:
+    - expression: params.metadata.name != 'data-' + object.metadata.name + '-' + string(object.spec.replicas + 1)
+      messageExpression: >-
+        'Starting fewer brokers would strand the replicas on ' + params.metadata.name + '. Return to the previous count. ' +
+        'If that broker was decommissioned, run `kubectl label pvc ' + params.metadata.name + ' thalweg-unguarded=true`.'
+---
+apiVersion: admissionregistration.k8s.io/v1
+kind: ValidatingAdmissionPolicyBinding
+metadata:
+  name: thalweg-start
+spec:
+  policyName: thalweg-start
+  validationActions: [Deny]
+  paramRef:
+    selector:
+      matchLabels: {app.kubernetes.io/name: thalweg}
+      matchExpressions: [{key: thalweg-unguarded, operator: DoesNotExist}]
+    parameterNotFoundAction: Allow

@@ -29,8 +29,16 @@ a PreSync hook, a sync would not end while a broker is down, and would block the
 {{- $replicas := int .Values.replicas }}
 {{- if and $replicas (include "thalweg.hooksRun" .) }}
 {{- $hooks := list "pre-rollback" }}
-{{- if lt $replicas (lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "spec" "replicas" 0 | int) }}
+{{- $current := lookup "apps/v1" "StatefulSet" .Release.Namespace $name | dig "spec" "replicas" -1 | int }}
+{{- if lt $replicas $current }}
 {{- $hooks = append $hooks "pre-upgrade" }}
+{{- else if eq $current 0 }}
+{{- /* A stopped cluster cannot list its brokers, but has a claim for each. */}}
+{{- with (lookup "v1" "PersistentVolumeClaim" .Release.Namespace (printf "data-%s-%d" $name (add1 $replicas))).metadata }}
+{{- if not (hasKey (.labels | default dict) "thalweg-unguarded") }}
+{{- fail (printf "Starting fewer brokers would strand the replicas on %s. Return to the previous count. If that broker was decommissioned, run `kubectl label pvc %s thalweg-unguarded=true`." .name .name) }}
+{{- end }}
+{{- end }}
 {{- end }}
 {{- range $hook := $hooks }}
 {{- $lowering := eq $hook "pre-upgrade" }}

@@ -156,6 +156,26 @@ final class ApiServerIT {
 
         shell(scale + 0).succeeded();
         eventually("kubectl get pods 2>&1 | grep 'No resources'");
+        assertThat(shell(scale + 3).err()).contains("strand the replicas on data-thalweg-4");
+        assertThat(shell(applyThree).err()).contains("strand the replicas on data-thalweg-4");
+        shell(scale + "4 --dry-run=server").succeeded();
+        shell("kubectl label pvc data-thalweg-4 thalweg-unguarded=true").succeeded();
+        eventually(scale + 3);
+    }
+
+    @Test
+    void shouldNotStartAStoppedReleaseWithFewerBrokers() throws Exception {
+        assumeTrue(Program.isInstalled("helm"), "helm is not installed");
+        String upgrade = "helm upgrade --install thalweg '" + Helm.CHART + "' --set replicas=";
+        shell(upgrade + 4).succeeded();
+        eventually("kubectl get pvc data-thalweg-4");
+        shell(upgrade + 0).succeeded();
+
+        assertThat(shell(upgrade + 3).err()).contains("strand the replicas on data-thalweg-4");
+
+        shell(upgrade + "4 --dry-run=server").succeeded();
+        shell("kubectl label pvc data-thalweg-4 thalweg-unguarded=true").succeeded();
+        shell(upgrade + 3).succeeded();
     }
 
     /** Reports the status of a running pod in place of a kubelet. */
