@@ -168,6 +168,15 @@ check_other_namespace() {
   echo "ok: a pod of another namespace reads all records"
 }
 
+# The admission policies, if they are installed, allow it once the kubelet has reported the broker's exit.
+await_permission_to_scale_in() {
+  local deadline=$((SECONDS + 300))
+  until k scale statefulset/thalweg --replicas=3 --dry-run=server >"$work/out" 2>&1; do
+    [ $SECONDS -lt $deadline ] || fail "scaling in is rejected:" "$(cat "$work/out")"
+    sleep 2
+  done
+}
+
 check_brokers() {
   run_brokers 3
   quietly thalweg topic create check --partitions 8
@@ -179,6 +188,7 @@ check_brokers() {
   quietly thalweg cluster rebalance
   holds "scale out"
   quietly thalweg broker decommission 4
+  await_permission_to_scale_in
   run_brokers 3
   quietly k delete pvc data-thalweg-4 --timeout=10m
   holds "scale in"
