@@ -171,6 +171,19 @@ END
   await "the backup" k wait --for=condition=Complete job/backup --timeout=5s
   k logs job/backup | grep -q verified || fail "the backup was not verified"
   await "the console" console_responds
+  check_rollback
+}
+
+# The rollback resets the compression, but keeps the added partition and the longer retention.
+check_rollback() {
+  local topic='{"name": "declared", "partitions": 3, "config": {"retention.ms": "704800001", "compression.type": "zstd"}}'
+  quietly helm --namespace "$namespace" upgrade thalweg "$home/deploy/helm/thalweg" --reuse-values \
+    --set-json "apply.document.topics=[$topic]"
+  quietly helm --namespace "$namespace" rollback thalweg
+  quietly thalweg topic describe declared --output json
+  grep -q 704800001 "$work/output" && ! grep -q zstd "$work/output" || fail "wrong settings after the rollback" "$(cat "$work/output")"
+  # Later upgrades declare two partitions again.
+  quietly thalweg topic delete declared --yes
 }
 
 check_schema_registry() {

@@ -1,10 +1,15 @@
-{{- /* A rollback, which may be automatic, must not prune newer topics, shorten retention, or fail on a partition count. */}}
-{{- define "thalweg.accessScript" -}}
-if [[ $(thalweg apply --help) != *--access-only* ]]; then
-  echo "An image before 0.5.0 cannot roll back users, ACLs and quotas. Run helm upgrade to apply the document."
+{{- /*
+A rollback, which may be automatic, must not prune newer topics, shorten retention, or fail on a partition count. Access has a run
+of its own, because the cluster may reject an earlier queue setting or schema.
+*/}}
+{{- define "thalweg.revertScript" -}}
+if [[ $(thalweg apply --help) != *--keep-records* ]]; then
+  echo "An image before 0.5.0 cannot roll back the document. Run helm upgrade to apply it."
   exit 0
 fi
-exec thalweg apply -f /apply/document.yaml --yes "$@" $([[ $* == *--access-only* ]] || echo --access-only)
+for option in --access-only --keep-records; do
+  thalweg apply -f /apply/document.yaml --yes "$@" $([[ $* == *$option* ]] || echo $option)
+done
 {{- end }}
 
 {{- include "thalweg.defaults" . }}
@@ -25,13 +30,13 @@ data: {{- include "thalweg.latestJob" $latest | nindent 2 }}
   {{- /* --prune requires the end marker "...". Text is passed unchanged, so that a truncated file is detected. */}}
   document.yaml: {{ kindIs "string" $document | ternary $document (printf "%s\n...\n" (toYaml $document)) | toJson }}
 {{- range $rollback := include "thalweg.hooksRun" . | empty | ternary (list false) (list false true) }}
-{{- $command := $rollback | ternary (include "thalweg.accessScript" $) `exec thalweg apply -f /apply/document.yaml --yes "$@"` }}
+{{- $command := $rollback | ternary (include "thalweg.revertScript" $) `exec thalweg apply -f /apply/document.yaml --yes "$@"` }}
 {{- $_ := set $job "script" (append $prelude $command | join "\n") }}
 ---
 apiVersion: batch/v1
 kind: Job
 metadata:
-  name: {{ $rollback | ternary (include "thalweg.hookName" (dict "root" $ "job" "access")) $jobName }}
+  name: {{ $rollback | ternary (include "thalweg.hookName" (dict "root" $ "job" "revert")) $jobName }}
   {{- include "thalweg.namespace" $ }}
   labels: {{- include "thalweg.jobLabels" $job | nindent 4 }}
   {{- if $rollback }}

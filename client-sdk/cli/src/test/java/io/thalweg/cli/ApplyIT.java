@@ -275,6 +275,30 @@ final class ApplyIT {
                 """, " --yes").ended(0);
 
         apply(earlier, " --yes --prune topics,acls --access-only").ended(0, "1 change applied");
+        apply(earlier, " --yes --prune topics,acls --keep-records").ended(0, "no changes", "deny ACLs are kept");
         apply(earlier, " --yes --prune topics,acls").ended(0, "2 changes applied");
+    }
+
+    @Test
+    void shouldRevertOnlyTheSettingsThatDeleteNoRecords() {
+        apply("""
+                topics:
+                  - name: ledger
+                    partitions: 2
+                    config: {retention.ms: 30d, retention.bytes: 1GiB, cleanup.policy: compact, durability: os}
+                """, " --yes").ended(0);
+
+        apply("""
+                topics: [{name: ledger, partitions: 1, config: {retention.ms: 1d, retention.bytes: 2GiB}}]
+                ...
+                """, " --yes --prune settings --keep-records")
+                .ended(0, "cannot be removed", "cleanup.policy of ledger, retention.ms of ledger: not changed");
+
+        apply("""
+                topics:
+                  - {name: ledger, config: {retention.ms: 30d, retention.bytes: 2GiB, cleanup.policy: compact}}
+                ...
+                """, " --prune settings").ended(0, "no changes");
+        shell.ok("topic delete ledger --yes");
     }
 }

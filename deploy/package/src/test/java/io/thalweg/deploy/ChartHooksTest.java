@@ -64,9 +64,9 @@ final class ChartHooksTest {
     }
 
     @Test
-    void shouldRollBackOnlyAccess() throws Exception {
+    void shouldRollBackAccessFirstAndKeepRecords() throws Exception {
         RenderedOverlay release = render("replicas=3", Helm.WITH_HOOKS);
-        JsonNode job = release.object("Job", "thalweg-access");
+        JsonNode job = release.object("Job", "thalweg-revert");
         Files.writeString(
                 folder.resolve("checksum"),
                 release.object("ConfigMap", "thalweg-apply")
@@ -76,7 +76,8 @@ final class ChartHooksTest {
         String health = "{\"brokers\":3}";
 
         assertThat(job.findValuesAsString("helm.sh/hook")).containsExactly("post-rollback");
-        assertThat(run(job, health + " --access-only", 0).succeeded()).endsWith("--yes --access-only\n");
+        assertThat(run(job, health + " --keep-records", 0).succeeded())
+                .containsSubsequence("--yes --access-only\n", "--yes --keep-records\n");
         assertThat(run(job, health, 0).succeeded()).startsWith("An image before 0.5.0");
         assertThat(run(undone, health, 0).out()).contains("superseded");
     }
@@ -93,12 +94,12 @@ final class ChartHooksTest {
         assertThat(run(job, "", 6).succeeded()).contains("may be the repair");
     }
 
-    /** Runs a Job's script up to its first wait. Queries have the given result, and the last command is printed. */
+    /** Runs a Job's script up to its first wait. Queries have the given result, and other commands are printed. */
     private Program run(JsonNode job, String output, int exitCode) throws Exception {
         String script = job.at("/spec/template/spec/containers/0/command/2").stringValue();
         return Program.run(
                 "bash", "-euc", """
-                thalweg() { echo '%s'; return %d; }
+                thalweg() { if [ "$2" = -f ]; then echo "$@"; else echo '%s'; return %d; fi; }
                 sleep() { exit 1; }
                 exec() { echo "$@"; }
                 %s

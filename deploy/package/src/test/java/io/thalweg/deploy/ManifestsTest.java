@@ -234,7 +234,8 @@ final class ManifestsTest {
         assertThat(Duration.ofSeconds(pod().getTerminationGracePeriodSeconds()))
                 .isEqualTo(Duration.ofHours(1))
                 .isEqualTo(settings(1).shutdownTimeout().plusSeconds(10L + delaySeconds));
-        assertThat(container().getLivenessProbe().getTerminationGracePeriodSeconds()).isEqualTo(300);
+        assertThat(container().getLivenessProbe().getTerminationGracePeriodSeconds())
+                .isEqualTo(300);
     }
 
     @Test

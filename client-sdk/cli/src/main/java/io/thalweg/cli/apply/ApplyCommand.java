@@ -72,6 +72,12 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(names = "--access-only", description = "change and prune only users, ACLs and quotas")
     private boolean accessOnly;
 
+    @Option(
+            names = "--keep-records",
+            description =
+                    "skip, with a warning, what would remove topics, partitions or replicas, or shorten retention")
+    private boolean keepRecords;
+
     private ApplyCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -92,7 +98,7 @@ public final class ApplyCommand implements Callable<Integer> {
                 planResources(client, file, plan, problems);
             }
             planAccess(client, file, plan, problems);
-            if (accessOnly && prune.contains(Prune.TOPICS)) {
+            if ((accessOnly || keepRecords) && prune.contains(Prune.TOPICS)) {
                 plan.keepDenyAcls(unlisted(new ExistingTopics(client), file));
             }
             problems.check();
@@ -131,10 +137,13 @@ public final class ApplyCommand implements Callable<Integer> {
             return;
         }
         var existing = new ExistingTopics(client);
-        var changes = new TopicChanges(client.admin(), existing, prune.contains(Prune.SETTINGS), force, plan, problems);
+        var changes = new TopicChanges(
+                client.admin(), existing, prune.contains(Prune.SETTINGS), force, keepRecords, plan, problems);
         deferral.attempt(() -> Workers.each(file.topics(), changes::plan));
         Set<String> unlisted = unlisted(existing, file);
-        if (prune.contains(Prune.TOPICS)) {
+        if (keepRecords) {
+            unlisted.forEach(name -> plan.warn(name, "not in the file; kept with --keep-records"));
+        } else if (prune.contains(Prune.TOPICS)) {
             var pruning = new TopicPruning(client, cluster.requestTimeout(), plan);
             if (!deferral.attempt(() -> Workers.each(unlisted, name -> pruning.plan(existing.describe(name))))) {
                 unlisted.forEach(deferral::onDeletionPending);

@@ -42,7 +42,7 @@ final class Plan {
     synchronized void keepDenyAcls(Set<String> topics) {
         for (String topic : topics) {
             if (changes.removeIf(change -> change.step() == Step.REMOVE_DENY_ACL && change.mayExpose(topic))) {
-                warn(topic, "not pruned with --access-only, so its deny ACLs are kept");
+                warn(topic, "not pruned, so its deny ACLs are kept");
             }
         }
     }

@@ -37,15 +37,23 @@ final class TopicChanges {
     private final ExistingTopics existing;
     private final boolean pruneSettings;
     private final boolean force;
+    private final boolean keepRecords;
     private final Plan plan;
     private final Problems problems;
 
     TopicChanges(
-            Admin admin, ExistingTopics existing, boolean pruneSettings, boolean force, Plan plan, Problems problems) {
+            Admin admin,
+            ExistingTopics existing,
+            boolean pruneSettings,
+            boolean force,
+            boolean keepRecords,
+            Plan plan,
+            Problems problems) {
         this.admin = admin;
         this.existing = existing;
         this.pruneSettings = pruneSettings;
         this.force = force;
+        this.keepRecords = keepRecords;
         this.plan = plan;
         this.problems = problems;
     }
@@ -96,9 +104,11 @@ final class TopicChanges {
         int partitions = before.partitions().size();
         checkImmutable(topic, partitions, existing.replicas(before));
         int raised = topic.spec().partitions() > partitions ? topic.spec().partitions() : 0;
-        Set<String> reset = resetSettings(topic, before);
+        Set<String> reset = new TreeSet<>(resetSettings(topic, before));
         Map<String, String> config = new HashMap<>(topic.spec().config());
         config.entrySet().removeAll(before.config().entrySet());
+        reset.removeIf(key -> withhold(before, key, null));
+        config.entrySet().removeIf(setting -> withhold(before, setting.getKey(), setting.getValue()));
         if (raised == 0 && config.isEmpty() && reset.isEmpty()) {
             return;
         }
@@ -132,6 +142,16 @@ final class TopicChanges {
         }
     }
 
+    /** Returns whether {@code --keep-records} skips the change of a setting, and warns if so. */
+    private boolean withhold(TopicDescription topic, String key, @Nullable String value) {
+        boolean withheld =
+                keepRecords && RecordLoss.isPossible(key, topic.config().get(key), value);
+        if (withheld) {
+            plan.warn(key + " of " + topic.name(), "not changed with --keep-records, because that can delete records");
+        }
+        return withheld;
+    }
+
     private CompletableFuture<AlteredTopic> validate(TopicAlteration change) {
         return force ? admin.validateForcedAlteration(change) : admin.validateAlteration(change);
     }
@@ -143,16 +163,24 @@ final class TopicChanges {
     private void checkImmutable(Declaration.Topic topic, int partitions, int replicas) {
         NewTopic spec = topic.spec();
         if (spec.partitions() != 0 && spec.partitions() < partitions) {
-            problems.invalid(
+            reportImmutable(
                     topic.lineOf("partitions"),
                     "topic '" + topic.name() + "' has " + partitions + " partitions, and partitions cannot be removed;"
                             + " specify at least " + partitions);
         }
         if (spec.replicas() != 0 && spec.replicas() != replicas) {
-            problems.invalid(
+            reportImmutable(
                     topic.lineOf("replicas"),
                     "topic '" + topic.name() + "' has a replication factor of " + replicas + ", not " + spec.replicas()
                             + "; change it with `thalweg partition reassign`, or specify " + replicas);
+        }
+    }
+
+    private void reportImmutable(int line, String message) {
+        if (keepRecords) {
+            plan.warn(message);
+        } else {
+            problems.invalid(line, message);
         }
     }
 
