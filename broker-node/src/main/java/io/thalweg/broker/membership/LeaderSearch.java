@@ -1,5 +1,6 @@
 package io.thalweg.broker.membership;
 
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.model.Endpoint;
 import java.util.List;
 import java.util.Set;
@@ -13,8 +14,7 @@ import org.jspecify.annotations.Nullable;
 final class LeaderSearch {
 
     private static final int MOST_HINTS_IN_A_ROW = 3;
-    private static final long SHORTEST_PAUSE_MILLIS = 20;
-    private static final long LONGEST_PAUSE_MILLIS = 400;
+    private static final Backoff PAUSE_MILLIS = new Backoff(20, 400);
 
     private List<Endpoint> voters;
     private final RandomGenerator random;
@@ -94,8 +94,7 @@ final class LeaderSearch {
         if (hint != null || failures == 0) {
             return 0;
         }
-        int round = Math.min(failures / voters.size(), 5);
-        long pause = Math.min(LONGEST_PAUSE_MILLIS, SHORTEST_PAUSE_MILLIS << round);
+        long pause = PAUSE_MILLIS.delay(failures / voters.size());
         return pause / 2 + random.nextLong(pause);
     }
 }

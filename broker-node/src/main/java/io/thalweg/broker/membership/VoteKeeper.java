@@ -1,5 +1,6 @@
 package io.thalweg.broker.membership;
 
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LocalVote;
 import io.thalweg.metadata.model.VoterSet;
@@ -35,8 +36,7 @@ import org.slf4j.LoggerFactory;
 public final class VoteKeeper {
 
     private static final Logger LOG = LoggerFactory.getLogger(VoteKeeper.class);
-    private static final long MIN_PAUSE_MILLIS = 1_000;
-    private static final long MAX_PAUSE_MILLIS = 30_000;
+    private static final Backoff PAUSE_MILLIS = new Backoff(1_000, 30_000);
 
     private final BrokerId self;
     private final Supplier<LocalVote> local;
@@ -48,7 +48,7 @@ public final class VoteKeeper {
     private boolean requesting;
     private boolean reportedUnreachable;
     private long nextRequestMillis;
-    private long pauseMillis = MIN_PAUSE_MILLIS;
+    private long pauseMillis = PAUSE_MILLIS.first();
     private String lastFailure = "";
 
     /**
@@ -91,7 +91,7 @@ public final class VoteKeeper {
     public void poll() {
         if (status() == VoteStatus.OK) {
             reportedUnreachable = false;
-            pauseMillis = MIN_PAUSE_MILLIS;
+            pauseMillis = PAUSE_MILLIS.first();
             lastFailure = "";
         } else if (!requesting && !local.get().starting() && nowMillis.getAsLong() - nextRequestMillis >= 0) {
             requesting = true;
@@ -124,7 +124,7 @@ public final class VoteKeeper {
     private void onFinished(@Nullable Throwable failure) {
         requesting = false;
         boolean replacementFailed = failure != null && status() == VoteStatus.MISSING;
-        pauseMillis = replacementFailed ? Math.min(MAX_PAUSE_MILLIS, 2 * pauseMillis) : MIN_PAUSE_MILLIS;
+        pauseMillis = replacementFailed ? PAUSE_MILLIS.after(pauseMillis) : PAUSE_MILLIS.first();
         nextRequestMillis = nowMillis.getAsLong() + pauseMillis;
         if (failure != null && replacementFailed) {
             warnOnce(failure);

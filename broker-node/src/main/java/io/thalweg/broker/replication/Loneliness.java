@@ -1,6 +1,7 @@
 package io.thalweg.broker.replication;
 
 import io.thalweg.broker.replication.view.PartitionView;
+import io.thalweg.codec.retry.Backoff;
 
 /**
  * For how long too few holders have followed this leader, although enough of them live. Such a leader commits nothing,
@@ -9,9 +10,9 @@ import io.thalweg.broker.replication.view.PartitionView;
 final class Loneliness {
     private static final long NEVER = Long.MAX_VALUE;
     /**
-     * Each surrender without a commit in between doubles the patience, up to this often: leadership must not go round.
+     * Each surrender without a commit in between doubles the patience: leadership must not go round.
      */
-    private static final int MOST_DOUBLINGS = 5;
+    private static final Backoff PATIENCE_FACTOR = new Backoff(1, 32);
 
     private final ReplicaContext context;
     private final FollowerSet followers;
@@ -30,7 +31,7 @@ final class Loneliness {
             return false;
         }
         sinceMillis = Math.min(sinceMillis, context.nowMillis());
-        long patience = context.settings().replicaLagMaxMillis() << Math.min(context.surrenders(), MOST_DOUBLINGS);
+        long patience = context.settings().replicaLagMaxMillis() * PATIENCE_FACTOR.delay(context.surrenders());
         return context.nowMillis() - sinceMillis > patience;
     }
 }

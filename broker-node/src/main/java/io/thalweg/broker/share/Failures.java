@@ -1,6 +1,7 @@
 package io.thalweg.broker.share;
 
 import io.thalweg.broker.share.UnfinishedRange.State;
+import io.thalweg.codec.retry.Backoff;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -14,8 +15,7 @@ final class Failures {
     /** Beyond this total in a partition, further dying records lose their messages. */
     private static final int MAX_TOTAL_MESSAGE_CHARS = 1 << 20;
 
-    private static final int MIN_RETRY_MILLIS = 100;
-    private static final int MAX_RETRY_MILLIS = 10_000;
+    private static final Backoff RETRY_MILLIS = new Backoff(100, 10_000);
 
     /** With less time left, shorter delays would only use up the attempts of a record. */
     private static final int MIN_RETAINED_MILLIS = 2_000;
@@ -139,7 +139,8 @@ final class Failures {
     }
 
     private int backoffMillis(UnfinishedRange range) {
-        return doubled(settings.backoffMillis(), range.failures, settings.maxBackoffMillis());
+        int first = settings.backoffMillis();
+        return (int) new Backoff(first, Math.max(first, settings.maxBackoffMillis())).delay(range.failures);
     }
 
     /** A delay that would outlast the record ends after half of the record's remaining time instead. */
@@ -158,10 +159,6 @@ final class Failures {
 
     private long retainedMillis(UnfinishedRange range, ShareTime now) {
         return retentionMillis - Math.max(0, now.wallMillis() - Math.min(range.appendMillis, range.dueMillis));
-    }
-
-    private static int doubled(int millis, int times, int maxMillis) {
-        return (int) Math.min((long) millis << Math.min(times, Integer.SIZE - 1), Math.max(millis, maxMillis));
     }
 
     private void fail(UnfinishedRange range, int delayMillis, String message, ShareTime now) {
@@ -264,7 +261,7 @@ final class Failures {
 
     private void retryLater(UnfinishedRange range, ShareTime now) {
         if (survivesRetention(range)) {
-            int delayMillis = doubled(MIN_RETRY_MILLIS, range.failedWrites, MAX_RETRY_MILLIS);
+            int delayMillis = (int) RETRY_MILLIS.delay(range.failedWrites);
             range.failedWrites += range.failedWrites < Integer.MAX_VALUE ? 1 : 0;
             ranges.move(range, State.RETRYING_DEAD_LETTER, now.monotonicMillis() + delayMillis);
         }

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.consensus;
 
+import io.thalweg.codec.retry.Backoff;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -15,8 +16,7 @@ final class SilentVoters {
 
     private static final long ANSWER_MILLIS = 2_000;
 
-    static final long FIRST_PAUSE_MILLIS = 3_000;
-    static final long LONGEST_PAUSE_MILLIS = 60_000;
+    static final Backoff PAUSE_MILLIS = new Backoff(3_000, 60_000);
 
     private final Map<String, Pause> pauses = new HashMap<>();
     private final long limitMillis;
@@ -48,7 +48,7 @@ final class SilentVoters {
     /** The connection is being replaced: the next time comes after twice the pause. */
     void renewed(String name, long nowMillis) {
         Pause last = pauses.get(name);
-        long pause = last == null ? FIRST_PAUSE_MILLIS : Math.min(LONGEST_PAUSE_MILLIS, 2 * last.millis());
+        long pause = PAUSE_MILLIS.after(last == null ? 0 : last.millis());
         pauses.put(name, new Pause(nowMillis + pause, pause));
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.controller;
 
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Starvation;
@@ -43,8 +44,7 @@ public record Supervision(
 
     /** Returns the probation for a mark, which doubles with each relapse. */
     long probationMillis(Degradation mark) {
-        int doublings = Math.min(Math.max(0, mark.count() - 1), 20);
-        return Math.min(MAX_PROBATION_MILLIS, probationMillis << doublings);
+        return new Backoff(probationMillis, MAX_PROBATION_MILLIS).delay(mark.count() - 1);
     }
 
     /** Returns how long a broker may take to find a new metadata leader. */

@@ -30,7 +30,7 @@ final class SilentVotersTest {
 
         assertThat(renewals).startsWith(0L, 3_000L, 9_000L, 21_000L).hasSizeLessThan(13);
         assertThat(renewals.get(renewals.size() - 1) - renewals.get(renewals.size() - 2))
-                .isEqualTo(SilentVoters.LONGEST_PAUSE_MILLIS);
+                .isEqualTo(SilentVoters.PAUSE_MILLIS.max());
     }
 
     @Test

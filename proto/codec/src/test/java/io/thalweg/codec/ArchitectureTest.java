@@ -7,6 +7,6 @@ final class ArchitectureTest implements ArchitectureRules {
 
     @Override
     public ImportTable imports() {
-        return ImportTable.of("io.thalweg.codec").row("compression").row("hash");
+        return ImportTable.of("io.thalweg.codec").row("compression").row("hash").row("retry");
     }
 }

@@ -9,6 +9,7 @@ import io.thalweg.broker.rpc.fetch.ResponseBudget;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.stream.Payload;
@@ -40,10 +41,8 @@ final class PendingFetch {
     /** Answers get smaller as those that nobody has read yet fill the port's memory. */
     private static final int PART_OF_ROOM = 4;
 
-    private static final long ROOM_LOOK_MILLIS = 20;
-
-    /** The interval doubles up to this, or thousands of waiting fetches would occupy the reader threads. */
-    private static final long MAX_ROOM_LOOK_MILLIS = 320;
+    /** The interval grows, or thousands of waiting fetches would occupy the reader threads. */
+    private static final Backoff ROOM_LOOK_MILLIS = new Backoff(20, 320);
 
     /** How far small responses may exceed the room, so that stalled consumers do not stop the others. */
     private static final long RESERVE_BYTES = 16 << 20;
@@ -71,7 +70,7 @@ final class PendingFetch {
     private boolean watches;
 
     private @Nullable CompletionStage<Void> awaitedLoad;
-    private long roomLookMillis = ROOM_LOOK_MILLIS;
+    private long roomLookMillis;
 
     PendingFetch(
             PartitionFetch.Context context,
@@ -168,8 +167,8 @@ final class PendingFetch {
             throttle.later(task::signal);
         }
         if (heldBack && room <= 0 && awaitsRoom.compareAndSet(false, true)) {
+            roomLookMillis = ROOM_LOOK_MILLIS.after(roomLookMillis);
             parts.timer().schedule(this::lookForRoom, roomLookMillis, TimeUnit.MILLISECONDS);
-            roomLookMillis = Math.min(2 * roomLookMillis, MAX_ROOM_LOOK_MILLIS);
         }
         if (endsOfWaiting.isEmpty()) {
             beginWaiting();

@@ -1,5 +1,7 @@
 package io.thalweg.broker.kafka.share;
 
+import io.thalweg.codec.retry.Backoff;
+
 /**
  * Decides how long a ShareFetch without records waits. A consumer has one request at a time at a broker, and in two
  * cases the full wait would hold it up. The wait then starts short, and doubles with each response without records.
@@ -20,6 +22,8 @@ final class FetchWait {
     /** @param asksOneBroker whether the consumer is in record-limit mode in a cluster of several brokers */
     static int millis(int requestedMillis, ShareSession session, boolean asksOneBroker) {
         int wait = Math.min(requestedMillis, asksOneBroker ? MAX_RECORD_LIMIT_MILLIS : MAX_MILLIS);
-        return asksOneBroker || session.owesAcknowledgements() ? Math.min(wait, 2 << session.emptyFetches()) : wait;
+        return asksOneBroker || session.owesAcknowledgements()
+                ? (int) new Backoff(2, wait).delay(session.emptyFetches())
+                : wait;
     }
 }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.peer;
 
+import io.thalweg.codec.retry.Backoff;
 import java.time.Duration;
 
 /**
@@ -7,15 +8,13 @@ import java.time.Duration;
  * than the longest wait makes it short again. Not thread-safe.
  */
 final class DialBackoff {
-    private final long firstNanos;
     private final long lastNanos;
-    private long waitNanos;
+    private final Backoff.Series waitNanos;
     private long startedNanos;
 
     DialBackoff(Duration first, Duration last) {
-        this.firstNanos = first.toNanos();
         this.lastNanos = last.toNanos();
-        this.waitNanos = firstNanos;
+        this.waitNanos = new Backoff(first.toNanos(), lastNanos).series();
     }
 
     void started(long nowNanos) {
@@ -25,10 +24,8 @@ final class DialBackoff {
     /** The attempt or the stream ended. @return how long to wait before the next attempt */
     long ended(long nowNanos) {
         if (nowNanos - startedNanos > lastNanos) {
-            waitNanos = firstNanos;
+            waitNanos.reset();
         }
-        long wait = waitNanos;
-        waitNanos = Math.min(lastNanos, waitNanos * 2);
-        return wait;
+        return waitNanos.next();
     }
 }

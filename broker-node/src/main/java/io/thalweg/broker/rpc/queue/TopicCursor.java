@@ -5,6 +5,7 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.queue.leader.PartitionLeaders;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
 import io.thalweg.broker.share.ShareKey;
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
@@ -35,8 +36,7 @@ import org.slf4j.LoggerFactory;
 final class TopicCursor {
     private static final Logger LOG = LoggerFactory.getLogger(TopicCursor.class);
 
-    private static final long FIRST_PAUSE_MILLIS = 10;
-    private static final long MAX_PAUSE_MILLIS = 500;
+    private static final Backoff PAUSE_MILLIS = new Backoff(10, 500);
 
     /** Every so many turns ignore a preference for local partitions, in case the client cannot reach some broker. */
     private static final int FAIR_TURN_INTERVAL = 16;
@@ -174,7 +174,7 @@ final class TopicCursor {
         private boolean reported;
         private @Nullable ScheduledFuture<?> pause;
         private @Nullable Failure failure;
-        private long pauseMillis = FIRST_PAUSE_MILLIS;
+        private final Backoff.Series pauseMillis = PAUSE_MILLIS.series();
         private boolean hadMore;
         private boolean local;
 
@@ -199,7 +199,7 @@ final class TopicCursor {
                 }
                 failure = null;
                 failing--;
-                pauseMillis = FIRST_PAUSE_MILLIS;
+                pauseMillis.reset();
                 endPause();
             }
             if (!more) {
@@ -228,8 +228,7 @@ final class TopicCursor {
             hadMore = false;
             ready.remove(this);
             if (pause == null && !closed) {
-                pause = thread.schedule(this::resume, pauseMillis, TimeUnit.MILLISECONDS);
-                pauseMillis = Math.min(2 * pauseMillis, MAX_PAUSE_MILLIS);
+                pause = thread.schedule(this::resume, pauseMillis.next(), TimeUnit.MILLISECONDS);
             }
         }
 
@@ -241,7 +240,7 @@ final class TopicCursor {
             reported = false;
             watched = false;
             if (failure != null) {
-                pauseMillis = FIRST_PAUSE_MILLIS;
+                pauseMillis.reset();
                 resume();
             } else if (!ready.contains(this)) {
                 watch();

@@ -15,6 +15,7 @@ import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.broker.runtime.retention.JobRetention;
 import io.thalweg.broker.runtime.retention.TimeBounds;
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.Holder;
@@ -54,8 +55,7 @@ import org.slf4j.LoggerFactory;
 public final class Cleaner {
 
     private static final Logger LOG = LoggerFactory.getLogger(Cleaner.class);
-    private static final long FIRST_BACKOFF_MILLIS = 1_000;
-    private static final long MOST_BACKOFF_MILLIS = 10 * 60_000;
+    private static final Backoff BACKOFF_MILLIS = new Backoff(1_000, 10 * 60_000);
 
     private final HostedPartitions hosted;
     private final CleanerSettings settings;
@@ -271,7 +271,7 @@ public final class Cleaner {
     private void backOff(Led state) {
         listener.cleaningFailed();
         state.failedMillis = pacer.nowMillis();
-        state.backoffMillis = Math.min(MOST_BACKOFF_MILLIS, Math.max(FIRST_BACKOFF_MILLIS, 2 * state.backoffMillis));
+        state.backoffMillis = BACKOFF_MILLIS.after(state.backoffMillis);
     }
 
     private boolean mayTry(Led state) {

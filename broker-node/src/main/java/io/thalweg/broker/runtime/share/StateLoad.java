@@ -9,6 +9,7 @@ import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.broker.share.ShareState;
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.TierSource;
 import io.thalweg.metadata.model.Topic;
@@ -20,8 +21,7 @@ import org.jspecify.annotations.Nullable;
  * while the coordinator is unavailable, for as long as a request waits. Used only on the share thread.
  */
 final class StateLoad {
-    private static final long MIN_RETRY_MILLIS = 20;
-    private static final long MAX_RETRY_MILLIS = 500;
+    private static final Backoff RETRY_MILLIS = new Backoff(20, 500);
 
     private final LeaderContext context;
     private final ShareKey key;
@@ -36,7 +36,7 @@ final class StateLoad {
     private @Nullable ShareException failure;
     private boolean busy;
     private long retryAtMillis = Long.MIN_VALUE;
-    private long retryMillis = MIN_RETRY_MILLIS;
+    private final Backoff.Series retryMillis = RETRY_MILLIS.series();
 
     /** The stored state, and its read position or else the offset at which the group would start. */
     record Loaded(ShareState state, long startOffset) {}
@@ -151,8 +151,7 @@ final class StateLoad {
 
     private void retryLater(ShareException cause) {
         failure = cause;
-        retryAtMillis = context.millis() + retryMillis;
-        retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
+        retryAtMillis = context.millis() + retryMillis.next();
     }
 
     private static boolean isTemporary(ShareException failure) {

@@ -7,6 +7,7 @@ import io.thalweg.broker.share.SharePartition;
 import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
+import io.thalweg.codec.retry.Backoff;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,8 +20,7 @@ final class StateWriter {
     /** After this long without a stored write, the state may be obsolete, and its records cannot be acknowledged. */
     static final long MAX_UNCONFIRMED_MILLIS = 3 * CHECK_MILLIS;
 
-    private static final long MIN_RETRY_MILLIS = 20;
-    private static final long MAX_RETRY_MILLIS = 500;
+    private static final Backoff RETRY_MILLIS = new Backoff(20, 500);
 
     private final LeaderContext context;
     private final GroupCommit commit;
@@ -34,7 +34,7 @@ final class StateWriter {
     private long confirmedAtMillis;
     private long checkAtMillis;
     private long retryAtMillis = Long.MIN_VALUE;
-    private long retryMillis = MIN_RETRY_MILLIS;
+    private final Backoff.Series retryMillis = RETRY_MILLIS.series();
     private @Nullable ShareException failure;
     private boolean failureIsNew;
 
@@ -128,7 +128,7 @@ final class StateWriter {
         if (result instanceof ShareWriteResult.Stored stored) {
             partition.writeStored(stored);
             failure = null;
-            retryMillis = MIN_RETRY_MILLIS;
+            retryMillis.reset();
             confirm();
         } else if (context.keeps(ShareRule.STOP_WHEN_FENCED)) {
             fenced = true;
@@ -148,8 +148,7 @@ final class StateWriter {
         partition.writeFailed();
         failure = cause;
         failureIsNew = alone;
-        retryAtMillis = context.millis() + retryMillis;
-        retryMillis = Math.min(2 * retryMillis, MAX_RETRY_MILLIS);
+        retryAtMillis = context.millis() + retryMillis.next();
         changed.run();
     }
 }

@@ -4,6 +4,7 @@ import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.SegmentAdoption;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
@@ -24,7 +25,7 @@ final class PartitionAdoption {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionAdoption.class);
 
     /** Limits the pause between rounds to 16 minutes, by default. */
-    private static final int MAX_DOUBLINGS = 4;
+    private static final Backoff PAUSE_FACTOR = new Backoff(1, 16);
 
     private final TierSettings settings;
     private final TierJobs jobs;
@@ -91,7 +92,7 @@ final class PartitionAdoption {
         }
         if (nextOffset >= job.root().inheritance().endOffset()) {
             nextOffset = adoptedTo;
-            resumeMillis = nowMillis + (settings.repairMillis() << Math.min(failedRounds++, MAX_DOUBLINGS));
+            resumeMillis = nowMillis + settings.repairMillis() * PAUSE_FACTOR.delay(failedRounds++);
         }
     }
 

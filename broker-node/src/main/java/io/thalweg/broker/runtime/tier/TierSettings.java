@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.tier.SegmentSizes;
+import io.thalweg.codec.retry.Backoff;
 import java.time.Duration;
 import org.jspecify.annotations.Nullable;
 
@@ -69,7 +70,7 @@ public record TierSettings(
 
     /** The delay after consecutive failures: 1 s after the first, and at most 8 s, by default. */
     long backoffMillis(int failures) {
-        return passMillis << Math.min(failures, 4);
+        return new Backoff(passMillis, 16 * passMillis).delay(failures);
     }
 
     /** How long a segment may fill even if its records are due, so that a busy partition writes full segments. */

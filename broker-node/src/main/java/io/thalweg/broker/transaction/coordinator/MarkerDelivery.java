@@ -1,6 +1,7 @@
 package io.thalweg.broker.transaction.coordinator;
 
 import io.thalweg.broker.coordinator.CoordinatorRules;
+import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
@@ -10,8 +11,7 @@ import java.util.function.BiConsumer;
 
 /** Sends the markers of decided transactions, and repeats each with exponential back-off until it is stored. */
 final class MarkerDelivery {
-    static final long MIN_BACKOFF_MILLIS = 50;
-    static final long MAX_BACKOFF_MILLIS = 1_000;
+    static final Backoff BACKOFF_MILLIS = new Backoff(50, 1_000);
     /** Further markers wait for a response, so that a large transaction does not flood the mailboxes of its leaders. */
     static final int MAX_IN_FLIGHT = 2_000;
 
@@ -73,12 +73,12 @@ final class MarkerDelivery {
         if (done || !rules.keeps(CoordinatorRules.Rule.KEEP_UNTIL_MARKED)) {
             stored.accept(attempt.transaction(), attempt.participant());
         } else {
-            if (attempt.backoffMillis() == MAX_BACKOFF_MILLIS && host.steadyMillis() >= logAtMillis) {
+            if (attempt.backoffMillis() == BACKOFF_MILLIS.max() && host.steadyMillis() >= logAtMillis) {
                 logAtMillis = host.steadyMillis() + LOG_INTERVAL_MILLIS;
                 host.note("The transaction of " + attempt.transaction().owner.id + " cannot end until partition "
                         + attempt.participant() + " stores its marker; see `thalweg transaction describe`");
             }
-            long backoff = Math.max(MIN_BACKOFF_MILLIS, Math.min(MAX_BACKOFF_MILLIS, 2 * attempt.backoffMillis()));
+            long backoff = BACKOFF_MILLIS.after(attempt.backoffMillis());
             failed.add(
                     new Attempt(attempt.transaction(), attempt.participant(), backoff, host.steadyMillis() + backoff));
         }

@@ -92,7 +92,7 @@ final class EndProtocolTest {
         assertThat(coordinator.host.notes).singleElement().asString().contains("billing", A.toString());
         assertThat(coordinator.describe().state()).isEqualTo(TransactionState.COMMITTING);
         assertThat(coordinator.describe().partitions()).containsExactly(A);
-        coordinator.pass(MarkerDelivery.MAX_BACKOFF_MILLIS);
+        coordinator.pass(MarkerDelivery.BACKOFF_MILLIS.max());
         coordinator.host.storeMarkers();
         assertThat(coordinator.describe().state()).isEqualTo(TransactionState.COMMITTED);
         assertThat(coordinator.shard().needsNextTick()).isFalse();

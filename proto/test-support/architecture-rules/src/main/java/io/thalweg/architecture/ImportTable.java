@@ -46,6 +46,9 @@ public final class ImportTable {
 
     private static final String PRODUCT = "io.thalweg.";
 
+    /** The one package that every row may import. */
+    private static final String RETRY = "io.thalweg.codec.retry";
+
     private final String root;
     private final Map<String, List<String>> allowedByRow = new LinkedHashMap<>();
     private final Set<String> shell = new HashSet<>();
@@ -148,7 +151,7 @@ public final class ImportTable {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 String target =
                         dependency.getTargetClass().getBaseComponentType().getPackageName();
-                if (target.startsWith(PRODUCT) && !mayImport(row.get(), target)) {
+                if (target.startsWith(PRODUCT) && !target.equals(RETRY) && !mayImport(row.get(), target)) {
                     events.add(SimpleConditionEvent.violated(dependency, dependency.getDescription()));
                 }
             }

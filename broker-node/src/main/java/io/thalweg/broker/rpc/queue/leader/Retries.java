@@ -3,6 +3,7 @@ package io.thalweg.broker.rpc.queue.leader;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.exchange.Attempts;
+import io.thalweg.codec.retry.Backoff;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -13,8 +14,7 @@ import java.util.function.Predicate;
 
 /** Repeats a call with exponential back-off. Thread-safe, never blocks. */
 public final class Retries {
-    private static final long FIRST_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(10);
-    private static final long MAX_PAUSE_NANOS = TimeUnit.MILLISECONDS.toNanos(200);
+    private static final Backoff PAUSE_MILLIS = new Backoff(10, 200);
 
     private final ScheduledExecutorService timer;
     private final LongSupplier nanos;
@@ -32,11 +32,11 @@ public final class Retries {
     public <T> CompletableFuture<T> run(
             long patienceNanos, Predicate<Failure> retriable, LongFunction<CompletableFuture<T>> attempt) {
         long endNanos = nanos.getAsLong() + patienceNanos;
-        var nextPauseNanos = new AtomicLong(FIRST_PAUSE_NANOS);
+        var pauseMillis = new AtomicLong();
         var result = new CompletableFuture<T>();
         Attempts.run(result, () -> attempt.apply(Math.max(0, endNanos - nanos.getAsLong())), (problem, again) -> {
             Failure failure = QueueFailures.of(problem);
-            long pauseNanos = nextPauseNanos.getAndUpdate(pause -> Math.min(2 * pause, MAX_PAUSE_NANOS));
+            long pauseNanos = TimeUnit.MILLISECONDS.toNanos(pauseMillis.updateAndGet(PAUSE_MILLIS::after));
             if (endNanos - nanos.getAsLong() > pauseNanos && retriable.test(failure)) {
                 timer.schedule(again, pauseNanos, TimeUnit.NANOSECONDS);
             } else {

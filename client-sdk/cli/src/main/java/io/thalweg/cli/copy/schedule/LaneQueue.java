@@ -2,6 +2,7 @@ package io.thalweg.cli.copy.schedule;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.codec.retry.Backoff;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Comparator;
@@ -156,7 +157,7 @@ final class LaneQueue<L> {
     }
 
     private static long longer(long restMillis, long maxMillis) {
-        return Math.min(maxMillis, Math.max(MIN_REST_MILLIS, 2 * restMillis));
+        return new Backoff(MIN_REST_MILLIS, maxMillis).after(restMillis);
     }
 
     private void enqueue(Slot slot, long dueMillis) {

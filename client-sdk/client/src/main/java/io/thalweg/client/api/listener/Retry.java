@@ -1,11 +1,13 @@
 package io.thalweg.client.api.listener;
 
+import io.thalweg.codec.retry.Backoff;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
+import java.util.concurrent.TimeUnit;
 import java.util.stream.Stream;
 
 /** A retry policy: the number of attempts for a record, and the delays between them. Immutable. */
@@ -85,14 +87,9 @@ public final class Retry {
         if (attempt >= attempts || isNonRetriable(failure)) {
             return Optional.empty();
         }
-        Duration delay = firstDelay;
-        for (int doubled = 1; doubled < attempt && !delay.isZero(); doubled++) {
-            if (delay.compareTo(maxDelay.dividedBy(2)) > 0) {
-                return Optional.of(maxDelay);
-            }
-            delay = delay.multipliedBy(2);
-        }
-        return Optional.of(Collections.min(List.of(delay, maxDelay)));
+        var backoff = new Backoff(TimeUnit.NANOSECONDS.convert(firstDelay), TimeUnit.NANOSECONDS.convert(maxDelay));
+        long nanos = backoff.delay(attempt - 1);
+        return Optional.of(nanos == backoff.max() ? maxDelay : Duration.ofNanos(nanos));
     }
 
     /** Returns whether the failure, or one of its causes, has a type that was passed to {@link #unless}. */

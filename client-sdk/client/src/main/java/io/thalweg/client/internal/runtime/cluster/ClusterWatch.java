@@ -5,7 +5,6 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.observe.ClientState;
-import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.retry.ConnectionFault;
 import io.thalweg.client.internal.routing.ClusterUpdate;
@@ -14,6 +13,7 @@ import io.thalweg.client.internal.routing.PartitionRoute;
 import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.port.MetadataStream;
 import io.thalweg.client.internal.runtime.port.Network;
+import io.thalweg.codec.retry.Backoff;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -71,7 +71,7 @@ public final class ClusterWatch {
     private final Map<BrokerAddress, Attempt> overdue = new HashMap<>();
 
     private final OpenAttempts openAttempts = new OpenAttempts();
-    private final Backoff backoff = new Backoff();
+    private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private final Set<String> watched = new LinkedHashSet<>();
     /** Topics that are about to be requested, with the metadata index that each needs. */
     private final Map<String, Long> unrequested = new LinkedHashMap<>();
@@ -300,7 +300,7 @@ public final class ClusterWatch {
             connection.become(ClientState.DISCONNECTED, candidates.summary());
         }
         LOG.debug("metadata stream to {} ended: {}", from, why);
-        loop.after(candidates.exhausted() ? backoff.nextMillis() : 0, this::connect);
+        loop.after(candidates.exhausted() ? backoff.next() : 0, this::connect);
     }
 
     private void updated(Attempt from, ClusterUpdate update) {

@@ -3,9 +3,9 @@ package io.thalweg.client.internal.runtime.cluster;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.retry.Verdict;
+import io.thalweg.codec.retry.Backoff;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -24,7 +24,7 @@ public final class RetriedCall<T> {
     private final Route route;
     private final Effect effect;
     private final Function<BrokerAddress, CompletableFuture<T>> attempt;
-    private final Backoff backoff = new Backoff();
+    private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private final CompletableFuture<T> result = new CompletableFuture<>();
     private @Nullable BrokerError last;
     /** Why an attempt may have taken effect although it failed, or null. */
@@ -148,7 +148,7 @@ public final class RetriedCall<T> {
             return;
         }
         if (target == null) {
-            later(backoff.nextMillis(), this::attempt);
+            later(backoff.next(), this::attempt);
             return;
         }
         inFlight = true;
@@ -194,7 +194,7 @@ public final class RetriedCall<T> {
         } else if (atOnce) {
             soon(this::attempt);
         } else {
-            later(backoff.nextMillis(), this::attempt);
+            later(backoff.next(), this::attempt);
         }
     }
 

@@ -8,7 +8,6 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.internal.batching.BatchSeed;
 import io.thalweg.client.internal.batching.FetchedBatch;
-import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.retry.Verdict;
 import io.thalweg.client.internal.routing.ClusterView;
@@ -16,6 +15,7 @@ import io.thalweg.client.internal.routing.PartitionRoute;
 import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.group.MissingPartition;
 import io.thalweg.client.internal.runtime.port.FetchedData;
+import io.thalweg.codec.retry.Backoff;
 import java.util.Map;
 import java.util.Optional;
 import java.util.UUID;
@@ -42,7 +42,7 @@ final class PartitionFetch {
     private final FetchSession session;
     private final TopicPartition partition;
     private final int generation;
-    private final Backoff backoff = new Backoff();
+    private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private final FetchMeters meters;
     private final ReplicaChoice replica;
     /** When the partition was opened, or its last data came while somebody observed. */
@@ -190,7 +190,7 @@ final class PartitionFetch {
             warnOfWait(BrokerError.from(cause));
             internalErrors = cause.reason() == ErrorReason.INTERNAL ? internalErrors + 1 : 0;
             if (internalErrors <= MAX_INTERNAL_RETRIES && isTemporary(BrokerError.from(cause))) {
-                session.loop().after(backoff.nextMillis(), () -> {
+                session.loop().after(backoff.next(), () -> {
                     if (mine == begins) {
                         begin();
                     }
@@ -422,7 +422,7 @@ final class PartitionFetch {
             meters.retried();
             session.hint(partition, error);
             pausing = true;
-            session.loop().after(backoff.nextMillis(), () -> {
+            session.loop().after(backoff.next(), () -> {
                 pausing = false;
                 open();
             });

@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.consume;
 
+import io.thalweg.codec.retry.Backoff;
 import java.util.concurrent.TimeUnit;
 
 /**
@@ -8,15 +9,14 @@ import java.util.concurrent.TimeUnit;
  * failure, because the leader may keep naming a follower that only this client cannot reach. Not thread-safe.
  */
 final class ReplicaChoice {
-    static final long MIN_FALLBACK_MILLIS = 1_000;
-    static final long MAX_FALLBACK_MILLIS = 60_000;
+    private static final Backoff FALLBACK_MILLIS = new Backoff(1_000, 60_000);
 
     private static final int LEADER = 0;
 
     private final String rack;
     private int follower = LEADER;
     private boolean fallingBack;
-    private long fallbackMillis = MIN_FALLBACK_MILLIS;
+    private final Backoff.Series fallbackMillis = FALLBACK_MILLIS.series();
     private long redirectedNanos;
 
     /** @param rack empty for none */
@@ -50,14 +50,12 @@ final class ReplicaChoice {
 
     /** Returns to the leader; the result is the time until {@link #endFallback} is due. */
     long followerFailed(long nowNanos) {
-        if (TimeUnit.NANOSECONDS.toMillis(nowNanos - redirectedNanos) >= MAX_FALLBACK_MILLIS) {
-            fallbackMillis = MIN_FALLBACK_MILLIS;
+        if (TimeUnit.NANOSECONDS.toMillis(nowNanos - redirectedNanos) >= FALLBACK_MILLIS.max()) {
+            fallbackMillis.reset();
         }
-        long millis = fallbackMillis;
-        fallbackMillis = Math.min(MAX_FALLBACK_MILLIS, 2 * millis);
         follower = LEADER;
         fallingBack = true;
-        return millis;
+        return fallbackMillis.next();
     }
 
     void endFallback() {

@@ -4,7 +4,6 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.retry.Verdict;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
@@ -13,6 +12,7 @@ import io.thalweg.client.internal.runtime.cluster.CoordinatorRoute;
 import io.thalweg.client.internal.runtime.port.JoinRequest;
 import io.thalweg.client.internal.runtime.port.MemberIdentity;
 import io.thalweg.client.internal.runtime.port.MemberStream;
+import io.thalweg.codec.retry.Backoff;
 import java.util.ArrayDeque;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -36,7 +36,7 @@ public final class GroupMembership {
     private final JoinRequest request;
     private final CoordinatorRoute route;
     private final Runnable wakePoller;
-    private final Backoff backoff = new Backoff();
+    private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private final ArrayDeque<GroupChange> changes = new ArrayDeque<>();
     private volatile @Nullable MemberIdentity identity;
     private final SessionLease lease;
@@ -141,7 +141,7 @@ public final class GroupMembership {
         BrokerAddress coordinator = route.target();
         if (coordinator == null) {
             warn(route.problem());
-            core.loop().after(backoff.nextMillis(), this::connect);
+            core.loop().after(backoff.next(), this::connect);
             return;
         }
         core.network().connectNow(coordinator);
@@ -279,7 +279,7 @@ public final class GroupMembership {
             memberId = "";
             identity = null;
             tell(new GroupChange.Lost());
-            core.loop().after(request.settings().staticId().isEmpty() ? 0 : backoff.nextMillis(), this::connect);
+            core.loop().after(request.settings().staticId().isEmpty() ? 0 : backoff.next(), this::connect);
             return;
         }
         if (Verdict.of(error) == Verdict.GIVE_UP && error.reason() != ErrorReason.INTERNAL) {
@@ -290,7 +290,7 @@ public final class GroupMembership {
             warn(error);
         }
         boolean atOnce = route.learn(error);
-        core.loop().after(atOnce ? 0 : backoff.nextMillis(), this::connect);
+        core.loop().after(atOnce ? 0 : backoff.next(), this::connect);
     }
 
     /** Polls end with the cause: nothing else would say that no records come. */
@@ -310,7 +310,7 @@ public final class GroupMembership {
             return;
         }
         boolean atOnce = route.learn(error);
-        core.loop().after(atOnce ? 0 : backoff.nextMillis(), this::connect);
+        core.loop().after(atOnce ? 0 : backoff.next(), this::connect);
     }
 
     /** There is nothing left to do for this member, whether the coordinator knows or not. */

@@ -2,8 +2,8 @@ package io.thalweg.client.internal.runtime.listen;
 
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.retry.BrokerError;
+import io.thalweg.codec.retry.Backoff;
 import java.util.concurrent.TimeUnit;
 import org.jspecify.annotations.Nullable;
 
@@ -13,7 +13,7 @@ final class QueueRetries {
     /** A failover is shorter, and does not change the listener's health. */
     private static final long GRACE_NANOS = 5_000_000_000L;
 
-    private final Backoff backoff = new Backoff();
+    private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private @Nullable BrokerError last;
     private long failingSinceNanos;
     private long nextNanos;
@@ -32,7 +32,7 @@ final class QueueRetries {
             failingSinceNanos = nowNanos;
         }
         last = error;
-        nextNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(backoff.nextMillis());
+        nextNanos = nowNanos + TimeUnit.MILLISECONDS.toNanos(backoff.next());
     }
 
     void succeeded() {

@@ -5,7 +5,6 @@ import io.thalweg.client.api.PartitionsLostException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
-import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
@@ -20,6 +19,7 @@ import io.thalweg.client.internal.runtime.transaction.CoordinatorSession;
 import io.thalweg.client.internal.scheduling.Selection;
 import io.thalweg.client.internal.scheduling.Staging;
 import io.thalweg.client.internal.scheduling.Task;
+import io.thalweg.codec.retry.Backoff;
 import java.time.Duration;
 import java.util.Collections;
 import java.util.HashMap;
@@ -71,7 +71,7 @@ final class TransactionCommitter implements Committer {
     private long nextPositionsNanos;
 
     // Belong to the committer's thread.
-    private final Backoff backoff = new Backoff();
+    private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private @Nullable CoordinatorSession session;
     private String memberId = "";
     /** Lowered after a transaction that may have been too large or too slow. */
@@ -195,7 +195,7 @@ final class TransactionCommitter implements Committer {
                 endRevocation(waiting);
             }
             positionsDue.set(true);
-            isDoneWithin(closed, backoff.nextMillis());
+            isDoneWithin(closed, backoff.next());
         }
     }
 
@@ -313,7 +313,7 @@ final class TransactionCommitter implements Committer {
                     return false;
                 }
                 status.committed(e);
-                isDoneWithin(closed, backoff.nextMillis());
+                isDoneWithin(closed, backoff.next());
             }
         }
     }

@@ -2,13 +2,13 @@ package io.thalweg.client.internal.runtime.produce;
 
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.runtime.cluster.Loop;
 import io.thalweg.client.internal.runtime.port.ProduceAnswer;
 import io.thalweg.client.internal.runtime.port.ProduceCommand;
 import io.thalweg.client.internal.runtime.port.ProduceConnections;
 import io.thalweg.client.internal.runtime.port.ProduceStream;
+import io.thalweg.codec.retry.Backoff;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -44,7 +44,7 @@ final class BrokerConnection {
     private final Loop loop;
     private final LongSupplier nanoClock;
     private final Consumer<BrokerError> lockedOut;
-    private final Backoff backoff = new Backoff();
+    private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private final Map<Long, InFlight> inFlight = new LinkedHashMap<>();
     private final Set<PartialBatchLimiter.Sender> blocked = new LinkedHashSet<>();
     private final PartialBatchLimiter partialBatches = new PartialBatchLimiter();
@@ -186,7 +186,7 @@ final class BrokerConnection {
     private void reconnectLater(BrokerError error) {
         problem = error;
         reconnecting = true;
-        loop.after(backoff.nextMillis(), this::reconnect);
+        loop.after(backoff.next(), this::reconnect);
     }
 
     private void resume() {

@@ -2,8 +2,8 @@ package io.thalweg.client.internal.runtime.produce;
 
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.internal.batching.BatchSeed;
-import io.thalweg.client.internal.retry.Backoff;
 import io.thalweg.client.internal.runtime.port.ProducerIdentity;
+import io.thalweg.codec.retry.Backoff;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
 
@@ -29,7 +29,7 @@ final class SequenceRecovery {
     private final Outstanding outstanding;
     private final BatchSeed seed;
     private final DeliveryErrors errors;
-    private final Backoff backoff = new Backoff();
+    private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private long retryAtNanos;
     /** A retry needs a new pause if it fails, even if the connection had room for only some of the batches. */
     private boolean resentSincePause;
@@ -64,7 +64,7 @@ final class SequenceRecovery {
     void failed() {
         if (!outstanding.isRewinding() || resentSincePause) {
             resentSincePause = false;
-            retryAtNanos = loop.now() + backoff.nextMillis() * 1_000_000;
+            retryAtNanos = loop.now() + backoff.next() * 1_000_000;
         }
         outstanding.failedForNow();
     }
