@@ -75,7 +75,7 @@ final class AvailabilityCommand implements Callable<Integer> {
 
     @Override
     public Integer call() throws IOException, InterruptedException {
-        Report all = new Report(session);
+        Report all = new Report();
         ReportPage page = new ReportPage(warmUpSeconds);
         for (int size : faults.stream().mapToInt(Fault::brokers).distinct().toArray()) {
             List<Fault> these =

@@ -1,6 +1,5 @@
 package io.thalweg.system.availability;
 
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Locale;
@@ -13,16 +12,11 @@ import java.util.stream.DoubleStream;
 /** Medians and extremes of all tries, as a table for people. */
 final class Report {
     private static final String HEAD = """
-            | Fault | Tries | Pause | Goal | Return |
-            |---|---:|---:|---:|---:|
+            | Fault | Tries | Pause | Return |
+            |---|---:|---:|---:|
             """;
 
-    private final Duration session;
     private final SortedMap<Fault, List<Trial>> trials = new TreeMap<>();
-
-    Report(Duration session) {
-        this.session = session;
-    }
 
     void add(Trial trial) {
         trials.computeIfAbsent(trial.fault(), fault -> new ArrayList<>()).add(trial);
@@ -34,11 +28,10 @@ final class Report {
             List<Trial> tries = each.getValue();
             table.append(String.format(
                     Locale.ROOT,
-                    "| %s | %d | %s | %d | %s |%n",
+                    "| %s | %d | %s | %s |%n",
                     each.getKey().title(),
                     tries.size(),
                     figure(tries, Trial::worstOutage),
-                    each.getKey().goalMillis(session),
                     figure(tries, Trial::worstReturn)));
         }
         return table.toString();

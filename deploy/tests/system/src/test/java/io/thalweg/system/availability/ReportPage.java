@@ -26,7 +26,7 @@ final class ReportPage {
               preferred leaders lead again. For a rolling restart, it covers the time after each broker starts.
             - The metadata leader also leads partitions. With two of five brokers down, only partitions with
               two remaining replicas count; the others must reject writes.
-            - Each fault lasts for the time in the Goal column plus three seconds. An operator then ends the
+            - With the default session timeout, each fault lasts three to six seconds. An operator then ends the
               probation of a demoted broker.
             """;
 

@@ -2,7 +2,6 @@ package io.thalweg.system.availability;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import java.time.Duration;
 import java.util.List;
 import java.util.stream.DoubleStream;
 import org.junit.jupiter.api.Test;
@@ -10,12 +9,12 @@ import org.junit.jupiter.api.Test;
 final class ReportTest {
     @Test
     void shouldGiveMedianAndRangeOfTheWorstPartitions() {
-        Report report = new Report(Duration.ofSeconds(6));
+        Report report = new Report();
         report.add(new Trial(Fault.PAUSE_LEADER, List.of(1.0, 100.0), List.of(7.0, 3.0)));
         report.add(new Trial(Fault.PAUSE_LEADER, List.of(300.0, 2.0), List.of(9.0)));
         report.add(new Trial(Fault.PAUSE_LEADER, List.of(200.0), List.of(8.0)));
 
-        assertThat(report.table()).endsWith("| SIGSTOP of a partition leader | 3 | 200 (100–300) | 6500 | 8 (7–9) |\n");
+        assertThat(report.table()).endsWith("| SIGSTOP of a partition leader | 3 | 200 (100–300) | 8 (7–9) |\n");
     }
 
     @Test
@@ -25,7 +24,7 @@ final class ReportTest {
 
     @Test
     void shouldWriteAPageWhoseLinesFit() {
-        Report report = new Report(Duration.ofSeconds(6));
+        Report report = new Report();
         report.add(new Trial(Fault.KILL_LEADER, List.of(1.0), List.of(7.0)));
         ReportPage page = new ReportPage(20);
         page.calm(3, 199, 25);
@@ -35,10 +34,7 @@ final class ReportTest {
         String text = page.text(report, "On loopback.", "Measured today.");
 
         assertThat(text)
-                .contains(
-                        "| kill -9 of a partition leader | 1 | 1 | 500 | 7 |\n",
-                        "After 20 s",
-                        "| 3 | 199 ms | 25 ms |\n");
+                .contains("| kill -9 of a partition leader | 1 | 1 | 7 |\n", "After 20 s", "| 3 | 199 ms | 25 ms |\n");
         assertThat(text.lines()).allSatisfy(line -> assertThat(line.length()).isLessThanOrEqualTo(100));
     }
 }

@@ -35,9 +35,6 @@ record SickResults(Path file, String system) {
     private static final String METHOD = """
 
             - Each cell has the median, the range, and the number of tries in brackets.
-            - The aims are a *max* of 3,000 ms after a hung disk or SIGSTOP, a p99 of at most twice the earlier
-              one, no effect of any pause or stall but the first, no lost record, and no demotion if all brokers
-              are slow.
             - One idempotent producer sends 200 records/s to 6 partitions with three replicas and acks `all`.
               Latency counts from the scheduled send time. *Max* and *p99* cover the records of five seconds.
             - Pauses and stalls last 3 s in every 10, three times. With *all disks slow*, every sync takes

@@ -168,7 +168,7 @@ final class Runner {
             WarmUp warmUp = new WarmUp(fleet.start(system), scenario.name());
             if (!warm.contains(warmUp) && !runUntilSteady(system, scenario, warmUp.pids())) {
                 results.note(
-                        Note.PROBLEM,
+                        Note.WARM_UP,
                         system.title() + suffix + " was not yet steady when its warm-up with `" + scenario.name()
                                 + "` reached the time limit.");
             }

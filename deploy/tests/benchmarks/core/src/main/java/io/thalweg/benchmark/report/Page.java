@@ -42,9 +42,26 @@ public final class Page {
             does not lead the metadata until every partition has acknowledged a new record, with the default
             timeouts of each system. *Restart* lasts from the start of that broker until all replicas are in sync.""";
     private static final String DATA = """
-            [Every try](%1$s/results.tsv) and a [summary](%1$s/figures.tsv) are available as data, with the CPU
-            use of JIT compilers and other processes. This command repeats the run in two to three hours, and
-            rewrites its tables and the chart. It resumes a stopped run, and `--minutes` limits its duration.""";
+            The [data file](%1$s/results.tsv) has every try and the full method, and there is a
+            [summary](%1$s/figures.tsv). This command repeats the run in two to three hours:""";
+    private static final String METHOD = """
+            The systems take turns with equal heaps and limits. Producers are idempotent, and wait for all in-sync
+            replicas. Most measurements last only seconds, after a warm-up. CPU time is the sum of the brokers and
+            the client, and memory is the resident size of the largest broker. The figures have these biases:""";
+    private static final String IDLE_BIAS = """
+            The waiting cluster keeps running. Thalweg's takes more CPU time than Kafka's, which favors Thalweg.""";
+    private static final String KERNEL_BIAS = """
+            CPU time excludes the kernel's writes of the page cache. A virtual machine's first access to memory is
+            slow, which penalizes Kafka in the first minute and in the middle of the 20 GB.""";
+    private static final String DEFAULTS_BIAS = """
+            Kafka's failover includes its session timeout of 9 s, whereas Thalweg notices the closed port. Kafka's
+            memory includes a larger young generation, and a cleaner buffer of 128 MiB.""";
+    private static final String SETUP_BIAS = """
+            Thalweg's size at rest is measured after its garbage collection. With TLS, only Thalweg's brokers use
+            BoringSSL and check ACLs.""";
+    private static final String WARM_UP_BIAS = """
+            Some figures may understate a system, because it was not steady after its warm-up. The data file
+            lists these cases (%d).""";
     private static final String KAFKA_CLIENT = """
             Kafka's Java client ran against the [Kafka port](kafka.md) and against Kafka, with the method of the
             [benchmarks](#benchmarks).""";
@@ -66,7 +83,9 @@ public final class Page {
             acknowledges from the page cache.
             The brokers and the client shared the CPUs, and most measurements last only seconds.""";
 
-    private static final String README_LINK = "[Performance](docs/performance.md) has the method and more results.";
+    private static final String README_LINK = """
+            The idle cluster of the other system also ran, which favors Thalweg.
+            [Performance](docs/performance.md) has the machine, the method, its other biases and more results.""";
 
     private final Results results;
     private final List<Scenario> scenarios;
@@ -107,13 +126,10 @@ public final class Page {
                         Markdown.paragraph(README),
                         "![Wins and losses of Thalweg against Kafka](docs/performance/chart.svg)",
                         PageTable.README.text(results),
-                        Markdown.paragraph(Ratio.RULE),
-                        Markdown.paragraph(String.join(" ", notes(Note.MACHINE), tries(), README_LINK))));
+                        Markdown.paragraph(tries() + " " + README_LINK)));
     }
 
     private String benchmarks(String directory, String caveat) {
-        List<String> method = new ArrayList<>(results.notes(Note.METHOD));
-        method.addAll(results.notes(Note.PROBLEM));
         return Markdown.blocks(
                 "## Benchmarks",
                 Markdown.paragraph(INTRODUCTION),
@@ -127,7 +143,17 @@ public final class Page {
                 "### Benchmark method",
                 Markdown.paragraph(DATA.formatted(directory)),
                 "```\ndeploy/benchmark/run.sh --published --results run.tsv --report docs/performance.md\n```",
-                Markdown.list(method));
+                Markdown.paragraph(METHOD),
+                Markdown.list(biases()));
+    }
+
+    private List<String> biases() {
+        List<String> biases = new ArrayList<>(List.of(IDLE_BIAS, KERNEL_BIAS, DEFAULTS_BIAS, SETUP_BIAS));
+        if (results.has(Note.WARM_UP)) {
+            biases.add(WARM_UP_BIAS.formatted(results.notes(Note.WARM_UP).size()));
+        }
+        biases.addAll(results.notes(Note.PROBLEM));
+        return biases;
     }
 
     private String section(String heading, String text, PageTable table) {

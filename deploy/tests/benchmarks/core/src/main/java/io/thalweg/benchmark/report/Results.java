@@ -31,7 +31,11 @@ public final class Results {
         DISK,
         /** An item of the method. */
         METHOD,
-        /** Something that went wrong. */
+        /** A warm-up that ended before the system was steady. */
+        WARM_UP,
+        /** A remark on the course of the run, which only the data file has. */
+        DETAIL,
+        /** Something that went wrong, or that biases a figure. */
         PROBLEM
     }
 

@@ -36,6 +36,7 @@ public final class Tables {
                 text.append(table(members, systems)).append('\n');
             }
         }
+        results.notes(Note.WARM_UP).forEach(warmUp -> text.append(warmUp).append('\n'));
         results.notes(Note.PROBLEM).forEach(problem -> text.append(problem).append('\n'));
         return text.toString();
     }

@@ -86,13 +86,25 @@ final class PageTest {
         results.note(Note.PROBLEM, "Problem.");
 
         assertThat(page())
-                .contains("Machine. Disk.", "- Method.", "- Problem.", "(page/figures.tsv)", "Kept.")
+                .contains("Machine. Disk.", "- Problem.", "(page/figures.tsv)", "Kept.")
                 .contains("live heap in MB | 90.0 | not run |  |", "restart in s | failed | not run |  |")
                 .contains("| Cached reads, records per CPU second | 4.00 (3.00–5.00) | 5.00 | too few tries |")
                 .contains("| Cached reads, records/s | 101 | 100 | too few tries |")
                 .contains("The published run did not include these measurements.")
                 .doesNotContain("Stale.", "| NATS |", "Writes with");
         assertThat(Files.readAllLines(directory.resolve("page/figures.tsv"))).hasSize(1 + 6);
+    }
+
+    @Test
+    void shouldCountUnsteadyWarmUpsAndLeaveDetailsToTheDataFile() throws IOException {
+        assertThat(page()).doesNotContain("not steady");
+        results.note(Note.WARM_UP, "First.");
+        results.note(Note.WARM_UP, "Second.");
+        results.note(Note.METHOD, "Method.");
+        results.note(Note.DETAIL, "Detail.");
+
+        assertThat(page()).contains("not steady", "(2)").doesNotContain("First.", "Method.", "Detail.");
+        assertThat(directory.resolve("page/results.tsv")).content().contains("First.", "Method.", "Detail.");
     }
 
     @Test
@@ -126,7 +138,7 @@ final class PageTest {
         assertThat(page()).contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |");
         assertThat(Files.readString(readme))
                 .contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |")
-                .contains("| no clear difference |", "three paired tries", "(docs/performance/chart.svg)")
+                .contains("| no clear difference |", "favors Thalweg", "(docs/performance/chart.svg)")
                 .doesNotContain("Stale.")
                 .endsWith("\n\n## Limits\n");
     }
