@@ -164,10 +164,19 @@ export class Cluster {
   async #metadataBeside(silent: Broker, bound: Bound): Promise<Metadata | undefined> {
     const others = [...this.#addresses].filter((address) => address !== silent.address);
     const other = others[this.#detours++ % others.length];
-    return other === undefined ? undefined : this.#metadata(this.#broker(other), [], bound);
+    if (other === undefined) return undefined;
+    const metadata = await this.#metadata(this.#broker(other), [], bound);
+    const suspect = metadata.brokers.find((each) => addressOf(each) === silent.address);
+    if (suspect?.state === 'BROKER_STATE_FENCED') {
+      // An address that no broker advertises, such as that of a load balancer, may lead to the fenced broker.
+      const advertised = metadata.brokers.map(addressOf);
+      for (const address of others) if (!advertised.includes(address)) this.#askLast(address);
+      this.#avoid(suspect.brokerId, silent.address);
+    }
+    return metadata;
   }
 
-  /** Forgets the routes to a fenced or degraded broker, once: it may keep leading as a last resort. */
+  /** Forgets the routes to a fenced or degraded broker. It stays usable, because it may lead as a last resort. */
   #avoid(brokerId: number, address: string): void {
     this.#askLast(address);
     for (const [name, { topic }] of this.#topics) {
