@@ -4,11 +4,14 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.observe.ClientState;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.fake.FakeBroker;
 import io.thalweg.client.fake.FakeCluster;
 import io.thalweg.proto.v1.ErrorReason;
 import java.time.Duration;
+import java.util.List;
+import java.util.concurrent.CopyOnWriteArrayList;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -19,6 +22,7 @@ final class SickBrokerTest {
     private final FakeCluster cluster;
     private final FakeBroker sick;
     private final ThalwegClient client;
+    private final List<ClientState> states = new CopyOnWriteArrayList<>();
 
     SickBrokerTest() throws Exception {
         cluster = FakeCluster.start(2);
@@ -26,6 +30,7 @@ final class SickBrokerTest {
         client = cluster.client()
                 .bootstrap("127.0.0.1:" + sick.port())
                 .requestTimeout(Duration.ofMinutes(10))
+                .onStateChange((state, cause) -> states.add(state))
                 .connect();
     }
 
@@ -74,6 +79,26 @@ final class SickBrokerTest {
             await().atMost(Duration.ofSeconds(30))
                     .until(() -> cluster.broker(2).silence().hasReceived("WatchMetadata"));
         }
+    }
+
+    @Test
+    void shouldStayConnectedWhileOnlyTheSuspectedBrokerResponds() throws Exception {
+        cluster.createTopic("orders", 1);
+        try (var producer = client.producer(Serdes.string(), Serdes.string()).build()) {
+            producer.send("orders", "k", "before").get();
+            cluster.broker(2).stop();
+            await().forever().until(() -> states.contains(ClientState.CONNECTED));
+            states.clear();
+            int streams = sick.silence().received("WatchMetadata");
+
+            sick.refuseNext(1, ErrorReason.ERROR_REASON_LEASE_EXPIRED);
+            producer.send("orders", "k", "after").get();
+            await().forever().until(() -> sick.silence().received("WatchMetadata") > streams);
+
+            assertThat(states).isEmpty();
+        }
+        sick.stop();
+        await().forever().until(() -> states.contains(ClientState.DISCONNECTED));
     }
 
     @Test

@@ -5,12 +5,12 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
-import java.util.Set;
+import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
 
 /** Makes a broker ignore new calls and send nothing on open streams, while its connections stay open. */
 public final class Silence implements ServerInterceptor {
-    private final Set<String> methods = ConcurrentHashMap.newKeySet();
+    private final Map<String, Integer> calls = new ConcurrentHashMap<>();
     private volatile boolean silent;
 
     public void begin() {
@@ -18,13 +18,17 @@ public final class Silence implements ServerInterceptor {
     }
 
     public boolean hasReceived(String method) {
-        return methods.stream().anyMatch(name -> name.endsWith("/" + method));
+        return received(method) > 0;
+    }
+
+    public int received(String method) {
+        return calls.getOrDefault(method, 0);
     }
 
     @Override
     public <Q, A> ServerCall.Listener<Q> interceptCall(
             ServerCall<Q, A> call, Metadata headers, ServerCallHandler<Q, A> next) {
-        methods.add(call.getMethodDescriptor().getFullMethodName());
+        calls.merge(String.valueOf(call.getMethodDescriptor().getBareMethodName()), 1, Integer::sum);
         if (silent) {
             return new ServerCall.Listener<>() {};
         }
