@@ -9,6 +9,7 @@ import java.util.ArrayList;
 import java.util.Base64;
 import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Properties;
@@ -27,7 +28,8 @@ import tools.jackson.databind.node.ObjectNode;
 
 /**
  * A build step that adds the libraries inside the jars to Maven's bill of materials, and writes {@code bom.cdx.json}
- * and {@code THIRD-PARTY.txt}. It fails if a jar, a shaded class or a license is unaccounted for.
+ * and {@code THIRD-PARTY.txt}. It fails if a jar, a shaded class, a license or a copyright notice is unaccounted for.
+ * The notices that the jars lack are in {@code notices.txt}, beside {@code bundled.txt}.
  *
  * <pre>java -cp 'JARS/*' BillOfMaterials.java MAVEN_BOM bundled.txt JARS TARGET</pre>
  */
@@ -37,10 +39,15 @@ final class BillOfMaterials {
     private static final Pattern SHADED = Pattern.compile("/(shaded?|third_?party|repackaged|vendor)/.*\\.class$");
     private static final Pattern NOTICE = Pattern.compile("(?i)(licen[cs]e|notice|copying)[^/]*(?<!\\.class)$");
 
+    /** The licenses whose standard text suffices, because it names no copyright holder that must be reproduced. */
+    private static final Set<String> STANDARD_TEXT_SUFFICES = Set.of("Apache-2.0", "CC0-1.0", "MIT-0");
+
     /** A line of {@code bundled.txt}. */
     private record Rule(Pattern entry, String license, String name) {}
 
     private final List<Rule> rules;
+    private final Map<String, String> noticeByLibrary = new TreeMap<>();
+    private final Set<String> libraries = new TreeSet<>();
     private final Set<String> problems = new TreeSet<>();
     private final StringBuilder list = new StringBuilder();
 
@@ -53,6 +60,13 @@ final class BillOfMaterials {
                 .map(line -> line.split(" +"))
                 .map(fields -> new Rule(Pattern.compile(fields[0]), fields[1], fields[2]))
                 .toList();
+        String[] sections = Files.readString(rulesFile.resolveSibling("notices.txt")).split("(?m)^== ");
+        for (int i = 1; i < sections.length; i++) {
+            String[] namesAndText = sections[i].split("\\R", 2);
+            for (String library : namesAndText[0].split(" ")) {
+                noticeByLibrary.put(library, namesAndText[1]);
+            }
+        }
     }
 
     public static void main(String[] args) throws IOException {
@@ -93,6 +107,12 @@ final class BillOfMaterials {
             }
         }
         components.keySet().forEach(file -> problems.add(file + " is not in " + jars + "; build again with -Pdist"));
+        noticeByLibrary.forEach((library, text) -> {
+            addText(text, "The notice of " + library);
+            if (!libraries.contains(library)) {
+                problems.add("no jar contains " + library + "; remove it from notices.txt");
+            }
+        });
     }
 
     private static String fileOf(JsonNode component) {
@@ -123,6 +143,23 @@ final class BillOfMaterials {
             for (Rule rule : rules) {
                 find(rule, entries, declared).forEach((name, version) -> addBundled(component, name, version, rule));
             }
+            List<String> notices = entries.stream().filter(NOTICE.asPredicate()).toList();
+            requireNotice(component, !notices.isEmpty());
+            for (JsonNode bundled : component.path("components")) {
+                String name = bundled.get("name").asString();
+                requireNotice(bundled, notices.stream().anyMatch(path -> path.toLowerCase(Locale.ROOT).contains(name)));
+            }
+        }
+    }
+
+    private void requireNotice(JsonNode library, boolean inJar) {
+        String name = library.get("name").asString();
+        libraries.add(name);
+        boolean required = library.path("licenses")
+                .valueStream()
+                .anyMatch(choice -> !STANDARD_TEXT_SUFFICES.contains(choice.at("/license/id").asString("")));
+        if (required && !inJar && !noticeByLibrary.containsKey(name)) {
+            problems.add(name + " has no copyright notice in its jar; add the notice and the license to notices.txt");
         }
     }
 

@@ -73,6 +73,8 @@ final class PackagesIT {
                     .isEqualTo(bash(deb + " | tar -xO ./usr/share/doc/thalweg/" + file))
                     .isEqualTo(bash("tar -xOf " + IMAGE + " " + layer + " | tar -xO usr/share/doc/thalweg/" + file));
         }
+        assertThat(Files.readString(folder.resolve("some where/THIRD-PARTY.txt")))
+                .contains("Luben Karavelov", "The Go Authors", "The LevelDB Authors");
     }
 
     @Test
