@@ -39,12 +39,12 @@ checksums() { (cd "$1" && find . -type f -printf '%P\n' | LC_ALL=C sort | xargs 
 
 http() { curl --silent --show-error --connect-timeout 30 --speed-limit 1 --speed-time 300 "$@"; }
 
-download() { http --fail --location --create-dirs --output "$2" "$1" || fail "cannot download $1"; } # URL FILE
+download() { http --retry 5 --fail --location --create-dirs --output "$2" "$1" || fail "cannot download $1"; } # URL FILE
 
 # Passes the content of a URL to a command, unless the server reports that there is none.
 if_present() { # URL COMMAND...
   local status
-  status=$(http --location --output "$state/response" --write-out '%{http_code}' "$1") || fail "cannot reach $1"
+  status=$(http --retry 5 --location --output "$state/response" --write-out '%{http_code}' "$1") || fail "cannot reach $1"
   case $status in
     200) "${@:2}" <"$state/response" ;;
     404) ;;

@@ -55,15 +55,16 @@ stage_maven() {
 bundle_size() { echo "$(find "$staged/maven" -type f | wc -l) files, $(du -m "$staged/maven.zip" | cut -f1) MiB"; }
 
 portal() { # METHOD PATH [CURL_OPTION...]
-  local response
-  response=$(printf 'Authorization: Bearer %s' "$(printf %s "$CENTRAL_TOKEN" | base64 -w0)" |
-    http --fail-with-body --header @- --request "$1" "${@:3}" "${setting[maven.portal]}/api/v1/publisher/$2") ||
-    fail "the request $2 to ${setting[maven.portal]} failed: $response"
-  echo "$response"
+  local response=$state/portal-response
+  : >"$response"
+  printf 'Authorization: Bearer %s' "$(printf %s "$CENTRAL_TOKEN" | base64 -w0)" |
+    http --fail-with-body --header @- --output "$response" --request "$1" "${@:3}" "${setting[maven.portal]}/api/v1/publisher/$2" ||
+    fail "the request $2 to ${setting[maven.portal]} failed: $(<"$response")"
+  cat "$response"
 }
 
 deployment_has_left() { # STATES
-  (portal POST "status?id=$(<"$state/deployment")" >"$state/deployment.json") ||
+  (portal POST "status?id=$(<"$state/deployment")" --retry 8 >"$state/deployment.json") ||
     fail "run the command again; if the portal has dropped the deployment, first delete $state/deployment"
   ! [[ $(deployment_state) =~ ^($1)$ ]]
 }

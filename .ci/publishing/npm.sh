@@ -47,6 +47,7 @@ published_npm() {
 # Keeps the terminal, because npm may ask for a second factor.
 push_npm() {
   npm_at_registry publish "$npm_file" --access public --loglevel warn ||
-    fail "npm has not accepted the package; check \`npm login\` and your permission, and run the command again" \
-      "to release another commit while nothing is published, first delete $state/confirm.done"
+    fail "npm reports an error; check \`npm login\` and your permission, and run the command again" \
+      "after a timeout or 'cannot publish over', npm may have the package: keep $state, and wait until npm shows it" \
+      "to release another commit after npm has rejected the package, first delete $state/confirm.done"
 }

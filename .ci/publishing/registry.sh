@@ -28,7 +28,7 @@ staged_image() { jq -er '.manifests[0].digest' "$staged/image/index.json"; }
 published_image() { if_tagged "${setting[image.repository]}:$version" digest; }
 
 copy_image() { # TAG
-  skopeo copy --quiet --all --preserve-digests --dest-tls-verify="$(uses_tls "${setting[image.repository]}")" \
+  skopeo copy --quiet --retry-times 3 --all --preserve-digests --dest-tls-verify="$(uses_tls "${setting[image.repository]}")" \
     "oci:$staged/image" "docker://${setting[image.repository]}:$1"
 }
 

@@ -29,6 +29,7 @@ REQUIRED = """groupId artifactId version name description url licenses/license/n
     developers/developer/name scm/connection scm/url""".split()
 
 states = {}
+polled = set()
 
 
 def pom_errors(file):
@@ -102,6 +103,9 @@ class Portal(SimpleHTTPRequestHandler):
                 zipfile.ZipFile(io.BytesIO(part)).extractall(DIRECTORY / deployment)
                 states[deployment] = {"deploymentState": "VALIDATING"}
                 return 201, deployment
+            case "POST", "status" if query["id"] not in polled:
+                polled.add(query["id"])
+                return 503, "the first status request fails, so that the client has to retry"
             case "POST", "status" if query["id"] in states:
                 return 200, status(query["id"])
             case "POST", "deployment", deployment if states.get(deployment, {}).get("deploymentState") == "VALIDATED":
