@@ -18,7 +18,6 @@ import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionUid;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
@@ -45,8 +44,7 @@ final class NodeTiering {
                         node.tierLimits().tailBytes());
         store = new EnabledTierStore(view::image, buckets::shared);
         Executor executor = threads.uninterruptedPool("tier-upload", TierSettings.PARALLEL_SEGMENTS);
-        sweeper = new TierSweeper(
-                node.broker(), store, threads.pool("tier-sweep", 2), settings, this::requestCommit, Set.of());
+        sweeper = new TierSweeper(node.broker(), store, threads.pool("tier-sweep", 2), settings, this::requestCommit);
         catalogs = new CatalogPass(
                 node.broker(), settings, store, metadata, () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()));
         var ports = new TierPorts(
@@ -56,7 +54,7 @@ final class NodeTiering {
                 () -> UUID.randomUUID().getLeastSignificantBits(),
                 sweeper::request,
                 catalogs::ownsTier);
-        uploads = new TierPass(node.broker(), settings, ports, Set.of());
+        uploads = new TierPass(node.broker(), settings, ports);
         threads.timer("tier-catalog")
                 .scheduleWithFixedDelay(
                         () -> catalogs.run(view.image(), System.currentTimeMillis(), earliestMillis.getAsLong()),

@@ -39,10 +39,8 @@ final class Admission {
             // The retry asks the coordinator again, and learns how the transaction ended.
             String message = "The batch belongs to a transaction that has ended.";
             context.reject(request, new Rejection.ByTransaction(TransactionError.COORDINATOR_UNAVAILABLE, message));
-        } else if (context.rules().keeps(ReplicationRules.Rule.DEDUPLICATE)) {
-            context.log().producers().check(request.batch()).dispatch(new BySequence(request));
         } else {
-            fresh(request);
+            context.log().producers().check(request.batch()).dispatch(new BySequence(request));
         }
     }
 
@@ -64,17 +62,14 @@ final class Admission {
         batch.stamp(log.logEnd(), epoch, appendTime);
         context.beforeAppend();
         log.append(batch, context.outbox());
-        long end = context.rules().keeps(ReplicationRules.Rule.ACK_AFTER_COMMIT) ? batch.nextOffset() : 0;
-        pending.add(request, new Appended(batch.baseOffset(), epoch, appendTime, false), end);
+        pending.add(request, new Appended(batch.baseOffset(), epoch, appendTime, false), batch.nextOffset());
     }
 
     private @Nullable Rejection refusal(ProducerAppend request) {
         long logEnd = context.log().logEnd();
         RecordBatch predecessor = request.predecessor();
         if ((request.expectedLogEnd() != ProducerAppend.ANY_LOG_END && request.expectedLogEnd() != logEnd)
-                || (predecessor != null
-                        && context.rules().keeps(ReplicationRules.Rule.COPY_AFTER_PREDECESSOR)
-                        && predecessor.crc() != context.log().lastAppendedCrc())) {
+                || (predecessor != null && predecessor.crc() != context.log().lastAppendedCrc())) {
             return sure(new Rejection.LogEndMismatch(request.expectedLogEnd(), logEnd));
         }
         PartitionView view = context.view();

@@ -17,11 +17,7 @@ final class CommitRule {
     /** The end of a member that has acknowledged nothing at the epoch in question. */
     static final long NOTHING = -1;
 
-    private final ReplicationRules rules;
-
-    CommitRule(ReplicationRules rules) {
-        this.rules = rules;
-    }
+    private CommitRule() {}
 
     /**
      * The committed end, or {@link #NOTHING}.
@@ -30,19 +26,18 @@ final class CommitRule {
      *     {@link #NOTHING} if there is none
      * @param minEnd the end of the leader's {@link EpochBeginning}
      */
-    long committedEnd(
+    static long committedEnd(
             List<Holder> committed, List<Holder> unresolved, int minIsr, long minEnd, ToLongFunction<Holder> endOf) {
-        if (committed.size() < minIsr && rules.keeps(ReplicationRules.Rule.MIN_ISR_AT_COMMIT)) {
+        if (committed.size() < minIsr) {
             return NOTHING;
         }
-        List<Holder> proposed = rules.keeps(ReplicationRules.Rule.COMMIT_ON_UNION) ? unresolved : List.<Holder>of();
         long end = committed.isEmpty() ? NOTHING : Long.MAX_VALUE;
         for (Holder entry : committed) {
-            Holder other = entryOf(proposed, entry.broker());
+            Holder other = entryOf(unresolved, entry.broker());
             Holder newer = other != null && other.epoch().compareTo(entry.epoch()) > 0 ? other : entry;
             end = Math.min(end, endOf.applyAsLong(newer));
         }
-        for (Holder entry : proposed) {
+        for (Holder entry : unresolved) {
             if (entryOf(committed, entry.broker()) == null) {
                 end = Math.min(end, endOf.applyAsLong(entry));
             }

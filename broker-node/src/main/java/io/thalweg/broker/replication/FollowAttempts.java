@@ -14,15 +14,10 @@ import java.util.Map;
 final class FollowAttempts {
     private static final int FEW = 4;
 
-    private final ReplicaContext context;
     /** No map before the first: many leaders have no follower. */
     private Map<BrokerId, Newest> newest = Map.of();
 
     private record Newest(BrokerEpoch epoch, long attempt) {}
-
-    FollowAttempts(ReplicaContext context) {
-        this.context = context;
-    }
 
     /** Whether this one is newer than all before; it is the newest then. */
     boolean admit(PeerStream stream, FollowerMessage.Follow follow) {
@@ -30,7 +25,7 @@ final class FollowAttempts {
         if (before != null) {
             int life = stream.peerEpoch().compareTo(before.epoch);
             boolean late = life < 0 || (life == 0 && follow.attempt() <= before.attempt);
-            if (late && context.rules().keeps(ReplicationRules.Rule.NEWEST_FOLLOW)) {
+            if (late) {
                 return false;
             }
         }

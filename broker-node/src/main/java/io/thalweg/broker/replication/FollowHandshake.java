@@ -14,14 +14,12 @@ final class FollowHandshake {
     private final ReplicaLog log;
     private final LeaderEpoch leaderEpoch;
     private final EpochBeginning beginning;
-    private final ReplicationRules rules;
     private final int tableBytes;
 
     FollowHandshake(ReplicaContext context, EpochBeginning beginning) {
         this.beginning = beginning;
         this.log = context.log();
         this.leaderEpoch = context.leaderEpoch();
-        this.rules = context.rules();
         this.tableBytes = context.settings().tableBytes();
     }
 
@@ -51,9 +49,6 @@ final class FollowHandshake {
         if (start == null && matchesByChain(follow)) {
             return matched(follow.logEnd());
         }
-        if (!rules.keeps(ReplicationRules.Rule.TRUNCATE_ON_DIVERGENCE) && follow.logEnd() <= log.logEnd()) {
-            return matched(follow.logEnd());
-        }
         return diverged(follow.lastEpoch());
     }
 
@@ -62,8 +57,7 @@ final class FollowHandshake {
      * at the start of either log: the batches before it are deleted, and a truncation may have removed their epoch.
      */
     private boolean matchesByChain(FollowerMessage.Follow follow) {
-        return rules.keeps(ReplicationRules.Rule.MATCH_BY_CHAIN)
-                && follow.logEnd() <= log.logEnd()
+        return follow.logEnd() <= log.logEnd()
                 && follow.lastEpoch() <= epochOfBatchAt(follow.logEnd())
                 && log.chainAt(follow.logEnd()).equals(OptionalLong.of(follow.chain()));
     }

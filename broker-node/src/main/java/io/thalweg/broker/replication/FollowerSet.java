@@ -47,7 +47,7 @@ final class FollowerSet {
         this.context = context;
         this.beginning = beginning;
         this.memory = new AckMemory(context);
-        this.attempts = new FollowAttempts(context);
+        this.attempts = new FollowAttempts();
         this.lanes = new LaneChoice(context.log(), context.settings());
         this.beganMillis = context.nowMillis();
     }
@@ -87,7 +87,7 @@ final class FollowerSet {
 
     /** The acknowledged end of an entry's broker at the entry's epoch, this leader's own included. */
     long endOf(Holder entry) {
-        boolean durable = context.countsDurable() && context.rules().keeps(ReplicationRules.Rule.COUNT_DURABLE_END);
+        boolean durable = context.countsDurable();
         if (entry.broker().equals(context.identity().broker())) {
             boolean own = entry.epoch().equals(context.identity().brokerEpoch());
             long end = durable ? context.log().durableEnd() : context.log().announcedEnd();
@@ -97,10 +97,8 @@ final class FollowerSet {
         if (progress == null) {
             return CommitRule.NOTHING;
         }
-        boolean same = progress.brokerEpoch().equals(entry.epoch())
-                || !context.rules().keeps(ReplicationRules.Rule.ACK_OF_ENTRY_EPOCH);
-        boolean handled = progress.handledFault() >= context.view().fault(entry.broker())
-                || !context.rules().keeps(ReplicationRules.Rule.ACK_AFTER_FAULT);
+        boolean same = progress.brokerEpoch().equals(entry.epoch());
+        boolean handled = progress.handledFault() >= context.view().fault(entry.broker());
         return same && handled ? countedEnd(progress, durable) : CommitRule.NOTHING;
     }
 
@@ -109,14 +107,11 @@ final class FollowerSet {
     }
 
     private boolean counts(boolean adopted) {
-        return adopted || !beginning.byAdoption() || !context.rules().keeps(ReplicationRules.Rule.COUNT_ONLY_ADOPTED);
+        return adopted || !beginning.byAdoption();
     }
 
     /** Whether a broker at an epoch counts in this leader's epoch and has everything committed. */
     boolean joinable(Holder candidate) {
-        if (!context.rules().keeps(ReplicationRules.Rule.JOIN_WHEN_CAUGHT_UP)) {
-            return matched.containsKey(candidate.broker());
-        }
         long end = endOf(candidate);
         return end >= beginning.end() && end >= context.log().highWatermark();
     }
@@ -294,10 +289,6 @@ final class FollowerSet {
                 return;
             }
             LeaderMessage answer = onItsLane(new FollowHandshake(context, beginning).answer(message));
-            if (!context.rules().keeps(ReplicationRules.Rule.WATERMARKS_ONLY_MATCHED)) {
-                ReplicaLog log = context.log();
-                send(stream, new LeaderMessage.Watermark(context.leaderEpoch(), log.logStart(), log.highWatermark()));
-            }
             send(stream, answer);
             if (answer instanceof LeaderMessage.Matched told) {
                 CatchUpClock clock = clocks.computeIfAbsent(

@@ -8,10 +8,8 @@ import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.broker.replication.message.PeerStream;
-import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.List;
-import java.util.Map;
 import java.util.OptionalLong;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -71,13 +69,6 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
     @Override
     public ReplicaContext context() {
         return context;
-    }
-
-    @Override
-    public FollowerServing followerServing() {
-        return context.rules().keeps(ReplicationRules.Rule.SERVE_ONLY_MATCHED)
-                ? FollowerServing.NONE
-                : new FollowerServing(context.lastFollow(), Map.of());
     }
 
     @Override
@@ -184,9 +175,7 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
     @Override
     public void diverged(LeaderMessage.Diverged message) {
         ReplicaLog log = context.log();
-        long cut = context.rules().keeps(ReplicationRules.Rule.TRUNCATE_BY_EPOCH)
-                ? TruncationPoint.of(log, message)
-                : log.highWatermark();
+        long cut = TruncationPoint.of(log, message);
         OptionalLong epochBelowStart =
                 cut > log.logStart() || context.recoveredCuts().mayCutBelowWatermark()
                         ? OptionalLong.empty()
@@ -386,13 +375,7 @@ final class FollowingState implements ReplicaState, LeaderMessage.Handler {
 
     /** Means nothing before the leader has matched the logs (rule R3). */
     @Override
-    public void watermark(LeaderMessage.Watermark message) {
-        ReplicaLog log = context.log();
-        if (!context.rules().keeps(ReplicationRules.Rule.WATERMARKS_ONLY_MATCHED)) {
-            long epoch = context.leaderEpoch().value();
-            log.commit(Math.min(message.highWatermark(), log.logEnd()), epoch, context.outbox());
-        }
-    }
+    public void watermark(LeaderMessage.Watermark message) {}
 
     private void retryLater() {
         answerByMillis = NEVER;

@@ -22,20 +22,16 @@ final class HolderChange {
     private final BrokerId leader;
     private final Predicate<Holder> joined;
     private final Predicate<Holder> lags;
-    private final boolean strict;
 
     /**
      * @param joined whether a broker, at an epoch, has everything committed and counts in the leader's epoch
      * @param lags whether an entry's broker, at the entry's epoch, has not caught up for too long
-     * @param strict whether enough validated entries must remain
      */
-    HolderChange(
-            PartitionView view, BrokerId leader, Predicate<Holder> joined, Predicate<Holder> lags, boolean strict) {
+    HolderChange(PartitionView view, BrokerId leader, Predicate<Holder> joined, Predicate<Holder> lags) {
         this.view = view;
         this.leader = leader;
         this.joined = joined;
         this.lags = lags;
-        this.strict = strict;
     }
 
     /**
@@ -67,7 +63,7 @@ final class HolderChange {
                 validated += view.validated(entry) ? 1 : 0;
             }
         }
-        if (validated < view.minIsr() && strict) {
+        if (validated < view.minIsr()) {
             return grown;
         }
         return DegradedHolders.without(trimmed, view.minIsr(), this::rank, this::stopping);

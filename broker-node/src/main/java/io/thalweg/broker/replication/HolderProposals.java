@@ -60,9 +60,6 @@ final class HolderProposals {
 
     private void unknown(Unresolved current) {
         current.repeatAtMillis = context.nowMillis() + context.settings().retryMillis();
-        if (!context.rules().keeps(ReplicationRules.Rule.UNKNOWN_IS_NO_OUTCOME)) {
-            unresolved = null;
-        }
     }
 
     private void rejected(Unresolved current) {

@@ -30,7 +30,6 @@ final class LeaderState implements ReplicaState {
     private final HolderProposals proposals;
     private final HandOff handOff;
     private final LeadershipChange change;
-    private final CommitRule commitRule;
     private final EpochBeginning beginning;
     /** End after the last ProducerExpiry of this leader. */
     private long expiryEnd;
@@ -50,7 +49,6 @@ final class LeaderState implements ReplicaState {
         this.proposals = new HolderProposals(context);
         this.handOff = new HandOff(context, admission::admit);
         this.change = new LeadershipChange(context, followers, proposals, handOff);
-        this.commitRule = new CommitRule(context.rules());
     }
 
     @Override
@@ -280,7 +278,7 @@ final class LeaderState implements ReplicaState {
     /** Computes the commit point from its inputs as they are now, and does what follows from it. */
     private void advanceCommit() {
         ReplicaLog log = context.log();
-        long end = commitRule.committedEnd(
+        long end = CommitRule.committedEnd(
                 context.view().holders(),
                 proposals.unresolved(),
                 context.view().minIsr(),

@@ -38,12 +38,7 @@ final class LeadershipChange {
             return;
         }
         PartitionView view = context.view();
-        HolderChange wanted = new HolderChange(
-                view,
-                context.identity().broker(),
-                followers::joinable,
-                followers::lags,
-                context.rules().keeps(ReplicationRules.Rule.STRICT_REMOVAL));
+        HolderChange wanted = new HolderChange(view, context.identity().broker(), followers::joinable, followers::lags);
         List<Holder> set = wanted.nothingToChange() ? view.holders() : wanted.wanted();
         if (!sameEntries(set, view.holders())) {
             proposals.propose(set);

@@ -95,10 +95,7 @@ final class LogReplacement {
     }
 
     private boolean isWorthKeeping() {
-        return allowed
-                && isCompacted()
-                && isUsable(current)
-                && context.rules().keeps(ReplicationRules.Rule.KEEP_PREVIOUS_LOG);
+        return allowed && isCompacted() && isUsable(current);
     }
 
     /** The tables of an internal topic are bound to one log. */

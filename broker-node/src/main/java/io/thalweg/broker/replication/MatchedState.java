@@ -68,8 +68,7 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
     }
 
     private void adoptIfDue() {
-        boolean reached = context.log().logEnd() >= startOffset
-                || !context.rules().keeps(ReplicationRules.Rule.ADOPT_AT_START_OFFSET);
+        boolean reached = context.log().logEnd() >= startOffset;
         if (startOffset != LeaderMessage.Matched.NO_ADOPTION && reached) {
             context.adoptEpoch();
         }

@@ -24,7 +24,7 @@ final class ParkedFollows {
 
     ParkedFollows(ReplicaContext context) {
         this.context = context;
-        this.attempts = new FollowAttempts(context);
+        this.attempts = new FollowAttempts();
     }
 
     /** Keeps a Follow from this replica's future and refuses any other. */

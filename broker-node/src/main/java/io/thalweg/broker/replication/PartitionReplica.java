@@ -66,13 +66,11 @@ public final class PartitionReplica {
                         offset -> OptionalLong.empty(),
                         ProducerStore.none(),
                         ProducerStore.none()),
-                settings,
-                ReplicationRules.ALL);
+                settings);
     }
 
-    /** @param rules all of them, except in tests that show what each rule is there for */
-    public PartitionReplica(ReplicaIdentity identity, Logs logs, ReplicationSettings settings, ReplicationRules rules) {
-        this.context = new ReplicaContext(identity, logs, settings, rules);
+    public PartitionReplica(ReplicaIdentity identity, Logs logs, ReplicationSettings settings) {
+        this.context = new ReplicaContext(identity, logs, settings);
     }
 
     /**

@@ -26,8 +26,7 @@ final class RecoveredCuts {
 
     /** Whether a recovery explains that the leader lacks what this log knows to be committed. */
     boolean mayCutBelowWatermark() {
-        return context.view().recoveryEpoch() > context.log().watermarkEpoch()
-                || !context.rules().keeps(ReplicationRules.Rule.CUT_BELOW_WATERMARK_AFTER_RECOVERY);
+        return context.view().recoveryEpoch() > context.log().watermarkEpoch();
     }
 
     /**
@@ -42,7 +41,7 @@ final class RecoveredCuts {
         boolean committedBeforeRecovery = from < log.highWatermark() && log.watermarkEpoch() < recovery;
         boolean lost = log.logEnd() > from && (committedBeforeRecovery || log.reachedEpoch() < recovery);
         boolean copied = copiedFor == recovery && copiedFrom <= from && copiedTo == log.logEnd() && !copying;
-        if (!lost || recovery == 0 || copied || !context.rules().keeps(ReplicationRules.Rule.QUARANTINE_BEFORE_CUT)) {
+        if (!lost || recovery == 0 || copied) {
             return true;
         }
         copiedFrom = from;
@@ -62,8 +61,7 @@ final class RecoveredCuts {
         long recovery = context.view().recoveryEpoch();
         return log.reachedEpoch() < recovery
                 && rowsTakenAfter < recovery
-                && log.producers().isAbove(log.logEnd())
-                && context.rules().keeps(ReplicationRules.Rule.ROWS_GO_BACK_WITH_LOG);
+                && log.producers().isAbove(log.logEnd());
     }
 
     /**

@@ -23,7 +23,6 @@ final class ReplicaContext {
     private final ReplicaIdentity identity;
     private final LogReplacement replacement;
     private final ReplicationSettings settings;
-    private final ReplicationRules rules;
     private final Outbox outbox = new Outbox();
     private final RecoveredCuts recoveredCuts = new RecoveredCuts(this);
     private final TierAlignment tierAlignment = new TierAlignment();
@@ -43,11 +42,7 @@ final class ReplicaContext {
     private long handledFault;
     private int surrenders;
 
-    ReplicaContext(
-            ReplicaIdentity identity,
-            PartitionReplica.Logs logs,
-            ReplicationSettings settings,
-            ReplicationRules rules) {
+    ReplicaContext(ReplicaIdentity identity, PartitionReplica.Logs logs, ReplicationSettings settings) {
         this.identity = identity;
         LogHistory first = logs.history();
         LogHistory second = logs.secondHistory();
@@ -56,11 +51,10 @@ final class ReplicaContext {
         this.replacement = new LogReplacement(
                 this,
                 (log, isSecond) -> new ReplicaLog(
-                        log, isSecond ? second : first, isSecond ? secondRows : firstRows, rules, settings.farBytes()),
+                        log, isSecond ? second : first, isSecond ? secondRows : firstRows, settings.farBytes()),
                 logs.current(),
                 logs.previous());
         this.settings = settings;
-        this.rules = rules;
         this.state = firstState();
     }
 
@@ -236,8 +230,7 @@ final class ReplicaContext {
     /** Whether the adoption of the current leader epoch is durable. */
     boolean hasAdoptedEpoch() {
         AdoptedEpoch adopted = log().adopted();
-        return adopted.epoch() == leaderEpoch().value()
-                && (!adopted.awaitsSync() || !rules.keeps(ReplicationRules.Rule.COUNT_DURABLE_ADOPTION));
+        return adopted.epoch() == leaderEpoch().value() && !adopted.awaitsSync();
     }
 
     /** Whether the disk has room for records. */
@@ -337,11 +330,7 @@ final class ReplicaContext {
 
     /** Whether a message speaks of the leader epoch that this replica is in (rule R1). */
     boolean speaksOfNow(LeaderEpoch epoch) {
-        return epoch.equals(leaderEpoch()) || !rules.keeps(ReplicationRules.Rule.MESSAGE_OF_SAME_EPOCH);
-    }
-
-    ReplicationRules rules() {
-        return rules;
+        return epoch.equals(leaderEpoch());
     }
 
     Outbox outbox() {

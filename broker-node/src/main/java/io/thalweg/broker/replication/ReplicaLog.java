@@ -25,7 +25,6 @@ final class ReplicaLog {
     private static final long FOLLOWED_MILLIS = 60 * 60 * 1_000L;
 
     private final LogHistory history;
-    private final ReplicationRules rules;
     private final LogEnds ends;
     private final RecentBytes recent;
     private final EpochList epochs;
@@ -53,10 +52,8 @@ final class ReplicaLog {
     private boolean incomplete;
 
     /** @param recentBytes how many bytes below the log end {@link #bytesFrom} can count */
-    ReplicaLog(
-            RecoveredLog recovered, LogHistory history, ProducerStore rows, ReplicationRules rules, long recentBytes) {
+    ReplicaLog(RecoveredLog recovered, LogHistory history, ProducerStore rows, long recentBytes) {
         this.history = history;
-        this.rules = rules;
         this.ends = new LogEnds(recovered.logEnd());
         this.recent = new RecentBytes(recentBytes, recovered.logEnd());
         this.epochs = new EpochList(recovered.epochs());
@@ -146,9 +143,7 @@ final class ReplicaLog {
         Invariant.check(chainThere.isPresent(), "a cut is at a batch boundary");
         cutTo(fromOffset, chainThere.getAsLong());
         chains.removeAbove(fromOffset);
-        if (rules.keeps(ReplicationRules.Rule.OVERLAY_FOLLOWS_LOG)) {
-            producers.truncated(fromOffset);
-        }
+        producers.truncated(fromOffset);
         outbox.add(new ReplicaAction.Truncate(fromOffset));
     }
 
@@ -168,10 +163,8 @@ final class ReplicaLog {
         chains.put(fromOffset, chain);
         outbox.add(new ReplicaAction.TruncateCommitted(logStart(), fromOffset, watermarkEpoch()));
         adopted.revoke(outbox);
-        if (rules.keeps(ReplicationRules.Rule.ROWS_GO_BACK_WITH_LOG)) {
-            producers.replace(producerRows);
-            storeProducers(outbox);
-        }
+        producers.replace(producerRows);
+        storeProducers(outbox);
     }
 
     private void cutTo(long fromOffset, long chainThere) {
@@ -362,8 +355,7 @@ final class ReplicaLog {
      * cost such records; until then the durable one.
      */
     long announcedEnd() {
-        boolean written = unsyncedAcks.isDurable() || !rules.keeps(ReplicationRules.Rule.COUNT_DURABLE_END);
-        return written ? writtenEnd() : durableEnd();
+        return unsyncedAcks.isDurable() ? writtenEnd() : durableEnd();
     }
 
     boolean unsyncedAcks() {
@@ -406,9 +398,7 @@ final class ReplicaLog {
 
     /** The newest leader epoch whose leader this log has caught up with: the adopted one, or that of the last batch. */
     long reachedEpoch() {
-        return rules.keeps(ReplicationRules.Rule.RANK_BY_ADOPTION)
-                ? Math.max(adopted.epoch(), epochs.lastEpoch())
-                : epochs.lastEpoch();
+        return Math.max(adopted.epoch(), epochs.lastEpoch());
     }
 
     ProducerTable producers() {

@@ -82,9 +82,6 @@ final class TierAlignment {
     }
 
     private static boolean continuesTier(ReplicaContext context) {
-        if (!context.rules().keeps(ReplicationRules.Rule.RESTART_AT_TIER_END)) {
-            return true;
-        }
         TierEnd end = context.view().tierEnd();
         // Only a recovery can elect a log with another history, so other elections need not read from the disk.
         return end.retained() && precedesRecovery(context)

@@ -48,7 +48,6 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
 import java.time.Duration;
 import java.util.List;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ExecutorService;
@@ -143,7 +142,7 @@ public final class BrokerRuntime implements AutoCloseable {
         producers = producerCaches(settings);
         remoteThreads = new RemoteThreads(named("thalweg-tier-reader-", onFatal));
         RemotePorts remote = remoteThreads.ports(this::segments, ports.clock().nanos());
-        remoteReads = new RemoteReads(remote, Math.min(MAX_BLOCK_CACHE_BYTES, settings.tailBytesTotal()), Set.of());
+        remoteReads = new RemoteReads(remote, Math.min(MAX_BLOCK_CACHE_BYTES, settings.tailBytesTotal()));
         hosting = new Hosting(loops, environment(watchers, callbacks));
         scheduleHeldBackSends(throttle, onFatal);
         images = hosting.imageFollower(

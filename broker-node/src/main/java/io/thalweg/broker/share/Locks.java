@@ -12,17 +12,9 @@ final class Locks {
     private final UnfinishedRanges ranges;
     private final PageWrites writes;
     private final Failures failures;
-    private final PartitionLimits limits;
     private boolean storesNativeLocks;
 
-    Locks(
-            long stateEpoch,
-            long ownerEpoch,
-            UnfinishedRanges ranges,
-            PageWrites writes,
-            Failures failures,
-            PartitionLimits limits) {
-        this.limits = limits;
+    Locks(long stateEpoch, long ownerEpoch, UnfinishedRanges ranges, PageWrites writes, Failures failures) {
         this.stateEpoch = stateEpoch;
         this.ownerEpoch = ownerEpoch;
         this.ranges = ranges;
@@ -31,7 +23,7 @@ final class Locks {
     }
 
     void storeNativeLocks() {
-        storesNativeLocks = limits.keeps(ShareRule.STORE_NATIVE_LOCKS);
+        storesNativeLocks = true;
     }
 
     LockGrant acquire(
@@ -39,9 +31,7 @@ final class Locks {
         List<UnfinishedRange> chosen = choose(wanted, maxRecords);
         // Kafka's consumers give their records up when the leader changes, so a stored lock would only delay those.
         chosen.forEach(range -> range.lockStored = range.isKeyed() || (storesNativeLocks && member == null));
-        long ticket = chosen.stream().anyMatch(range -> range.lockStored) && limits.keeps(ShareRule.DELIVER_AFTER_WRITE)
-                ? writes.request()
-                : writes.startTicket();
+        long ticket = chosen.stream().anyMatch(range -> range.lockStored) ? writes.request() : writes.startTicket();
         List<LockGrant.Locked> granted = new ArrayList<>();
         for (UnfinishedRange range : chosen) {
             range.deliveries += range.deliveries < Integer.MAX_VALUE ? 1 : 0;
@@ -114,7 +104,7 @@ final class Locks {
                 }
             }
         }
-        return limits.keeps(ShareRule.DELIVER_WHILE_RESERVED) ? delivered : grant.ranges();
+        return delivered;
     }
 
     AckResult acknowledge(Acknowledgement ack, long readPosition, ShareSettings settings, ShareTime now) {
@@ -136,9 +126,7 @@ final class Locks {
             return AckResult.NO_DEAD_LETTER_TOPIC;
         }
         for (UnfinishedRange range : found) {
-            switch (ack.outcome() != ShareOutcome.RELEASE || limits.keeps(ShareRule.BACK_OFF)
-                    ? ack.outcome()
-                    : ShareOutcome.UNLOCK) {
+            switch (ack.outcome()) {
                 case ACCEPT -> ranges.remove(range, first, last);
                 case RELEASE -> failures.released(ranges.isolate(range, first, last), ack, now);
                 case REJECT -> failures.rejected(ranges.isolate(range, first, last), ack.message());
@@ -154,7 +142,7 @@ final class Locks {
 
     private boolean isOfThisState(LockClaim claim) {
         return !(claim instanceof LockClaim.Delivery delivery)
-                || ((delivery.stateEpoch() == stateEpoch || !limits.keeps(ShareRule.CHECK_STATE_EPOCH))
+                || (delivery.stateEpoch() == stateEpoch
                         && delivery.ownerEpoch() <= ownerEpoch
                         && delivery.deliveryCount() > 0);
     }
@@ -187,7 +175,7 @@ final class Locks {
             boolean locked = range.state == State.LOCKED || (range.state == State.RESERVED && givesUp);
             // The count of a stored lock is stored before the delivery, so it identifies the delivery of any owner.
             return locked
-                    && (delivery.deliveryCount() == range.deliveries || !limits.keeps(ShareRule.CHECK_DELIVERY_COUNT))
+                    && delivery.deliveryCount() == range.deliveries
                     && (range.lockStored || delivery.ownerEpoch() == ownerEpoch);
         }
         return range.state == State.LOCKED

@@ -140,7 +140,7 @@ final class PageWrites {
             }
             pages.put(page.getKey(), page.getValue());
         }
-        sequence = limits.keeps(ShareRule.NUMBER_WRITES) ? sequence + 1 : 1;
+        sequence++;
         ShareWrite write = new ShareWrite(
                 key,
                 stateEpoch,

@@ -34,23 +34,16 @@ public final class Schedule {
     private final UnfinishedRanges ranges;
     private final PageWrites writes;
     private final Failures failures;
-    private final PartitionLimits limits;
     private boolean defers;
 
     /** Whether the index was needed. It is then completed, because unlinked records are never found to be due. */
     private boolean linking;
 
-    Schedule(
-            DeferredRecords deferred,
-            UnfinishedRanges ranges,
-            PageWrites writes,
-            Failures failures,
-            PartitionLimits limits) {
+    Schedule(DeferredRecords deferred, UnfinishedRanges ranges, PageWrites writes, Failures failures) {
         this.deferred = deferred;
         this.ranges = ranges;
         this.writes = writes;
         this.failures = failures;
-        this.limits = limits;
         // The previous owner may have seen the feature level before this broker.
         defers = deferred.records() > 0;
         ranges.onKeyFinished(deferred::unpark);
@@ -125,10 +118,7 @@ public final class Schedule {
     boolean defer(DueRecord record, boolean early, int maxUnfinished, ShareTime now) {
         boolean overflows =
                 defers && isSaturated(maxUnfinished) && ranges.hasKey(record.keyHash()) && deferred.hasSpace();
-        boolean waits = defers
-                && (early
-                        || overflows
-                        || (limits.keeps(ShareRule.DEFER_BEHIND_KEY) && deferred.hasKey(record.keyHash())));
+        boolean waits = defers && (early || overflows || deferred.hasKey(record.keyHash()));
         if (waits) {
             deferred.add(record, record.dueMillis() < now.wallMillis() + SOON_MILLIS);
         }

@@ -73,14 +73,12 @@ public final class SharePartition {
         shardFull = state.shardFull();
         resetFilter = ResetFilter.of(state);
         readPosition = state.readPosition().orElse(startOffset);
-        long skippedMillis = limits.keeps(ShareRule.TIME_FOR_RESERVATIONS) ? 0 : RESERVATION_MILLIS;
-        ShareTotals totals = SharePages.restore(
-                state, ranges, new ShareTime(now.monotonicMillis() - skippedMillis, now.wallMillis()));
+        ShareTotals totals = SharePages.restore(state, ranges, now);
         deferred = new DeferredRecords(state, space, new KeyFilter(state, limits.maxUnfinished()));
         writes = new PageWrites(key, state, readPosition, ranges, deferred, totals, limits);
         failures = new Failures(ranges, writes, totals, settings);
-        locks = new Locks(stateEpoch, ownerEpoch, ranges, writes, failures, limits);
-        schedule = new Schedule(deferred, ranges, writes, failures, limits);
+        locks = new Locks(stateEpoch, ownerEpoch, ranges, writes, failures);
+        schedule = new Schedule(deferred, ranges, writes, failures);
     }
 
     /** From now on, defers scheduled records and stores all native locks. Needs feature level 4. */
@@ -216,15 +214,14 @@ public final class SharePartition {
             return true;
         }
         long hash = settings.orderedByKey() ? keyHash : KeyHash.NONE;
-        boolean waits = early && limits.keeps(ShareRule.WAIT_UNTIL_DUE);
         DueRecord record = DueRecord.of(offset, hash, timestampMillis, appendMillis, now.wallMillis());
-        if (schedule.defer(record, waits, maxUnfinished(), now)) {
+        if (schedule.defer(record, early, maxUnfinished(), now)) {
             return true;
         }
         UnfinishedRange range = new UnfinishedRange(offset, offset, dueMillis);
         range.keyHash = hash;
         range.appendMillis = appendMillis;
-        if (!waits) {
+        if (!early) {
             ranges.addWaiting(range);
             return true;
         }

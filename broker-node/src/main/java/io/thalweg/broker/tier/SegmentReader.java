@@ -6,7 +6,6 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import org.jspecify.annotations.Nullable;
 
@@ -15,39 +14,32 @@ public final class SegmentReader implements TierParts {
     private final TierStore store;
     private final TierKeys keys;
     private final PartitionUid uid;
-    private final Set<TierRule> brokenRules;
     private final @Nullable InheritedBatches inherited;
 
     /** The results of searches, by the owner of the lost directory; null if this reader does not search. */
     private final @Nullable Map<TierSegment, TierDirectory> searched;
 
     public SegmentReader(TierStore store, TierKeys keys, PartitionUid uid) {
-        this(store, keys, uid, Set.of());
-    }
-
-    public SegmentReader(TierStore store, TierKeys keys, PartitionUid uid, Set<TierRule> brokenRules) {
-        this(store, keys, uid, brokenRules, null, null);
+        this(store, keys, uid, null, null);
     }
 
     private SegmentReader(
             TierStore store,
             TierKeys keys,
             PartitionUid uid,
-            Set<TierRule> brokenRules,
             @Nullable InheritedBatches inherited,
             @Nullable Map<TierSegment, TierDirectory> searched) {
         this.searched = searched;
         this.store = store;
         this.keys = keys;
         this.uid = uid;
-        this.brokenRules = brokenRules;
         this.inherited = inherited;
     }
 
     /** A reader that also finds the partition's inherited segments, and converts their batches. */
     public static SegmentReader of(TierStore store, TierKeys keys, Partition partition) {
         TierStore view = ofStored(store, keys, partition.uid(), partition.tier().inheritance()).store;
-        return new SegmentReader(view, keys, partition.uid(), Set.of(), InheritedBatches.of(partition), null);
+        return new SegmentReader(view, keys, partition.uid(), InheritedBatches.of(partition), null);
     }
 
     /** A reader that finds inherited segments, but returns their batches as they are stored. */
@@ -75,7 +67,7 @@ public final class SegmentReader implements TierParts {
      */
     @Override
     public SegmentReader searching() {
-        return new SegmentReader(store, keys, uid, brokenRules, inherited, new ConcurrentHashMap<>());
+        return new SegmentReader(store, keys, uid, inherited, new ConcurrentHashMap<>());
     }
 
     ListedSegments listed() {
@@ -150,9 +142,6 @@ public final class SegmentReader implements TierParts {
 
     @Override
     public ByteBuffer block(TierSegment segment, TierBlock block) {
-        if (brokenRules.contains(TierRule.VERIFY_BLOCK_CHECKSUM)) {
-            return ByteBuffer.wrap(store.get(keys.segment(uid, segment), block.position(), block.length()));
-        }
         ByteBuffer stored = read(segment, "a block", block.position(), block.length(), block.crc());
         return inherited == null ? stored : inherited.convert(block, stored);
     }

@@ -11,7 +11,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -32,8 +31,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param heirs by their origin in this tier; the segments that they have yet to adopt are spared
  */
-public record TierGarbage(
-        TierStore store, TierKeys keys, Set<TierRule> brokenRules, Map<PartitionUid, List<Inheritance>> heirs) {
+public record TierGarbage(TierStore store, TierKeys keys, Map<PartitionUid, List<Inheritance>> heirs) {
 
     private static final int PAGE_KEYS = 1_000;
 
@@ -142,7 +140,7 @@ public record TierGarbage(
 
     private boolean isGarbage(TierLog log, String key, TierKeys.SegmentName name) {
         TierRoot root = log.root();
-        if (name.version() > root.version() && !brokenRules.contains(TierRule.SWEEP_SPARES_NEWER_VERSIONS)) {
+        if (name.version() > root.version()) {
             return false;
         }
         try {

@@ -10,7 +10,6 @@ import java.util.Map;
 import org.junit.jupiter.api.Test;
 
 final class CommitRuleTest {
-    private final CommitRule rule = new CommitRule(ReplicationRules.ALL);
 
     @Test
     void shouldCommitWhatEveryHolderHas() {
@@ -51,7 +50,7 @@ final class CommitRuleTest {
 
     private long end(List<Holder> committed, List<Holder> unresolved, int minIsr, long aboveStart) {
         Map<Holder, Long> acked = Map.of(holder(1, 5), 30L, holder(2, 6), 20L, holder(3, 7), 10L);
-        return rule.committedEnd(
+        return CommitRule.committedEnd(
                 committed, unresolved, minIsr, aboveStart, holder -> acked.getOrDefault(holder, CommitRule.NOTHING));
     }
 

@@ -36,8 +36,7 @@ final class HolderChangeTest {
             PartitionView view = view();
             Set<Holder> joined = new HashSet<>(holders(4));
             Set<Holder> lagging = new HashSet<>(random.nextInt(3) == 0 ? holders(2) : List.of());
-            HolderChange change =
-                    new HolderChange(view, LEADER, joined::contains, lagging::contains, random.nextBoolean());
+            HolderChange change = new HolderChange(view, LEADER, joined::contains, lagging::contains);
 
             // when
             boolean same = new HashSet<>(change.wanted()).equals(new HashSet<>(view.holders()));

@@ -3,7 +3,6 @@ package io.thalweg.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.harness.Slow;
 import io.thalweg.metadata.model.BrokerId;
 import java.util.EnumSet;
@@ -19,14 +18,14 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("simulator")
 final class ClusterSimulationTest {
-    /** They include a seed for each rule of {@link RuleMutationTest}. */
+    /** They include a seed that catches each {@link Mutant} of this simulation. */
     private static final int SEEDS = 1_100;
 
     @Test
     void shouldKeepEveryInvariantUnderFaults() {
         Long only = Long.getLong("thalweg.simulation.seed");
         if (only != null) {
-            Simulation.Result result = Simulation.run(only, ReplicationRules.ALL, true);
+            Simulation.Result result = Simulation.run(only, true);
             System.out.println(result.trace());
             check(result);
             return;
@@ -34,7 +33,7 @@ final class ClusterSimulationTest {
         long first = Long.getLong("thalweg.simulation.first", 1);
         int seeds = Integer.getInteger("thalweg.simulation.seeds", Simulation.scaled(SEEDS));
         RareEvents rare = RareEvents.ofSeeds(first, seeds, seed -> {
-            Simulation.Result result = Simulation.run(seed, ReplicationRules.ALL, false);
+            Simulation.Result result = Simulation.run(seed, false);
             check(result);
             return result.rare();
         });
@@ -54,7 +53,7 @@ final class ClusterSimulationTest {
     @ParameterizedTest
     @ValueSource(longs = {19, 21, 50, 1_011})
     void shouldNotFindAgainWhatASeedOnceFound(long seed) {
-        check(Simulation.run(seed, ReplicationRules.ALL, false));
+        check(Simulation.run(seed, false));
     }
 
     /** Whoever leads without followers takes no writes, and the metadata cannot see it. */
@@ -68,8 +67,8 @@ final class ClusterSimulationTest {
 
     @Test
     void shouldRepeatARunExactly() {
-        Simulation.Result once = Simulation.run(42, ReplicationRules.ALL, true);
-        Simulation.Result again = Simulation.run(42, ReplicationRules.ALL, true);
+        Simulation.Result once = Simulation.run(42, true);
+        Simulation.Result again = Simulation.run(42, true);
 
         assertThat(again.trace()).isEqualTo(once.trace());
     }

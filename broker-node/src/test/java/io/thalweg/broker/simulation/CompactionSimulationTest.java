@@ -3,7 +3,6 @@ package io.thalweg.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.thalweg.broker.replication.ReplicationRules;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -21,7 +20,7 @@ final class CompactionSimulationTest {
     void shouldKeepEveryKeyInThePartitionOrInQuarantine() {
         Long only = Long.getLong("thalweg.compacting.seed");
         if (only != null) {
-            Simulation.Result result = Simulation.runCompacting(only, ReplicationRules.ALL, true);
+            Simulation.Result result = Simulation.runCompacting(only, true);
             System.out.println(result.trace());
             check(result);
             return;
@@ -29,7 +28,7 @@ final class CompactionSimulationTest {
         long first = Long.getLong("thalweg.compacting.first", 1);
         int seeds = Integer.getInteger("thalweg.compacting.seeds", Simulation.scaled(SEEDS));
         RareEvents rare = RareEvents.ofSeeds(first, seeds, seed -> {
-            Simulation.Result result = Simulation.runCompacting(seed, ReplicationRules.ALL, false);
+            Simulation.Result result = Simulation.runCompacting(seed, false);
             check(result);
             return result.rare();
         });
@@ -44,8 +43,8 @@ final class CompactionSimulationTest {
     /** A follower that was reset in an epoch that the next leader lacked received the same Diverged for ever. */
     @Test
     void shouldLetAnEmptyLogOfAnUnknownEpochFollowAgain() {
-        check(Simulation.runCompacting(351, ReplicationRules.ALL, false));
-        check(Simulation.runCompacting(1_179, ReplicationRules.ALL, false));
+        check(Simulation.runCompacting(351, false));
+        check(Simulation.runCompacting(1_179, false));
     }
 
     private static void check(Simulation.Result result) {

@@ -1,58 +1,36 @@
 package io.thalweg.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.junit.jupiter.params.provider.Arguments.arguments;
 
-import io.thalweg.broker.replication.ReplicationRules;
-import io.thalweg.broker.replication.ReplicationRules.Rule;
 import io.thalweg.broker.replication.action.ReplicaRole;
-import java.util.List;
-import java.util.Objects;
-import java.util.function.Consumer;
-import java.util.stream.LongStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.Arguments;
-import org.junit.jupiter.params.provider.MethodSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The failures that the adoption of an epoch excludes. Random seeds reach each of them only once in thousands of runs,
- * so scripts cause them: no invariant may break with all rules, and one must break without the rule in question.
+ * so scripts cause them. Each script also catches a {@link Mutant}.
  */
 @Tag("simulator")
 final class EpochScenariosTest {
-    private static final int SEEDS = 12;
+    static final int SEEDS = 12;
 
-    static Stream<Arguments> scenarios() {
-        return Stream.of(
-                scenario(Rule.COUNT_DURABLE_ADOPTION, "Z3", "fsync", EpochScenariosTest::undoneTruncation),
-                scenario(Rule.COUNT_ONLY_ADOPTED, "Z3", "fsync", EpochScenariosTest::undoneTruncation),
-                scenario(Rule.RANK_BY_ADOPTION, "Z2", "os", EpochScenariosTest::commitInAnIdleEpoch),
-                scenario(Rule.ADOPT_AT_START_OFFSET, "Z2", "os", EpochScenariosTest::lossWhileCatchingUp),
-                scenario(Rule.MATCH_BY_CHAIN, "L", "fsync", EpochScenariosTest::leaderWithoutEpochs));
+    static Simulation.Result run(String script, long seed) {
+        return switch (script) {
+            case "undoneTruncation" -> Simulation.runScript(seed, "fsync", EpochScenariosTest::undoneTruncation);
+            case "commitInAnIdleEpoch" -> Simulation.runScript(seed, "os", EpochScenariosTest::commitInAnIdleEpoch);
+            case "lossWhileCatchingUp" -> Simulation.runScript(seed, "os", EpochScenariosTest::lossWhileCatchingUp);
+            case "leaderWithoutEpochs" -> Simulation.runScript(seed, "fsync", EpochScenariosTest::leaderWithoutEpochs);
+            default -> throw new IllegalArgumentException("unknown scenario " + script);
+        };
     }
 
-    private static Arguments scenario(Rule rule, String invariant, String durability, Consumer<SimScript> script) {
-        return arguments(rule, invariant, durability, script);
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("scenarios")
-    void shouldBreakAnInvariantOnlyWithoutTheRule(
-            Rule rule, String invariant, String durability, Consumer<SimScript> script) {
-        assertThat(failures(ReplicationRules.ALL, durability, script)).isEmpty();
-        assertThat(failures(ReplicationRules.without(rule), durability, script))
-                .anyMatch(failure -> failure.startsWith(invariant + ":"));
-    }
-
-    private static List<String> failures(ReplicationRules rules, String durability, Consumer<SimScript> script) {
-        return LongStream.rangeClosed(1, SEEDS)
-                .mapToObj(seed ->
-                        Simulation.runScript(seed, rules, durability, script).failure())
-                .filter(Objects::nonNull)
-                .map(failure -> failure instanceof Violation ? failure.getMessage() : failure.toString())
-                .toList();
+    @ParameterizedTest
+    @ValueSource(strings = {"undoneTruncation", "commitInAnIdleEpoch", "lossWhileCatchingUp", "leaderWithoutEpochs"})
+    void shouldKeepEveryInvariant(String script) {
+        for (long seed = 1; seed <= SEEDS; seed++) {
+            assertThat(run(script, seed).failure()).as("seed %d", seed).isNull();
+        }
     }
 
     /** Broker 3 truncates a record for leader 2, loses power before the sync, and is elected with the record. */

@@ -13,7 +13,6 @@ import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.ReplicationSettings;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.message.FollowerMessage;
@@ -131,7 +130,6 @@ final class ProducerTransferTest {
                 LOG,
                 store.recover(),
                 ReplicationSettings.DEFAULTS,
-                ReplicationRules.ALL,
                 new ProducerCache(1_000).open());
         follower.replica().allowPreviousLog(true);
         view(compacted);

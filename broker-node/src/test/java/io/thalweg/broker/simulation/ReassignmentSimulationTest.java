@@ -3,7 +3,6 @@ package io.thalweg.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.thalweg.broker.replication.ReplicationRules;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -22,7 +21,7 @@ final class ReassignmentSimulationTest {
     void shouldEndEveryReassignmentAndKeepEveryInvariant() {
         Long only = Long.getLong("thalweg.moving.seed");
         if (only != null) {
-            Simulation.Result result = Simulation.runMoving(only, ReplicationRules.ALL, true);
+            Simulation.Result result = Simulation.runMoving(only, true);
             System.out.println(result.trace());
             check(result);
             return;
@@ -30,7 +29,7 @@ final class ReassignmentSimulationTest {
         long first = Long.getLong("thalweg.moving.first", 1);
         int seeds = Integer.getInteger("thalweg.moving.seeds", Simulation.scaled(SEEDS));
         RareEvents rare = RareEvents.ofSeeds(first, seeds, seed -> {
-            Simulation.Result result = Simulation.runMoving(seed, ReplicationRules.ALL, false);
+            Simulation.Result result = Simulation.runMoving(seed, false);
             check(result);
             return result.rare();
         });

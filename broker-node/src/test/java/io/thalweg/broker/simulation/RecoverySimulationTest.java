@@ -3,7 +3,6 @@ package io.thalweg.broker.simulation;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.fail;
 
-import io.thalweg.broker.replication.ReplicationRules;
 import java.util.EnumSet;
 import java.util.Set;
 import org.junit.jupiter.api.Tag;
@@ -16,14 +15,14 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("simulator")
 final class RecoverySimulationTest {
-    /** They include a seed for each rule of {@link RuleMutationTest}. */
+    /** They include a seed that catches each {@link Mutant} of this simulation. */
     private static final int SEEDS = 900;
 
     @Test
     void shouldLoseNothingButWhatARecoveryDeclaresLostAndKeepThatInQuarantine() {
         Long only = Long.getLong("thalweg.recovering.seed");
         if (only != null) {
-            Simulation.Result result = Simulation.runRecovering(only, ReplicationRules.ALL, true);
+            Simulation.Result result = Simulation.runRecovering(only, true);
             System.out.println(result.trace());
             check(result);
             return;
@@ -31,7 +30,7 @@ final class RecoverySimulationTest {
         long first = Long.getLong("thalweg.recovering.first", 1);
         int seeds = Integer.getInteger("thalweg.recovering.seeds", Simulation.scaled(SEEDS));
         RareEvents rare = RareEvents.ofSeeds(first, seeds, seed -> {
-            Simulation.Result result = Simulation.runRecovering(seed, ReplicationRules.ALL, false);
+            Simulation.Result result = Simulation.runRecovering(seed, false);
             check(result);
             return result.rare();
         });
@@ -46,13 +45,13 @@ final class RecoverySimulationTest {
     /** After a restart, a producer row with a time from a wrong clock took the place of the last batch's time. */
     @Test
     void shouldKeepAppendTimesInOrderWhenAProducerRowIsFromTheFuture() {
-        check(Simulation.runRecovering(3_388, ReplicationRules.ALL, false));
+        check(Simulation.runRecovering(3_388, false));
     }
 
     /** The follower's high watermark, from its own time as the deposed leader, is above that of the new leader. */
     @Test
     void shouldLetAFollowerServeWhatItCommittedAndTheRecoveryKept() {
-        check(Simulation.runRecovering(3_096, ReplicationRules.ALL, false));
+        check(Simulation.runRecovering(3_096, false));
     }
 
     private static void check(Simulation.Result result) {

@@ -342,7 +342,7 @@ final class SimBroker {
         if (stored.isEmpty()) {
             disk.write(new LogChanges().create(log, SimReplica.seed(partition)));
         }
-        SimReplica replica = SimReplica.open(this, partition, stored, simulation.rules());
+        SimReplica replica = SimReplica.open(this, partition, stored);
         replicas.put(partition.uid(), replica);
         return replica;
     }

@@ -23,7 +23,6 @@ import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /** Carries out what is not for the store: messages, batches for followers, proposals, answers. */
@@ -241,7 +240,7 @@ final class SimExecutor {
                     partition == null ? TierRoot.NONE : partition.tier(),
                     () -> {});
             long life = broker.life();
-            new RemoteReads(ports, 1 << 20, Set.of())
+            new RemoteReads(ports, 1 << 20)
                     .producers(
                             log,
                             rows -> broker.post(life, () -> {

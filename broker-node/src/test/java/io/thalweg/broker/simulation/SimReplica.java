@@ -9,7 +9,6 @@ import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.replication.PartitionReplica;
-import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.partition.ReplicaLogs;
@@ -45,14 +44,13 @@ final class SimReplica {
         this.core = opened.replica();
     }
 
-    static SimReplica open(SimBroker broker, Partition partition, List<StoredLog> stored, ReplicationRules rules) {
+    static SimReplica open(SimBroker broker, Partition partition, List<StoredLog> stored) {
         ReplicaLogs.Opened opened = ReplicaLogs.open(
                 broker.store(),
                 new ReplicaIdentity(seed(partition), broker.id(), broker.epoch()),
                 new LogId(partition.uid().value()),
                 stored,
                 SimPlan.SETTINGS,
-                rules,
                 new ProducerCache(PRODUCER_CACHE_BYTES).open());
         SimReplica replica = new SimReplica(broker, partition.uid(), seed(partition), opened);
         replica.core.allowPreviousLog(true);

@@ -58,12 +58,7 @@ final class SimTierNode {
         TierPlan plan = tiering.plan();
         TierStore store = tiering.bucket().connect(true);
         this.sweeper = new TierSweeper(
-                broker.id(),
-                tiering.bucket().connect(false),
-                this::execute,
-                plan.settings(),
-                this::requestCommit,
-                plan.brokenRules());
+                broker.id(), tiering.bucket().connect(false), this::execute, plan.settings(), this::requestCommit);
         var ports = new TierPorts(
                 store,
                 this::execute,
@@ -71,7 +66,7 @@ final class SimTierNode {
                 () -> clock.between(0, Long.MAX_VALUE - 1),
                 sweeper::request,
                 () -> true);
-        this.pass = new TierPass(broker.id(), plan.settings(), ports, plan.brokenRules());
+        this.pass = new TierPass(broker.id(), plan.settings(), ports);
         this.catalog = new CatalogWriter(store, plan.settings().undoMillis());
         this.reader = new SimTierReader(simulation, tiering, this::execute);
     }

@@ -12,7 +12,6 @@ import io.thalweg.broker.runtime.remote.RemotePorts;
 import io.thalweg.broker.runtime.remote.RemoteReads;
 import io.thalweg.broker.simulation.RareEvents.Kind;
 import io.thalweg.broker.tier.SegmentReader;
-import io.thalweg.broker.tier.TierRule;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.model.Inheritance;
 import io.thalweg.metadata.model.Partition;
@@ -22,7 +21,6 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
 
@@ -42,19 +40,18 @@ final class SimTierReader {
         this.simulation = simulation;
         this.clock = simulation.clock();
         TierStore store = tiering.bucket().connect(false);
-        Set<TierRule> broken = tiering.plan().brokenRules();
         var ports = new RemotePorts(
                 uid -> {
                     Partition partition = attached.get(uid);
                     return partition == null
-                            ? new SegmentReader(store, SimTiering.KEYS, uid, broken)
+                            ? new SegmentReader(store, SimTiering.KEYS, uid)
                             : SegmentReader.of(store, SimTiering.KEYS, partition)
                                     .preferringOrigin();
                 },
                 loaders,
                 task -> clock.in(RemotePorts.TICK_MILLIS, task),
                 clock::now);
-        this.reads = new RemoteReads(ports, CACHE_BYTES, broken);
+        this.reads = new RemoteReads(ports, CACHE_BYTES);
     }
 
     /** Continues a read and a time lookup, for a layout whose log start is in the tier. */

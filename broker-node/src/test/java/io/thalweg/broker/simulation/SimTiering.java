@@ -6,7 +6,6 @@ import io.thalweg.broker.runtime.tier.PassTime;
 import io.thalweg.broker.runtime.tier.TierSweeper;
 import io.thalweg.broker.simulation.RareEvents.Kind;
 import io.thalweg.broker.tier.TierKeys;
-import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.TierChange;
@@ -18,7 +17,6 @@ import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 
@@ -43,11 +41,11 @@ final class SimTiering {
     private long skippedMillis;
 
     /** @param attachWithinMillis when a topic is attached; 0 for never */
-    SimTiering(Simulation simulation, Set<TierRule> brokenRules, long attachWithinMillis) {
+    SimTiering(Simulation simulation, long attachWithinMillis) {
         this.attachWithinMillis = attachWithinMillis;
         this.simulation = simulation;
         this.clock = simulation.clock();
-        this.plan = TierPlan.draw(clock, brokenRules);
+        this.plan = TierPlan.draw(clock);
         this.oracle = new TierOracle(simulation, this);
         this.bucket = new SimBucket(clock, plan, oracle::onDelete);
         this.load = new SimTierLoad(simulation, oracle);

@@ -1,10 +1,8 @@
 package io.thalweg.broker.simulation;
 
-import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.view.ReplicaPositions;
-import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.image.ClusterImage;
@@ -18,7 +16,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
@@ -36,7 +33,6 @@ final class Simulation {
     private final SimClock clock;
     private final SimPlan plan;
     private final SimVariant variant;
-    private final ReplicationRules rules;
     private final Map<BrokerId, SimBroker> brokers = new TreeMap<>();
     private final Oracle oracle;
     private final SimNetwork network;
@@ -56,16 +52,14 @@ final class Simulation {
     private long tokens;
     private long producerIds;
 
-    private Simulation(long seed, ReplicationRules rules, boolean tracing, boolean moving, boolean recovering) {
-        this(new SimClock(seed, tracing), clock -> SimPlan.draw(clock, moving, recovering), SimVariant.of(seed), rules);
+    private Simulation(long seed, boolean tracing, boolean moving, boolean recovering) {
+        this(new SimClock(seed, tracing), clock -> SimPlan.draw(clock, moving, recovering), SimVariant.of(seed));
     }
 
-    private Simulation(
-            SimClock clock, Function<SimClock, SimPlan> planner, SimVariant variant, ReplicationRules rules) {
+    private Simulation(SimClock clock, Function<SimClock, SimPlan> planner, SimVariant variant) {
         this.clock = clock;
         this.plan = planner.apply(clock);
         this.variant = variant;
-        this.rules = rules;
         this.oracle = new Oracle(this);
         this.network = new SimNetwork(clock, plan.laneBytes(), brokers);
         this.metadata = new SimMetadata(clock, plan, variant.supervision(), brokers, oracle, rare);
@@ -82,52 +76,51 @@ final class Simulation {
     }
 
     /** Runs a seed to its end; what went wrong is in the result. */
-    static Result run(long seed, ReplicationRules rules, boolean tracing) {
-        return run(new Simulation(seed, rules, tracing, false, false), seed);
+    static Result run(long seed, boolean tracing) {
+        return run(new Simulation(seed, tracing, false, false), seed);
     }
 
     /** As above, with an operator who moves replicas. */
-    static Result runMoving(long seed, ReplicationRules rules, boolean tracing) {
-        return run(new Simulation(seed, rules, tracing, true, false), seed);
+    static Result runMoving(long seed, boolean tracing) {
+        return run(new Simulation(seed, tracing, true, false), seed);
     }
 
     /** As the first, with more losses than the promise covers, and recoveries. */
-    static Result runRecovering(long seed, ReplicationRules rules, boolean tracing) {
-        return run(new Simulation(seed, rules, tracing, false, true), seed);
+    static Result runRecovering(long seed, boolean tracing) {
+        return run(new Simulation(seed, tracing, false, true), seed);
     }
 
     /**
      * As the first, but in the end the others cannot dial this broker, and never will: all must become well with that.
      */
     static Result runUnreachable(long seed, BrokerId broker, boolean tracing) {
-        Simulation simulation = new Simulation(seed, ReplicationRules.ALL, tracing, false, false);
+        Simulation simulation = new Simulation(seed, tracing, false, false);
         // With a minimum of one a leader alone is enough, by the topic's own choice.
         simulation.unreachable = simulation.plan.minIsr() > 1 ? broker : null;
         return run(simulation, seed);
     }
 
     /** As the first, with copied batches and gaps between those of the producers. */
-    static Result runCopying(long seed, ReplicationRules rules, boolean tracing) {
-        Simulation simulation = new Simulation(seed, rules, tracing, false, false);
+    static Result runCopying(long seed, boolean tracing) {
+        Simulation simulation = new Simulation(seed, tracing, false, false);
         simulation.copying = true;
         return run(simulation, seed);
     }
 
     /** As {@link #runRecovering}, with compacted topics that are cleaned and trimmed. */
-    static Result runCompacting(long seed, ReplicationRules rules, boolean tracing) {
-        Simulation simulation = new Simulation(seed, rules, tracing, false, true);
+    static Result runCompacting(long seed, boolean tracing) {
+        Simulation simulation = new Simulation(seed, tracing, false, true);
         simulation.compacting = true;
         return run(simulation, seed);
     }
 
     /** Runs random faults with tiering. Even seeds have recoveries, and half of the others have reassignments. */
-    static Result runTiering(long seed, ReplicationRules rules, Set<TierRule> brokenRules, boolean tracing) {
+    static Result runTiering(long seed, boolean tracing) {
         Simulation simulation = new Simulation(
                 new SimClock(seed, tracing),
                 clock -> SimPlan.draw(clock, seed % 4 == 1, seed % 2 == 0),
-                new SimVariant(0, seed % 5 == 0, null),
-                rules);
-        SimTiering tiering = new SimTiering(simulation, brokenRules, attaches(seed) ? 2_000 : 0);
+                new SimVariant(0, seed % 5 == 0, null));
+        SimTiering tiering = new SimTiering(simulation, attaches(seed) ? 2_000 : 0);
         simulation.tiering = tiering;
         return run(simulation, seed, () -> {
             simulation.run();
@@ -142,19 +135,16 @@ final class Simulation {
     /** Runs random faults, during which all brokers but one are lost. Odd seeds have tiering. */
     static Result runLosingQuorum(long seed, boolean tracing) {
         Simulation simulation = new Simulation(
-                new SimClock(seed, tracing),
-                clock -> SimPlan.draw(clock, false, true),
-                new SimVariant(0, false, null),
-                ReplicationRules.ALL);
-        simulation.tiering = seed % 2 == 0 ? null : new SimTiering(simulation, Set.of(), seed % 3 == 1 ? 1 : 0);
+                new SimClock(seed, tracing), clock -> SimPlan.draw(clock, false, true), new SimVariant(0, false, null));
+        simulation.tiering = seed % 2 == 0 ? null : new SimTiering(simulation, seed % 3 == 1 ? 1 : 0);
         new SimQuorumLoss(simulation).schedule();
         return run(simulation, seed);
     }
 
     /** Runs a script in place of random faults, on one partition whose producers write only when the script says so. */
-    static Result runScript(long seed, ReplicationRules rules, String durability, Consumer<SimScript> script) {
-        Simulation simulation = new Simulation(
-                new SimClock(seed, false), clock -> SimPlan.SCRIPTED, new SimVariant(0, false, null), rules);
+    static Result runScript(long seed, String durability, Consumer<SimScript> script) {
+        Simulation simulation =
+                new Simulation(new SimClock(seed, false), clock -> SimPlan.SCRIPTED, new SimVariant(0, false, null));
         simulation.idle = true;
         return run(simulation, seed, () -> {
             simulation.startBrokers();
@@ -167,10 +157,7 @@ final class Simulation {
     /** Runs a script on three brokers with demotions. Each broker leads one partition, which is under load. */
     static Result runSupervised(long seed, Supervision supervision, boolean tracing, Consumer<Simulation> script) {
         Simulation simulation = new Simulation(
-                new SimClock(seed, tracing),
-                clock -> SimPlan.SCRIPTED,
-                new SimVariant(0, false, supervision),
-                ReplicationRules.ALL);
+                new SimClock(seed, tracing), clock -> SimPlan.SCRIPTED, new SimVariant(0, false, supervision));
         return run(simulation, seed, () -> {
             simulation.startBrokers();
             simulation.runUntil(5_000);
@@ -184,10 +171,7 @@ final class Simulation {
     static Result runDemoting(long seed, boolean tracing, Consumer<Simulation> faults) {
         var variant = new SimVariant(0, seed % 3 == 0, Supervision.of(SimMetadata.SESSION_MILLIS, true, 25, 200));
         Simulation simulation = new Simulation(
-                new SimClock(seed, tracing),
-                clock -> SimPlan.draw(clock, seed % 2 == 0, false),
-                variant,
-                ReplicationRules.ALL);
+                new SimClock(seed, tracing), clock -> SimPlan.draw(clock, seed % 2 == 0, false), variant);
         faults.accept(simulation);
         return run(simulation, seed);
     }
@@ -289,7 +273,7 @@ final class Simulation {
         Map<String, String> config =
                 new TreeMap<>(tiering == null ? Map.of() : tiering.plan().topicConfig());
         config.put("durability", durability);
-        config.put("min.insync.replicas", Integer.toString(minIsrOfMetadata()));
+        config.put("min.insync.replicas", Integer.toString(plan.minIsr()));
         return config;
     }
 
@@ -312,14 +296,6 @@ final class Simulation {
     void addProducers(PartitionUid uid) {
         producers.add(new SimProducer(this, uid, Acks.ALL));
         producers.add(new SimProducer(this, uid, plan.otherAcks()));
-    }
-
-    /**
-     * The metadata refuses a removal that a leader may not propose; to see what the rule is good for, both must forget
-     * it.
-     */
-    private int minIsrOfMetadata() {
-        return rules.keeps(ReplicationRules.Rule.STRICT_REMOVAL) ? plan.minIsr() : 1;
     }
 
     void runUntil(long time) {
@@ -435,10 +411,6 @@ final class Simulation {
 
     SimPlan plan() {
         return plan;
-    }
-
-    ReplicationRules rules() {
-        return rules;
     }
 
     Oracle oracle() {

@@ -4,10 +4,8 @@ import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.runtime.tier.PassTime;
 import io.thalweg.broker.runtime.tier.TierSettings;
 import io.thalweg.broker.tier.SegmentSizes;
-import io.thalweg.broker.tier.TierRule;
 import java.time.Duration;
 import java.util.Map;
-import java.util.Set;
 
 /**
  * The tiering of one run, drawn from its seed. A negative retention is unlimited.
@@ -21,11 +19,10 @@ record TierPlan(
         double bucketFaults,
         long retentionMillis,
         long retentionBytes,
-        long localRetentionMillis,
-        Set<TierRule> brokenRules) {
+        long localRetentionMillis) {
     static final long PASS_MILLIS = 10;
 
-    static TierPlan draw(SimClock clock, Set<TierRule> brokenRules) {
+    static TierPlan draw(SimClock clock) {
         var sizes = new SegmentSizes(100 + clock.pick(300), 400 + clock.pick(800), 2 + clock.pick(3));
         return new TierPlan(
                 new TierSettings(
@@ -38,8 +35,7 @@ record TierPlan(
                 clock.chance(0.5) ? 0.01 : 0.08,
                 clock.chance(0.3) ? clock.between(1_000, 2_000) : -1,
                 clock.chance(0.3) ? clock.between(1_500, 8_000) : -1,
-                clock.chance(0.5) ? 0 : clock.between(1, 900),
-                brokenRules);
+                clock.chance(0.5) ? 0 : clock.between(1, 900));
     }
 
     Map<String, String> topicConfig() {

@@ -13,7 +13,6 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 
@@ -32,7 +31,7 @@ final class TieredLog {
     final TestLog local = TestLog.created(store);
     final BatchSource source = BatchSource.of(store, local.id());
     final SegmentReader reader = new SegmentReader(bucket, KEYS, UID);
-    final TierGarbage garbage = new TierGarbage(bucket, KEYS, Set.of(), Map.of());
+    final TierGarbage garbage = new TierGarbage(bucket, KEYS, Map.of());
     TierRoot root = TierRoot.NONE;
 
     private final Random nonces = new Random(1);

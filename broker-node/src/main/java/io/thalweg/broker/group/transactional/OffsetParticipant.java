@@ -1,7 +1,5 @@
 package io.thalweg.broker.group.transactional;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
-import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.group.GroupDecision;
@@ -44,7 +42,6 @@ public final class OffsetParticipant {
     private final ClassicShard groups;
     private final PendingOffsets pending;
     private final TransactionLimits limits;
-    private final CoordinatorRules rules;
     private final CoordinatorHost host;
     private final ProducerConnections connections;
     private final StableFetches fetches;
@@ -59,14 +56,12 @@ public final class OffsetParticipant {
             PartitionId self,
             ClassicShard groups,
             TransactionLimits limits,
-            CoordinatorRules rules,
             CoordinatorHost host,
             long firstConnection) {
         this.self = self;
         this.groups = groups;
         this.pending = groups.shard().pendingOffsets();
         this.limits = limits;
-        this.rules = rules;
         this.host = host;
         this.connections = new ProducerConnections(firstConnection, limits.maxIds());
         this.fetches = new StableFetches(groups.shard(), host);
@@ -98,11 +93,7 @@ public final class OffsetParticipant {
 
     /** Reads offsets as soon as none of the partitions has a pending offset, or after a short wait. */
     public void fetch(GroupId group, Set<PartitionId> partitions, Consumer<StableOffsets> response) {
-        if (rules.keeps(Rule.FETCH_STABLE_OFFSETS)) {
-            fetches.fetch(group, partitions, response);
-        } else {
-            response.accept(new StableOffsets(groups.shard().offsets(group, partitions), Set.of()));
-        }
+        fetches.fetch(group, partitions, response);
     }
 
     /** Call once per second, and ten times while {@link #needsNextTick}. */
@@ -111,7 +102,7 @@ public final class OffsetParticipant {
         askAtMillis.keySet().retainAll(pending.owners());
         long now = host.steadyMillis();
         for (Owner owner : List.copyOf(pending.owners())) {
-            if (askAtMillis.getOrDefault(owner, now) <= now && rules.keeps(Rule.OFFSETS_ASK)) {
+            if (askAtMillis.getOrDefault(owner, now) <= now) {
                 ask(owner);
             }
         }
@@ -160,7 +151,6 @@ public final class OffsetParticipant {
         boolean isAdmitted() {
             long producerId = request.transaction().producerId();
             if (request.write().kind() == Enlistment.Kind.VERIFY
-                    && rules.keeps(Rule.NEWEST_CONNECTION)
                     && !connections.hear(producerId, request.connection(), pending.mayHaveEnded(producerId))) {
                 refuse(TransactionError.STALE_CONNECTION, "The request came on an earlier connection of its producer.");
             } else if (pending.weightWith(request.offsets().values()) > limits.maxParticipants()) {
@@ -169,7 +159,7 @@ public final class OffsetParticipant {
                         "Coordinator partition " + self.index() + " would exceed its limit of "
                                 + limits.maxParticipants()
                                 + " offsets in open transactions; see `thalweg transaction list`.");
-            } else if (rules.keeps(Rule.OFFSETS_OF_CURRENT_MEMBER)) {
+            } else {
                 OffsetsResult stale = checkMember();
                 if (stale != null) {
                     responded = true;
@@ -203,7 +193,7 @@ public final class OffsetParticipant {
 
         void onResponse(EnlistResponse response) {
             if (response instanceof EnlistResponse.Accepted accepted) {
-                added = !rules.keeps(Rule.OFFSETS_AFTER_ADDED);
+                added = false;
                 write(accepted.number());
             } else if (response instanceof EnlistResponse.Added confirmed) {
                 added = true;
@@ -222,7 +212,7 @@ public final class OffsetParticipant {
                 return;
             }
             var transaction = new Owner(request.transaction().producerId(), number);
-            if (pending.hasEnded(transaction) && rules.keeps(Rule.OFFSETS_ABOVE_ENDED)) {
+            if (pending.hasEnded(transaction)) {
                 refuse(TransactionError.COORDINATOR_UNAVAILABLE, "The transaction ended while its offsets arrived.");
                 return;
             }

@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.NavigableMap;
 import java.util.function.BooleanSupplier;
@@ -21,7 +20,6 @@ public record CoordinatorContext<S extends Iterable<Shard>>(
         Function<Term, S> shards,
         RowObserver observer,
         LongSupplier clockMillis,
-        CoordinatorRules rules,
         BooleanSupplier maySnapshot,
         Consumer<PartitionId> removed) {
     /** Sees each committed row that is added (no former value), changed, or removed (no value), on every replica. */

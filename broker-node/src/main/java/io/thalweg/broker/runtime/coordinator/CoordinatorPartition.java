@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.record.RecordBatch;
@@ -217,8 +216,6 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
             serving.pending.reviewHeld(this::lease, now());
             serving.drainInbox();
             serving.forEach(Shard::onTick);
-        } else if (state == State.RESOLVING && isOff(Rule.RESOLVE_BEFORE_SERVING)) {
-            serve();
         } else if (state == State.RESOLVING) {
             markers.append(leaderEpoch, now(), snapshots.mayUseReserve() || mayUseReserve());
         }
@@ -291,11 +288,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     }
 
     private LeaseState lease() {
-        return isOff(Rule.LEASE_WITHOUT_ROWS) ? LeaseState.HELD : isLeading() ? partitions.lease() : LeaseState.NONE;
-    }
-
-    private boolean isOff(Rule rule) {
-        return !context.rules().keeps(rule);
+        return isLeading() ? partitions.lease() : LeaseState.NONE;
     }
 
     private long now() {
@@ -331,7 +324,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
             if (!isCurrent()) {
                 return;
             }
-            if (decision.rows().isEmpty() && (pending.size() == 0 || isOff(Rule.AWAIT_EARLIER_ROWS))) {
+            if (decision.rows().isEmpty() && pending.size() == 0) {
                 run(null, decision.effects());
                 return;
             }

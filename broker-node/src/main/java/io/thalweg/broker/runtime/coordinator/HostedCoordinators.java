@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.PartitionMailbox;
@@ -38,11 +37,9 @@ public final class HostedCoordinators<S extends Iterable<Shard>> {
             Supplier<ClusterImage> image,
             Function<Term, S> shards,
             CoordinatorContext.RowObserver observer,
-            LongSupplier clockMillis,
-            CoordinatorRules rules) {
+            LongSupplier clockMillis) {
         this.image = image;
-        this.context =
-                new CoordinatorContext<>(shards, observer, clockMillis, rules, this::maySnapshot, hosted::remove);
+        this.context = new CoordinatorContext<>(shards, observer, clockMillis, this::maySnapshot, hosted::remove);
     }
 
     /** Adds a replica; called on its loop. */

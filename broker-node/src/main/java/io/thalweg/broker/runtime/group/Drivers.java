@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.runtime.coordinator.Shard;
@@ -26,14 +25,13 @@ final class Drivers implements Iterable<Shard> {
             ReadRights rights,
             CoordinatorMemory memory,
             TransactionContext context,
-            CoordinatorRules rules,
             ShardLimits limits,
             IntSupplier featureLevel) {
         var consumers = new ClassicShard(rights, term.nowMillis());
         var queues = new ShareShard(limits, consumers.shard()::usesName, term.leaderEpoch(), term.nowMillis());
         queues.followTopicsIf(() -> featureLevel.getAsInt() >= FeatureLevel.QUEUE_CONTROL);
         consumers.shard().excludeNames(queues::exists);
-        transactions = new TransactionDriver(term, context, consumers, memory, rules);
+        transactions = new TransactionDriver(term, context, consumers, memory);
         groups = new GroupDriver(term, consumers, memory, transactions::onMemberRemoved);
         shares = new ShareDriver(term, queues, memory, () -> context.recoveryEpoch(term.partition()));
         cuts = new CutMarks(term, transactions.shard(), consumers.shard());

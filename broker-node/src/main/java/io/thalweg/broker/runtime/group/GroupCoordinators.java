@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDecision;
@@ -76,16 +75,12 @@ public final class GroupCoordinators implements GroupAccess {
      * @param heapBytes the size of the heap, from which the memory limits follow
      */
     public GroupCoordinators(Supplier<ClusterImage> image, LongSupplier clockMillis, long heapBytes) {
-        this(image, clockMillis, heapBytes, CoordinatorRules.ALL, ShardLimits.DEFAULT);
+        this(image, clockMillis, heapBytes, ShardLimits.DEFAULT);
     }
 
-    /** For simulations, which turn rules off and lower the limits. */
+    /** For simulations, which lower the limits. */
     public GroupCoordinators(
-            Supplier<ClusterImage> image,
-            LongSupplier clockMillis,
-            long heapBytes,
-            CoordinatorRules rules,
-            ShardLimits limits) {
+            Supplier<ClusterImage> image, LongSupplier clockMillis, long heapBytes, ShardLimits limits) {
         IntSupplier level = () -> image.get().counters().featureLevel();
         this.memory = new CoordinatorMemory(
                 heapBytes, this::hostedCount, () -> level.getAsInt() >= FeatureLevel.CLIENT_LIMITS);
@@ -96,11 +91,7 @@ public final class GroupCoordinators implements GroupAccess {
             return partition == null ? 0 : partition.recoveryEpoch();
         });
         this.hosted = new HostedCoordinators<>(
-                image,
-                term -> new Drivers(term, rights, memory, context, rules, limits, level),
-                memory::onRow,
-                clockMillis,
-                rules);
+                image, term -> new Drivers(term, rights, memory, context, limits, level), memory::onRow, clockMillis);
         this.route = hosted::request;
         this.classic = new ClassicRequests(route, image);
         this.heartbeats = new HeartbeatRequests(route, image);

@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
@@ -46,19 +45,14 @@ final class TransactionDriver implements Shard, CoordinatorHost {
     private final long firstConnection;
     private OptionalLong spareProducerId = OptionalLong.empty();
 
-    TransactionDriver(
-            Term term,
-            TransactionContext context,
-            ClassicShard groups,
-            CoordinatorMemory memory,
-            CoordinatorRules rules) {
+    TransactionDriver(Term term, TransactionContext context, ClassicShard groups, CoordinatorMemory memory) {
         this.term = term;
         this.context = context;
         this.groups = groups.shard();
         this.firstConnection = context.nextConnection();
         TransactionLimits limits = context.ports().limits();
-        this.shard = new TransactionShard(term.partition().index(), limits, rules, this);
-        this.offsets = new OffsetParticipant(term.partition(), groups, limits, rules, this, firstConnection);
+        this.shard = new TransactionShard(term.partition().index(), limits, this);
+        this.offsets = new OffsetParticipant(term.partition(), groups, limits, this, firstConnection);
         shard.limitIds(memory.pool(StateKind.TRANSACTIONAL_IDS)::isFull);
     }
 

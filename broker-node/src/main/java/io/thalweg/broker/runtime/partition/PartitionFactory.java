@@ -4,7 +4,6 @@ import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.PartitionReplica;
-import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.CommittedApplierFactory;
@@ -61,7 +60,6 @@ public final class PartitionFactory {
                 name.firstLog(),
                 stored,
                 environment.replication(),
-                ReplicationRules.ALL,
                 environment.producers().get(loop.number()).open());
         PartitionReplica replica = opened.replica();
         PartitionResources resources = new PartitionResources(name, environment, replica, opened.logs());

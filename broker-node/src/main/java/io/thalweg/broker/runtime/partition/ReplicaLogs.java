@@ -9,7 +9,6 @@ import io.thalweg.broker.producer.ProducerStore;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.PartitionReplica;
-import io.thalweg.broker.replication.ReplicationRules;
 import io.thalweg.broker.replication.ReplicationSettings;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.view.LogCondition;
@@ -65,7 +64,6 @@ public final class ReplicaLogs {
             LogId first,
             List<StoredLog> stored,
             ReplicationSettings settings,
-            ReplicationRules rules,
             ProducerCache.Account producers) {
         StoredLog found = current(store, stored);
         LogId id = found == null ? first : found.id();
@@ -85,7 +83,7 @@ public final class ReplicaLogs {
                 offset -> store.chainAt(id.twin(), offset),
                 new ProducerStore(new StoredProducerRows(store, id), producers),
                 new ProducerStore(new StoredProducerRows(store, id.twin()), producers));
-        return new Opened(new PartitionReplica(identity, both, settings, rules), logs);
+        return new Opened(new PartitionReplica(identity, both, settings), logs);
     }
 
     /** The current one among the stored logs of a partition; null if there is none. */

@@ -18,7 +18,6 @@ import io.thalweg.broker.tier.TierDirectory;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierLog;
 import io.thalweg.broker.tier.TierParts;
-import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
@@ -26,7 +25,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
@@ -63,7 +61,6 @@ public final class RemoteReads {
     private static final int SEARCH_BYTES = 2 << 20;
 
     private final RemotePorts ports;
-    private final Set<TierRule> brokenRules;
     private final LoadCache blocks;
     private final LoadCache indexes;
     private final SequentialReaders readers = new SequentialReaders();
@@ -84,9 +81,8 @@ public final class RemoteReads {
     private record Damage(String message, long atMillis) {}
 
     /** @param cacheBytes the heap for blocks; directories and indexes get another quarter of that */
-    public RemoteReads(RemotePorts ports, long cacheBytes, Set<TierRule> brokenRules) {
+    public RemoteReads(RemotePorts ports, long cacheBytes) {
         this.ports = ports;
-        this.brokenRules = brokenRules;
         this.blocks = new LoadCache(ports, cacheBytes, MAX_LOADS - MAX_INDEX_LOADS);
         this.indexes = new LoadCache(ports, cacheBytes / 4, MAX_INDEX_LOADS);
     }
@@ -114,7 +110,7 @@ public final class RemoteReads {
             boolean scheduled = false;
             for (RecordBatch batch : RecordBatches.of(parts.block(segment, block))) {
                 scheduled |= batch.maxCreateTimeMillis() > batch.appendTimeMillis() + SCHEDULED_MILLIS;
-                boolean aborted = block.isAborted(number++) && !brokenRules.contains(TierRule.FILTER_ABORTED_IN_TIER);
+                boolean aborted = block.isAborted(number++);
                 if (batch.nextOffset() > offset) {
                     storedBytes += batch.length();
                     if (!taken.isEmpty() && (storedBytes > maxBytes || batch.nextOffset() > end)) {
@@ -258,11 +254,7 @@ public final class RemoteReads {
         } catch (LoadCache.Miss miss) {
             return new Outcome.Refused<>(miss.refusal);
         } catch (TierFailure failure) {
-            long end = log.root().endOffset();
-            return new Outcome.Refused<>(
-                    brokenRules.contains(TierRule.BUCKET_FAULT_IS_RETRIABLE)
-                            ? new Refusal.OffsetOutOfRange(log.root().startOffset(), end, end)
-                            : report(log, failure));
+            return new Outcome.Refused<>(report(log, failure));
         }
     }
 

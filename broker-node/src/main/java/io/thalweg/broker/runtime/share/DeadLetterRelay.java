@@ -7,7 +7,6 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
-import io.thalweg.broker.share.ShareRule;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayDeque;
@@ -150,9 +149,6 @@ final class DeadLetterRelay {
         long stateEpoch = partition.stateEpoch();
         ShareException denial = denialOfRead(topic);
         referenceOffset = -1;
-        if (!context.keeps(ShareRule.FINISH_AFTER_DEAD_LETTER)) {
-            partition.deadLettersWritten(records);
-        }
         appending = true;
         context.deadLetterAppends++;
         context.read(

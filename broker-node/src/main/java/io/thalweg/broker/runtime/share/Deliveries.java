@@ -8,7 +8,6 @@ import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.SharePartition;
-import io.thalweg.broker.share.ShareRule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -69,7 +68,7 @@ final class Deliveries {
         this.source = source;
         this.writer = writer;
         this.leaderEpoch = leaderEpoch;
-        this.requiredTicket = context.keeps(ShareRule.STORE_START) ? partition.startTicket() : 0;
+        this.requiredTicket = partition.startTicket();
         this.undeliveredFrom = partition.readPosition();
     }
 

@@ -10,7 +10,6 @@ import io.thalweg.broker.share.IndexSpace;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
-import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareTime;
 import java.util.HashMap;
 import java.util.Map;
@@ -66,10 +65,6 @@ final class LeaderContext {
     private static ShareTime timeOf(ShareLeaderPorts ports) {
         long monotonic = Math.floorDiv(ports.clock().nanos().getAsLong(), 1_000_000L);
         return new ShareTime(monotonic, ports.clock().wallMillis().getAsLong());
-    }
-
-    boolean keeps(ShareRule rule) {
-        return limits.partition().keeps(rule);
     }
 
     void readClock() {

@@ -8,7 +8,6 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.SharePartition;
-import io.thalweg.broker.share.ShareRule;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.List;
@@ -49,8 +48,7 @@ final class Outcomes {
     }
 
     void add(ShareRequest.ReleaseMember request) {
-        long ticket = partition.releaseMember(
-                request.member, request.orderly || !context.keeps(ShareRule.LOCKS_OUTLAST_CONNECTION), context.now());
+        long ticket = partition.releaseMember(request.member, request.orderly, context.now());
         respondWhenStored(request, ticket, () -> request.complete(ticket != 0));
     }
 
@@ -108,11 +106,8 @@ final class Outcomes {
     }
 
     private void apply(ShareRequest.Acknowledge request) {
-        long unfinished = partition.unfinished();
         AckResults results = partition.acknowledge(request.acknowledgements, context.now());
-        ShareRule rule =
-                partition.unfinished() < unfinished ? ShareRule.ACK_AFTER_WRITE : ShareRule.EVERY_ACK_AFTER_WRITE;
-        respondWhenStored(request, context.keeps(rule) ? results.ticket() : 0, () -> {
+        respondWhenStored(request, results.ticket(), () -> {
             count(request.acknowledgements, results.results());
             request.complete(results.results());
         });

@@ -5,7 +5,6 @@ import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
-import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareSettings;
 import java.util.ArrayDeque;
 import java.util.OptionalLong;
@@ -106,7 +105,7 @@ final class OwnedState {
             lastReceiveMillis = context.now().wallMillis();
         }
         outcomes.step();
-        ShareException refusal = context.keeps(ShareRule.DELIVER_WITH_LEASE) ? Refusals.ofDelivery(positions) : null;
+        ShareException refusal = Refusals.ofDelivery(positions);
         if (refusal == null && (deliveries.hasWaiting() || !waiters.isEmpty())) {
             refusal = deadLetters.refusalOfLoop();
         }

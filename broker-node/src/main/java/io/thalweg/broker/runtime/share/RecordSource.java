@@ -7,7 +7,6 @@ import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
-import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
@@ -99,9 +98,6 @@ final class RecordSource {
         }
         logStart = positions.earliest();
         end = mode.committed() ? positions.lastStableOffset() : positions.highWatermark();
-        if (!context.keeps(ShareRule.LOCKS_OUTLAST_TRIM)) {
-            partition.removeMissing(0, logStart - 1);
-        }
         partition.removeBelow(logStart);
         followCompaction();
         followMetadata();
@@ -269,7 +265,7 @@ final class RecordSource {
     private void addRecords(Piece piece, long first, long limit) {
         long appendMillis = piece.batch().appendTimeMillis();
         long retainedUntil = retainedUntil(appendMillis);
-        boolean ordered = partition.settings().orderedByKey() && context.keeps(ShareRule.ORDER_BY_KEY);
+        boolean ordered = partition.settings().orderedByKey();
         for (long offset = first; offset < limit; offset++) {
             PlainRecord record = piece.damage() == null ? piece.recordAt(offset) : null;
             long hash = SharePartition.hashKey(ordered && record != null ? record.key() : null);

@@ -4,7 +4,6 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
-import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
 import io.thalweg.codec.retry.Backoff;
@@ -130,20 +129,14 @@ final class StateWriter {
             failure = null;
             retryMillis.reset();
             confirm();
-        } else if (context.keeps(ShareRule.STOP_WHEN_FENCED)) {
-            fenced = true;
         } else {
-            written(new ShareWriteResult.Stored(partition.settings(), false));
+            fenced = true;
         }
         changed.run();
     }
 
     /** @param alone whether the write contained no other state */
     void failed(ShareException cause, boolean alone) {
-        if (!context.keeps(ShareRule.REPEAT_FAILED_WRITE)) {
-            written(new ShareWriteResult.Stored(partition.settings(), false));
-            return;
-        }
         submitted = false;
         partition.writeFailed();
         failure = cause;

@@ -15,14 +15,12 @@ import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierRepair;
-import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -60,7 +58,6 @@ final class TierJobs {
 
     private final TierSettings settings;
     private final TierPorts ports;
-    private final Set<TierRule> brokenRules;
     private final SegmentLineage lineage;
     private final UploadRate rate;
     private final List<Job> running = new ArrayList<>();
@@ -83,10 +80,9 @@ final class TierJobs {
      */
     record Range(long logStart, long from, long end, long bytes) {}
 
-    TierJobs(TierSettings settings, TierPorts ports, Set<TierRule> brokenRules) {
+    TierJobs(TierSettings settings, TierPorts ports) {
         this.settings = settings;
         this.ports = ports;
-        this.brokenRules = brokenRules;
         this.lineage = new SegmentLineage(ports.random());
         this.rate = new UploadRate(settings);
     }
@@ -278,12 +274,7 @@ final class TierJobs {
             this.range = range;
             this.next = range.from();
             LongSupplier nonces = lineage.after(range.logStart() < root.endOffset() ? root.last() : null);
-            this.writer = new SegmentWriter(
-                    root,
-                    reader,
-                    range.logStart(),
-                    settings.sizes(),
-                    brokenRules.contains(TierRule.UNIQUE_KEYS) ? () -> 0 : nonces);
+            this.writer = new SegmentWriter(root, reader, range.logStart(), settings.sizes(), nonces);
         }
 
         /** Sends a few segments at a time, so that the other jobs get their turns. */

@@ -8,7 +8,6 @@ import io.thalweg.broker.tier.ExpirySchedule;
 import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
-import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
@@ -17,7 +16,6 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -29,7 +27,6 @@ final class TierLeader {
     private final long leaderEpoch;
     private final TierSettings settings;
     private final TierJobs jobs;
-    private final Set<TierRule> brokenRules;
     private final RootChange change;
     private final RecentJobs unfinished;
     private final UploadBacklog backlog;
@@ -67,13 +64,7 @@ final class TierLeader {
         }
     }
 
-    TierLeader(
-            long leaderEpoch,
-            TierSettings settings,
-            TierJobs jobs,
-            RootChange change,
-            RecentJobs unfinished,
-            Set<TierRule> brokenRules) {
+    TierLeader(long leaderEpoch, TierSettings settings, TierJobs jobs, RootChange change, RecentJobs unfinished) {
         this.leaderEpoch = leaderEpoch;
         this.settings = settings;
         this.jobs = jobs;
@@ -81,7 +72,6 @@ final class TierLeader {
         this.unfinished = unfinished;
         this.merges = new JobMerges(settings);
         this.adoption = new PartitionAdoption(settings, jobs, change);
-        this.brokenRules = brokenRules;
         this.backlog = new UploadBacklog(settings);
         this.release = new LocalRelease(settings, jobs);
         this.expiries = new ExpirySchedule(settings.eraseAfter());
@@ -155,11 +145,7 @@ final class TierLeader {
         DueJob next = advance(image, keys, partition, led, time);
         early = false;
         throttled = false;
-        TierProposal open = change.proposal();
-        if (open != null && brokenRules.contains(TierRule.RELEASE_ONLY_BELOW_COMMITTED_TIER_END)) {
-            led.release(open.root().endOffset());
-        }
-        if (merging && open != null) {
+        if (merging && change.proposal() != null) {
             // The merged segments become garbage above the root's start.
             change.abandon();
         }
@@ -275,9 +261,9 @@ final class TierLeader {
     private @Nullable DueJob dueUpload(
             TierKeys keys, Partition partition, LedPartition led, TopicConfig config, PassTime time) {
         LogicalLog log = led.log();
-        long stableEnd = brokenRules.contains(TierRule.UPLOAD_ONLY_STABLE) ? Long.MAX_VALUE : log.stableEnd();
         // The tier end becomes the log start one day, and must not pass a consumer that has read every record.
-        long end = Math.min(Math.min(stableEnd, led.durableEnd()), log.layout().recordsEnd());
+        long end = Math.min(
+                Math.min(log.stableEnd(), led.durableEnd()), log.layout().recordsEnd());
         long bytes = backlog.dueBytes(led, end, config.tier(), time, early);
         if (bytes == 0) {
             return null;

@@ -5,7 +5,6 @@ import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.link.Proposed;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.TierKeys;
-import io.thalweg.broker.tier.TierRule;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.command.TierProposal;
@@ -55,7 +54,6 @@ public final class TierPass {
     private final BrokerId self;
     private final TierSettings settings;
     private final TierPorts ports;
-    private final Set<TierRule> brokenRules;
     private final TierJobs jobs;
     private final PressureWarnings warnings = new PressureWarnings();
     private final Map<PartitionId, TierLeader> leaders = new LinkedHashMap<>();
@@ -67,13 +65,11 @@ public final class TierPass {
     private volatile UploadFigures figures = UploadFigures.NONE;
     private volatile Map<PartitionUid, DamagedSegment> listedDamage = Map.of();
 
-    /** Creates the pass; {@code brokenRules} is empty in production. */
-    public TierPass(BrokerId self, TierSettings settings, TierPorts ports, Set<TierRule> brokenRules) {
+    public TierPass(BrokerId self, TierSettings settings, TierPorts ports) {
         this.self = self;
         this.settings = settings;
         this.ports = ports;
-        this.brokenRules = brokenRules;
-        this.jobs = new TierJobs(settings, ports, brokenRules);
+        this.jobs = new TierJobs(settings, ports);
     }
 
     /** Runs one pass, and proposes at most one command. */
@@ -189,7 +185,7 @@ public final class TierPass {
             RootChange change = new RootChange(settings, ports.abandoned());
             PartitionId id = partition.id();
             var unfinished = new RecentJobs(() -> queues.apply(id));
-            leader = new TierLeader(partition.leaderEpoch().value(), settings, jobs, change, unfinished, brokenRules);
+            leader = new TierLeader(partition.leaderEpoch().value(), settings, jobs, change, unfinished);
             leaders.put(partition.id(), leader);
         }
         return leader;

@@ -5,7 +5,6 @@ import io.thalweg.broker.tier.OldestCatalog;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierGarbage;
 import io.thalweg.broker.tier.TierKeys;
-import io.thalweg.broker.tier.TierRule;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
@@ -13,7 +12,6 @@ import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicLong;
@@ -51,7 +49,6 @@ public final class TierSweeper {
     private final @Nullable OldestCatalog oldest;
     private final Executor executor;
     private final long passMillis;
-    private final Set<TierRule> brokenRules;
     private final LeaderSweeps leaderSweeps;
     private final List<Lane> lanes;
     private final AtomicLong failures = new AtomicLong();
@@ -63,20 +60,17 @@ public final class TierSweeper {
      * Creates the sweeper.
      *
      * @param requestCommit raises the version of a led partition's root; called on the executor
-     * @param brokenRules empty in production
      */
     public TierSweeper(
             BrokerId self,
             TierStore store,
             Executor executor,
             TierSettings settings,
-            Consumer<PartitionUid> requestCommit,
-            Set<TierRule> brokenRules) {
+            Consumer<PartitionUid> requestCommit) {
         this.store = store;
         this.executor = executor;
         this.passMillis = settings.passMillis();
         this.oldest = settings.undoMillis() == 0 ? null : new OldestCatalog(store, settings.undoMillis() / REFRESHES);
-        this.brokenRules = brokenRules;
         this.leaderSweeps = new LeaderSweeps(self, passMillis, requestCommit);
         var deletedTopics = new DeletedTopicSweep(self, passMillis);
         this.lanes = List.of(new Lane(leaderSweeps::run), new Lane(step -> deletedTopics.run(step, standsIn)));
@@ -88,9 +82,7 @@ public final class TierSweeper {
         if (tiering == null) {
             return;
         }
-        if (waiting == null
-                || waiting.index() <= tiering.deletableIndex()
-                || brokenRules.contains(TierRule.DELETE_ONLY_BELOW_CATALOG)) {
+        if (waiting == null || waiting.index() <= tiering.deletableIndex()) {
             safe = waiting;
             waiting = image;
         }
@@ -98,7 +90,7 @@ public final class TierSweeper {
             var keys = new TierKeys(tiering.id().toString());
             ClusterImage covered = safe;
             Supplier<SweepStep> step = () -> new SweepStep(
-                    new TierGarbage(store, keys, brokenRules, AttachedOrigins.inOwnTier(image)),
+                    new TierGarbage(store, keys, AttachedOrigins.inOwnTier(image)),
                     covered,
                     oldest == null ? covered : oldest.image(image, nowMillis),
                     image,
@@ -114,9 +106,7 @@ public final class TierSweeper {
 
     /** Notes that a failed upload of a led partition may have left objects. */
     public void request(PartitionUid uid) {
-        if (!brokenRules.contains(TierRule.SWEEP_AFTER_FAILED_UPLOAD)) {
-            leaderSweeps.request(uid);
-        }
+        leaderSweeps.request(uid);
     }
 
     /** The last segment of each led partition that a listing has found to be missing. */

@@ -1,6 +1,5 @@
 package io.thalweg.broker.transaction.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.coordinator.EndRequest.Protocol;
@@ -94,19 +93,14 @@ final class EndProtocol {
         state.replaced = null;
         state.abortedByCoordinator = false;
         ledger.advance(state, next, draft);
-        if (ledger.rules.keeps(Rule.RESPOND_AFTER_COMMIT)) {
-            draft.then(() -> reply.done(next));
-        } else {
-            reply.done(next);
-        }
+        draft.then(() -> reply.done(next));
         ledger.submit(draft);
     }
 
     /** Flink may end a version 2 transaction with a version 1 request, so the transaction decides too. */
     private @Nullable TransactionRef next(IdState state, Protocol protocol) {
         Transaction open = state.open;
-        boolean keepsEpoch = open != null
-                && ((protocol == Protocol.KAFKA_V1 && open.versionOne) || !ledger.rules.keeps(Rule.END_RAISES_EPOCH));
+        boolean keepsEpoch = open != null && protocol == Protocol.KAFKA_V1 && open.versionOne;
         TransactionRef current = state.current;
         return keepsEpoch
                 ? new TransactionRef(current.producerId(), current.producerEpoch(), current.number() + 1)

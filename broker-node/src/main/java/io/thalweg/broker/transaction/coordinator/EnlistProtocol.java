@@ -1,6 +1,5 @@
 package io.thalweg.broker.transaction.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.metadata.model.PartitionId;
@@ -74,7 +73,6 @@ final class EnlistProtocol {
         }
         Transaction open = state.open;
         if (enlistment.kind() == Enlistment.Kind.VERIFY
-                && ledger.rules.keeps(Rule.VERIFY_PARTICIPANT)
                 && (open == null || !open.participants.contains(enlistment.participant()))) {
             return Objection.invalid(state.id, "the partition was not added to the open transaction");
         }
@@ -104,10 +102,9 @@ final class EnlistProtocol {
                 ledger.transactions.get(new Transaction.Key(enlistment.producerId(), enlistment.number()));
         boolean committed = decided != null
                 && decided.state == TransactionState.COMMITTING
-                && (decided.participants.contains(enlistment.participant())
-                        || !ledger.rules.keeps(Rule.COMMIT_ONLY_LISTED));
+                && decided.participants.contains(enlistment.participant());
         var draft = new DecisionDraft();
-        if (decided == null && ledger.rules.keeps(Rule.PROVE_BEFORE_ABORT)) {
+        if (decided == null) {
             draft.prove();
         }
         draft.then(() -> responses.accept(new EnlistResponse.Ended(committed)));
@@ -122,11 +119,7 @@ final class EnlistProtocol {
         var draft = new DecisionDraft();
         ledger.add(state, List.of(enlistment.participant()), false, draft);
         var added = new EnlistResponse.Added(state.current.number());
-        if (ledger.rules.keeps(Rule.ADDED_AFTER_COMMIT)) {
-            draft.then(() -> responses.accept(added));
-        } else {
-            responses.accept(added);
-        }
+        draft.then(() -> responses.accept(added));
         ledger.submit(draft);
     }
 

@@ -1,7 +1,5 @@
 package io.thalweg.broker.transaction.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
-import io.thalweg.broker.coordinator.CoordinatorRules.Rule;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.TransactionNumbers;
 import io.thalweg.metadata.model.PartitionId;
@@ -21,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 final class Ledger {
     final int shard;
     final TransactionLimits limits;
-    final CoordinatorRules rules;
     final CoordinatorHost host;
     final IdTable ids = new IdTable();
     final TransactionTable transactions = new TransactionTable();
@@ -36,13 +33,12 @@ final class Ledger {
     /** The removals of finished transactions. They go with the next write, since losing them only repeats markers. */
     private List<Row> obsolete = new ArrayList<>();
 
-    Ledger(int shard, TransactionLimits limits, CoordinatorRules rules, CoordinatorHost host) {
+    Ledger(int shard, TransactionLimits limits, CoordinatorHost host) {
         this.shard = shard;
         this.limits = limits;
-        this.rules = rules;
         this.host = host;
         this.waits = new MarkerWaits(host);
-        this.markers = new MarkerDelivery(host, rules, this::onMarkerStored);
+        this.markers = new MarkerDelivery(host, this::onMarkerStored);
     }
 
     /** Resumes the timeouts and sends the markers of the restored transactions. */
@@ -135,9 +131,6 @@ final class Ledger {
     /** Why a request does not belong to the current transaction of an id; null if it does. */
     @Nullable
     Objection checkCurrent(IdState state, TransactionRef ref) {
-        if (!rules.keeps(Rule.FENCE_OLD_EPOCH) && ref.producerId() == state.current.producerId()) {
-            return null;
-        }
         if (state.abortedByCoordinator && wasReplaced(state, ref)) {
             return Objection.aborted(state);
         }
@@ -155,7 +148,7 @@ final class Ledger {
 
     /** Applies the rule of {@link Connections}; returns false if the request must be dropped. */
     boolean hear(IdState state, long connection) {
-        if (connection == Connections.NONE || !rules.keeps(Rule.NEWEST_CONNECTION)) {
+        if (connection == Connections.NONE) {
             return true;
         }
         if (connection < (state.connection == Connections.NONE ? firstConnection : state.connection)) {
@@ -192,7 +185,7 @@ final class Ledger {
     boolean owesMarker(IdState state, TransactionRef ref, Collection<PartitionId> partitions) {
         for (Transaction earlier : state.ending) {
             if (earlier.ref.hasEpochOf(ref) && partitions.stream().anyMatch(earlier.unmarked::contains)) {
-                return rules.keeps(Rule.ADD_AFTER_MARKER);
+                return true;
             }
         }
         return false;
@@ -235,11 +228,7 @@ final class Ledger {
             commitObserver.accept(transaction.ref, transaction.participants);
         }
         draft.then(() -> host.onDecided(commit));
-        if (rules.keeps(Rule.MARKERS_AFTER_COMMIT)) {
-            draft.then(() -> sendMarkers(transaction));
-        } else {
-            sendMarkers(transaction);
-        }
+        draft.then(() -> sendMarkers(transaction));
     }
 
     /**
@@ -254,14 +243,11 @@ final class Ledger {
             state.outcome = TransactionState.ABORTED;
         }
         decide(state, false, draft);
-        int epoch = current.producerEpoch();
-        if (rules.keeps(Rule.TIMEOUT_RAISES_EPOCH)) {
-            if (!state.abortedByCoordinator) {
-                state.replaced = current;
-            }
-            state.abortedByCoordinator = true;
-            epoch = retire ? limits.maxEpoch() + 1 : Math.min(epoch, limits.maxEpoch()) + 1;
+        if (!state.abortedByCoordinator) {
+            state.replaced = current;
         }
+        state.abortedByCoordinator = true;
+        int epoch = retire ? limits.maxEpoch() + 1 : Math.min(current.producerEpoch(), limits.maxEpoch()) + 1;
         draft.useReserve();
         advance(state, new TransactionRef(current.producerId(), epoch, current.number() + 1), draft);
     }

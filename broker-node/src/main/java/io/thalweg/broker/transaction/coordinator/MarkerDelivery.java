@@ -1,6 +1,5 @@
 package io.thalweg.broker.transaction.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayDeque;
@@ -20,7 +19,6 @@ final class MarkerDelivery {
     private record Attempt(Transaction transaction, PartitionId participant, long backoffMillis, long dueMillis) {}
 
     private final CoordinatorHost host;
-    private final CoordinatorRules rules;
     private final BiConsumer<Transaction, PartitionId> stored;
     private final Deque<Attempt> ready = new ArrayDeque<>();
     private List<Attempt> failed = new ArrayList<>();
@@ -28,9 +26,8 @@ final class MarkerDelivery {
     private long logAtMillis = Long.MIN_VALUE;
 
     /** @param stored is told once of each participant that has its marker */
-    MarkerDelivery(CoordinatorHost host, CoordinatorRules rules, BiConsumer<Transaction, PartitionId> stored) {
+    MarkerDelivery(CoordinatorHost host, BiConsumer<Transaction, PartitionId> stored) {
         this.host = host;
-        this.rules = rules;
         this.stored = stored;
     }
 
@@ -70,7 +67,7 @@ final class MarkerDelivery {
 
     private void onResult(Attempt attempt, boolean done) {
         inFlight--;
-        if (done || !rules.keeps(CoordinatorRules.Rule.KEEP_UNTIL_MARKED)) {
+        if (done) {
             stored.accept(attempt.transaction(), attempt.participant());
         } else {
             if (attempt.backoffMillis() == BACKOFF_MILLIS.max() && host.steadyMillis() >= logAtMillis) {

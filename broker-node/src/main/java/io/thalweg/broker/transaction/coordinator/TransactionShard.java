@@ -1,6 +1,5 @@
 package io.thalweg.broker.transaction.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
@@ -36,8 +35,8 @@ public final class TransactionShard {
     private final List<byte[]> orphans = new ArrayList<>(0);
 
     /** @param index the index of the coordinator partition */
-    public TransactionShard(int index, TransactionLimits limits, CoordinatorRules rules, CoordinatorHost host) {
-        this.ledger = new Ledger(index, limits, rules, host);
+    public TransactionShard(int index, TransactionLimits limits, CoordinatorHost host) {
+        this.ledger = new Ledger(index, limits, host);
         this.inits = new InitProtocol(ledger);
         this.enlistments = new EnlistProtocol(ledger);
         this.ends = new EndProtocol(ledger);

@@ -74,7 +74,6 @@ public final class TransactionGate {
 
     private final PartitionId partition;
     private final Host host;
-    private final Set<ParticipantRule> brokenRules;
     private final OpenTransactionWatch watch;
     private final Map<Long, List<Grant>> grants = new HashMap<>();
     /** The grants with batches that wait. */
@@ -84,12 +83,6 @@ public final class TransactionGate {
     private long nextSweepMillis;
 
     public TransactionGate(PartitionId partition, Host host) {
-        this(partition, host, Set.of());
-    }
-
-    /** For mutation tests. */
-    public TransactionGate(PartitionId partition, Host host, Set<ParticipantRule> brokenRules) {
-        this.brokenRules = brokenRules;
         this.partition = partition;
         this.host = host;
         this.watch = new OpenTransactionWatch(partition, host);
@@ -169,9 +162,6 @@ public final class TransactionGate {
     private void onResponse(Grant grant, EnlistResponse response) {
         if (response instanceof EnlistResponse.Accepted accepted) {
             assign(grant, accepted.number());
-            if (brokenRules.contains(ParticipantRule.ACK_AFTER_ADDED)) {
-                onResponse(grant, new EnlistResponse.Added(accepted.number()));
-            }
         } else if (response instanceof EnlistResponse.Added added) {
             assign(grant, added.number());
             if (waiting.contains(grant)) {
@@ -263,8 +253,7 @@ public final class TransactionGate {
                     .forEach(all -> all.removeIf(grant -> grant.added && nowMillis - grant.usedMillis >= IDLE_MILLIS));
             grants.values().removeIf(List::isEmpty);
         }
-        watch.onTick(
-                brokenRules.contains(ParticipantRule.ASK_ABOUT_OPEN) ? List.of() : open, this::wasAdded, nowMillis);
+        watch.onTick(open, this::wasAdded, nowMillis);
     }
 
     private boolean wasAdded(OpenTransaction transaction) {

@@ -14,7 +14,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
@@ -37,7 +36,6 @@ public final class TransactionTracker {
             @Nullable TransactionMarker marker) {}
 
     private final TransactionRows rows;
-    private final Set<ParticipantRule> brokenRules;
     private final ArrayDeque<Event> uncommitted = new ArrayDeque<>(0);
     /** In the order of their first offsets. */
     private final Map<TransactionKey, OpenTransaction> open = new LinkedHashMap<>();
@@ -61,12 +59,6 @@ public final class TransactionTracker {
 
     /** The tracker of an empty log. */
     public TransactionTracker(LogStore store, LogId log) {
-        this(store, log, Set.of());
-    }
-
-    /** For mutation tests. */
-    public TransactionTracker(LogStore store, LogId log, Set<ParticipantRule> brokenRules) {
-        this.brokenRules = brokenRules;
         this.rows = new TransactionRows(store, log);
     }
 
@@ -79,7 +71,7 @@ public final class TransactionTracker {
         totals = summary.totals();
         batchesEnd = summary.batchesEnd();
         abortsEnd = summary.abortsEnd();
-        replaceOpen(brokenRules.contains(ParticipantRule.RECOVER_OPEN) ? List.of() : rows.openTransactions());
+        replaceOpen(rows.openTransactions());
         view = null;
         if (summary.highWatermark() > storedHighWatermark) {
             // Damage has cut the log below what the rows describe.
@@ -106,9 +98,7 @@ public final class TransactionTracker {
 
     /** The log was cut at or above the high watermark. */
     public void truncated(long fromOffset) {
-        while (!uncommitted.isEmpty()
-                && uncommitted.getLast().offset() >= fromOffset
-                && !brokenRules.contains(ParticipantRule.FORGET_TRUNCATED)) {
+        while (!uncommitted.isEmpty() && uncommitted.getLast().offset() >= fromOffset) {
             uncommitted.removeLast();
         }
     }
@@ -185,9 +175,9 @@ public final class TransactionTracker {
      * @param storedStart must be visible to readers already, so that they notice if a row that they need is gone
      */
     public boolean prune(long storedStart, LogChanges changes) {
-        long start = brokenRules.contains(ParticipantRule.PRUNE_BELOW_START) ? batchesEnd : storedStart;
-        long end =
-                unwritten.isEmpty() ? start : Math.min(start, unwritten.get(0).offset());
+        long end = unwritten.isEmpty()
+                ? storedStart
+                : Math.min(storedStart, unwritten.get(0).offset());
         if (totals.markers() == 0 || end <= prunedTo) {
             return false;
         }
@@ -260,9 +250,8 @@ public final class TransactionTracker {
     public TransactionView view() {
         TransactionView current = view;
         if (current == null) {
-            List<OpenTransaction> blocking =
-                    brokenRules.contains(ParticipantRule.HOLD_STABLE_OFFSET) ? List.of() : List.copyOf(open.values());
-            current = new TransactionView(rows, blocking, List.copyOf(unwritten), totals, batchesEnd, abortsEnd);
+            current = new TransactionView(
+                    rows, List.copyOf(open.values()), List.copyOf(unwritten), totals, batchesEnd, abortsEnd);
             view = current;
         }
         return current;

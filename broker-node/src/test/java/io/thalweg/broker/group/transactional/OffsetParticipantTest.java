@@ -2,7 +2,6 @@ package io.thalweg.broker.group.transactional;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.ClassicState;
@@ -396,8 +395,7 @@ final class OffsetParticipantTest {
     }
 
     private OffsetParticipant participant(long firstConnection) {
-        return new OffsetParticipant(
-                SELF, groups, TransactionLimits.DEFAULT, CoordinatorRules.ALL, host, firstConnection);
+        return new OffsetParticipant(SELF, groups, TransactionLimits.DEFAULT, host, firstConnection);
     }
 
     private static Map<PartitionId, CommittedOffset> offsets(long offset) {

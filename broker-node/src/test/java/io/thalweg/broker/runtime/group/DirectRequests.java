@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.group;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
@@ -35,12 +34,10 @@ final class DirectRequests {
                         ReadRights.ALL,
                         memory,
                         transactions,
-                        CoordinatorRules.ALL,
                         ShardLimits.DEFAULT,
                         () -> FeatureLevel.QUEUE_CONTROL),
                 memory::onRow,
                 clockMillis,
-                CoordinatorRules.ALL,
                 maySnapshot,
                 id -> removed.run());
         return new CoordinatorPartition<>(log.id, log.reader(), DirectRequests::runAtOnce, log, context);

@@ -2,7 +2,6 @@ package io.thalweg.broker.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.coordinator.TopicShape;
@@ -62,7 +61,7 @@ final class ShardExceptionTest {
 
     private CoordinatorPartition<List<Shard>> lead() {
         var context = new CoordinatorContext<>(
-                this::shards, (table, key, former, value) -> {}, () -> 0, CoordinatorRules.ALL, () -> false, id -> {});
+                this::shards, (table, key, former, value) -> {}, () -> 0, () -> false, id -> {});
         var partition = new CoordinatorPartition<>(log.id, log.reader(), DirectRequests::runAtOnce, log, context);
         log.appliedBy(partition);
         partition.onLeading(5);

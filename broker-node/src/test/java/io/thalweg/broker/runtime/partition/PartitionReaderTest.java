@@ -64,7 +64,6 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
-import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -112,8 +111,7 @@ final class PartitionReaderTest {
                     new RemoteReads(
                             new RemotePorts(
                                     uid -> new SegmentReader(bucket, KEYS, uid), Runnable::run, task -> {}, () -> 0),
-                            8 << 20,
-                            Set.of())),
+                            8 << 20)),
             tail,
             looks::remove);
 

@@ -35,7 +35,6 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -64,8 +63,7 @@ final class RemoteReadsTest {
     private final int uploadRequests = bucket.requests();
     private final RemoteReads reads = new RemoteReads(
             new RemotePorts(uid -> new SegmentReader(bucket, KEYS, uid), loads::add, timers::add, () -> millis),
-            CACHE_BYTES,
-            Set.of());
+            CACHE_BYTES);
 
     @Test
     void shouldShareAtMostFourRequestsBetweenTheReadersOfAColdOffset() {

@@ -25,7 +25,6 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.function.LongSupplier;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.BeforeEach;
@@ -141,7 +140,7 @@ final class LostSegmentsTest {
     @Test
     void shouldDeleteWhatIsTrimmedBeforeAHoleAndNothingThatIsPutBackIntoIt() {
         Map<String, byte[]> all = Map.copyOf(broker.bucket.objects());
-        var garbage = new TierGarbage(broker.bucket, tierKeys(), Set.of(), Map.of());
+        var garbage = new TierGarbage(broker.bucket, tierKeys(), Map.of());
         releaseTo(100);
         lose("56789");
         log.trim(65);

@@ -14,7 +14,6 @@ import java.util.List;
 import java.util.Locale;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
@@ -202,8 +201,8 @@ final class TierDeletionTest {
     @Test
     void shouldSweepADeletedTopicOnAHigherBrokerOnlyWhileItStandsIn() {
         Node node = new Node(Map.of(), null);
-        var second = new TierSweeper(
-                new BrokerId(2), node.broker.bucket, Runnable::run, node.broker.settings, uid -> {}, Set.of());
+        var second =
+                new TierSweeper(new BrokerId(2), node.broker.bucket, Runnable::run, node.broker.settings, uid -> {});
         var metadata = node.broker.metadata;
         node.plant(1, 0, 1);
         metadata.apply(new Command.DeleteTopic(node.log.partition().id().topic()));
@@ -234,12 +233,7 @@ final class TierDeletionTest {
                     .id()
                     .toString());
             sweeper = new TierSweeper(
-                    new BrokerId(1),
-                    broker.bucket,
-                    Runnable::run,
-                    broker.settings,
-                    broker.pass::requestCommit,
-                    Set.of());
+                    new BrokerId(1), broker.bucket, Runnable::run, broker.settings, broker.pass::requestCommit);
         }
 
         void settle(long skippedMillis) {

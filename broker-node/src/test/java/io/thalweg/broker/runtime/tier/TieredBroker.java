@@ -128,7 +128,7 @@ final class TieredBroker {
         MetadataLink current = (command, wait, timeout) -> link.propose(command, wait, timeout);
         var ports = new TierPorts(
                 bucket, tasks::add, current, new Random(seed)::nextLong, abandoned::add, () -> owned.getAsBoolean());
-        pass = new TierPass(SELF, settings, ports, Set.of());
+        pass = new TierPass(SELF, settings, ports);
     }
 
     /** The first registration sets the cluster's feature level. */

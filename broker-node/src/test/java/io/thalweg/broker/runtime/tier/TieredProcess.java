@@ -9,7 +9,6 @@ import io.thalweg.metadata.model.BrokerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.UUID;
 import java.util.stream.IntStream;
 
@@ -36,7 +35,7 @@ final class TieredProcess {
         log.release(disks.storedStart());
         var self = new BrokerId(1);
         catalogs = new CatalogPass(self, settings, bucket, broker.link, () -> broker.nowMillis);
-        sweeper = new TierSweeper(self, bucket, Runnable::run, settings, broker.pass::requestCommit, Set.of());
+        sweeper = new TierSweeper(self, bucket, Runnable::run, settings, broker.pass::requestCommit);
         broker.owned = catalogs::ownsTier;
     }
 

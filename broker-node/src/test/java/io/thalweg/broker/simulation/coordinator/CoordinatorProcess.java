@@ -59,8 +59,7 @@ public final class CoordinatorProcess {
         clock = cluster.clock;
         SimTopics.Feed feed = cluster.topics.newFeed();
         long origin = clock.between(0, 1_000_000);
-        groups = new GroupCoordinators(
-                feed, () -> origin + clock.now(), Long.MAX_VALUE, cluster.rules, cluster.shareLimits);
+        groups = new GroupCoordinators(feed, () -> origin + clock.now(), Long.MAX_VALUE, cluster.shareLimits);
         if (cluster.transactionPorts != null) {
             groups.connect(cluster.transactionPorts);
         }

@@ -8,7 +8,6 @@ import ch.qos.logback.classic.LoggerContext;
 import ch.qos.logback.classic.turbo.TurboFilter;
 import ch.qos.logback.core.spi.FilterReply;
 import io.thalweg.broker.simulation.SimClock;
-import io.thalweg.broker.simulation.Violation;
 import java.util.Arrays;
 import java.util.Collections;
 import java.util.HashSet;
@@ -28,7 +27,6 @@ import org.slf4j.helpers.MessageFormatter;
 public final class Seeds {
     private static final double SCALE = Double.parseDouble(System.getProperty("thalweg.simulation.scale", "1"));
     private static final long MAX_SEEDS_FOR_SITUATIONS = 5_000;
-    private static final long MAX_SEEDS_FOR_MUTATION = 20_000;
 
     private final String prefix;
     private final Consumer<SimCluster> scenario;
@@ -80,20 +78,9 @@ public final class Seeds {
         }
     }
 
-    /**
-     * Expects that some seed violates an invariant whose code starts with this text.
-     *
-     * @param firstSeed where the search starts; a seed that is known to fail saves time
-     */
-    public void expectViolation(Enum<?> broken, String invariant, long firstSeed) {
-        for (long seed = firstSeed; seed < firstSeed + MAX_SEEDS_FOR_MUTATION; seed++) {
-            if (run(seed, false).failure() instanceof Violation violation
-                    && String.valueOf(violation.getMessage()).startsWith(invariant)) {
-                System.out.println(broken + ", seed " + seed + ": " + violation.getMessage());
-                return;
-            }
-        }
-        throw new AssertionError("no seed violates " + invariant + " with " + broken + " broken");
+    /** Runs one seed; null if all invariants held. */
+    public @Nullable RuntimeException failureOf(long seed) {
+        return run(seed, false).failure();
     }
 
     Result run(long seed, boolean tracing) {

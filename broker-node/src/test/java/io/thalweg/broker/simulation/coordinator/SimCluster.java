@@ -1,6 +1,5 @@
 package io.thalweg.broker.simulation.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.TransactionPorts;
 import io.thalweg.broker.share.coordinator.ShardLimits;
@@ -32,7 +31,6 @@ public final class SimCluster {
     public final SimTopics topics;
     public final List<CoordinatorLog> shards = new ArrayList<>();
 
-    public CoordinatorRules rules = CoordinatorRules.ALL;
     public ShardLimits shareLimits = ShardLimits.DEFAULT;
     public @Nullable TransactionPorts transactionPorts;
 

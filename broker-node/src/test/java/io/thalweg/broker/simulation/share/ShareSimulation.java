@@ -1,7 +1,6 @@
 package io.thalweg.broker.simulation.share;
 
 import io.thalweg.broker.share.ShareFigures;
-import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.broker.share.ShareState;
@@ -14,7 +13,6 @@ import io.thalweg.broker.simulation.coordinator.Workload;
 import io.thalweg.metadata.model.FeatureLevel;
 import java.util.List;
 import java.util.Objects;
-import java.util.Set;
 
 /**
  * A queue under faults. When they end, every job must be finished, unless it waits for its time. Then that time comes,
@@ -32,11 +30,11 @@ public final class ShareSimulation implements Workload {
     private final Administrator administrator;
     private final boolean changesTopics;
 
-    private ShareSimulation(SimCluster cluster, Set<ShareRule> brokenRules, boolean changesTopics) {
+    private ShareSimulation(SimCluster cluster, boolean changesTopics) {
         this.cluster = cluster;
         this.changesTopics = changesTopics;
         clock = cluster.clock;
-        world = new World(cluster, brokenRules);
+        world = new World(cluster);
         administrator = new Administrator(world);
         if (world.lacksMemory && clock.chance(0.7)) {
             cluster.shareLimits = new ShardLimits(400, 10, 10, 10, 1 << 20);
@@ -44,10 +42,10 @@ public final class ShareSimulation implements Workload {
     }
 
     public static Workload withTopicChanges(SimCluster cluster) {
-        return new ShareSimulation(cluster, Set.of(), true);
+        return new ShareSimulation(cluster, true);
     }
 
-    static Seeds seeds(Set<ShareRule> brokenRules) {
+    public static Seeds seeds() {
         return new Seeds("thalweg.queues", cluster -> {
             if (cluster.clock.chance(0.15)) {
                 long upgradeMillis = cluster.clock.between(0, 10_000);
@@ -55,7 +53,7 @@ public final class ShareSimulation implements Workload {
                         upgradeMillis % 3 == 0 ? FeatureLevel.EXTENDED_QUEUE_STATE : FeatureLevel.QUEUES);
                 cluster.clock.at(upgradeMillis, cluster.topics::upgrade);
             }
-            cluster.run(1, 10_000, List.of(new ShareSimulation(cluster, brokenRules, false)));
+            cluster.run(1, 10_000, List.of(new ShareSimulation(cluster, false)));
         });
     }
 

@@ -1,14 +1,13 @@
 package io.thalweg.broker.simulation.share;
 
 import io.thalweg.broker.simulation.coordinator.Seeds;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Share groups keep Q1 to Q5, L6 and L7. {@link Seeds} describes the options. */
 @Tag("simulator")
 final class ShareSimulationTest {
-    private final Seeds seeds = ShareSimulation.seeds(Set.of());
+    private final Seeds seeds = ShareSimulation.seeds();
 
     @Test
     void shouldKeepEveryInvariantUnderFaults() {

@@ -3,7 +3,6 @@ package io.thalweg.broker.simulation.share;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.share.PartitionLimits;
-import io.thalweg.broker.share.ShareRule;
 import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.coordinator.CoordinatorLog;
 import io.thalweg.broker.simulation.coordinator.CoordinatorProcess;
@@ -11,7 +10,6 @@ import io.thalweg.broker.simulation.coordinator.SimCluster;
 import io.thalweg.metadata.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /** What all parts of the queue workload share: time, the network, the brokers and the partitions. */
@@ -48,15 +46,15 @@ final class World {
 
     private final double lossRate;
 
-    World(SimCluster cluster, Set<ShareRule> brokenRules) {
+    World(SimCluster cluster) {
         this.cluster = cluster;
         clock = cluster.clock;
         storesNativeLocks = cluster.topics.hasLevel(FeatureLevel.EXTENDED_QUEUE_STATE);
         lacksMemory = clock.chance(0.2);
         writeFailoverRate = clock.chance(0.6) ? 0 : 0.06;
         lossRate = clock.chance(0.3) ? 0.002 : 0.025;
-        limits = new PartitionLimits(
-                clock.chance(0.3) ? 3 + clock.pick(20) : 1_000, 2, clock.chance(0.4) ? 1 : 1 << 19, brokenRules);
+        limits =
+                new PartitionLimits(clock.chance(0.3) ? 3 + clock.pick(20) : 1_000, 2, clock.chance(0.4) ? 1 : 1 << 19);
     }
 
     long wallMillis() {

@@ -15,7 +15,6 @@ import io.thalweg.broker.transaction.coordinator.InitRequest;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import java.util.List;
-import java.util.Set;
 
 /**
  * L9: a producer writes one batch and crashes. Its coordinator then changes more often than once per timeout, and each
@@ -40,7 +39,7 @@ final class AbandonedTransaction implements Workload {
 
     private AbandonedTransaction(SimCluster cluster) {
         this.cluster = cluster;
-        world = new World(cluster, Set.of(), Set.of());
+        world = new World(cluster);
         partition = new ModelPartition(world, 0);
         startsInFuture = cluster.clock.chance(0.3);
         skewMillis = startsInFuture ? DAY_MILLIS : 0;

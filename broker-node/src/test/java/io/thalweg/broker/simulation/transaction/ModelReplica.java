@@ -37,7 +37,7 @@ final class ModelReplica {
         this.seed = seed;
         this.store = emptyStore(seed);
         this.producers = producersIn(store);
-        this.tracker = new TransactionTracker(store, LOG, world.brokenRules);
+        this.tracker = new TransactionTracker(store, LOG);
     }
 
     private static MemoryLogStore emptyStore(BatchSeed seed) {
@@ -111,7 +111,7 @@ final class ModelReplica {
 
     /** Retention or a trim on the leader. */
     void shorten(int wanted) {
-        moveStart(world.breaks(Assumption.START_BELOW_OPEN) ? wanted : (int) view().stableUpTo(wanted));
+        moveStart((int) view().stableUpTo(wanted));
     }
 
     private void moveStart(int offset) {
@@ -155,7 +155,7 @@ final class ModelReplica {
     void copyFromStart(ModelReplica leader) {
         copied = true;
         store = emptyStore(seed);
-        tracker = new TransactionTracker(store, LOG, world.brokenRules);
+        tracker = new TransactionTracker(store, LOG);
         producers = producersIn(store);
         ProducerRows piece = leader.producers.rows(ProducerRows.FIRST, Integer.MAX_VALUE);
         while (!piece.last()) {
@@ -175,7 +175,7 @@ final class ModelReplica {
     void restart() {
         highWatermark = storedHighWatermark;
         producers = producersIn(store);
-        tracker = new TransactionTracker(store, LOG, world.brokenRules);
+        tracker = new TransactionTracker(store, LOG);
         tracker.recover(highWatermark);
         log.subList(highWatermark, log.size()).forEach(this::track);
         if (view().blocking() != null) {

@@ -35,7 +35,7 @@ final class PartitionLeader implements TransactionGate.Host {
         this.partition = partition;
         this.replica = replica;
         this.epoch = epoch;
-        this.gate = new TransactionGate(partition.id, this, world.brokenRules);
+        this.gate = new TransactionGate(partition.id, this);
     }
 
     void onWrite(RecordBatch batch, TransactionalWrite context, Consumer<Response<Boolean>> respond) {
@@ -48,15 +48,11 @@ final class PartitionLeader implements TransactionGate.Host {
 
     void onMarker(TransactionMarker marker, Consumer<Response<Boolean>> respond) {
         gate.onMarker(marker, world.clock.now());
-        if (world.breaks(Assumption.MARKER_ACK_AFTER_COMMIT)) {
-            respond.accept(Response.of(true));
-        }
         append(ControlRecords.transactionMarker(partition.seed, marker), respond);
     }
 
     private void admit(RecordBatch batch, Consumer<Response<Boolean>> respond) {
-        if (batch.transactionNumber() <= lastEndedNumber(batch.producerId())
-                && !world.breaks(Assumption.NO_BATCH_AFTER_MARKER)) {
+        if (batch.transactionNumber() <= lastEndedNumber(batch.producerId())) {
             world.reach(Situation.BATCH_AFTER_MARKER_REFUSED);
             respond.accept(Response.unavailable());
             return;

@@ -1,6 +1,5 @@
 package io.thalweg.broker.simulation.transaction;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.group.classic.ClassicIdentity;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.PlainRecord;
@@ -15,11 +14,9 @@ import io.thalweg.broker.simulation.coordinator.Workload;
 import io.thalweg.broker.transaction.TransactionNumbers;
 import io.thalweg.broker.transaction.coordinator.TransactionDescription;
 import io.thalweg.broker.transaction.coordinator.TransactionState;
-import io.thalweg.broker.transaction.partition.ParticipantRule;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.function.Consumer;
 
 /**
@@ -39,21 +36,15 @@ public final class TransactionSimulation implements Workload {
     private boolean finished;
 
     public TransactionSimulation(SimCluster cluster) {
-        this(cluster, Set.of(), Set.of());
-    }
-
-    private TransactionSimulation(SimCluster cluster, Set<ParticipantRule> brokenRules, Set<Assumption> dropped) {
         this.cluster = cluster;
-        world = new World(cluster, brokenRules, dropped);
+        world = new World(cluster);
         cluster.transactionPorts = world.ports(cluster::wallMillis);
         cluster.topics.apply(SimTopics.creation(World.INPUT.topic(), World.INPUT_NAME, 1, Map.of()));
     }
 
-    static Seeds seeds(CoordinatorRules rules, Set<ParticipantRule> brokenRules, Set<Assumption> dropped) {
-        return new Seeds("thalweg.transactions", cluster -> {
-            cluster.rules = rules;
-            cluster.run(2, 2_200, List.of(new TransactionSimulation(cluster, brokenRules, dropped)));
-        });
+    public static Seeds seeds() {
+        return new Seeds(
+                "thalweg.transactions", cluster -> cluster.run(2, 2_200, List.of(new TransactionSimulation(cluster))));
     }
 
     /** The same applications and faults, while callers take cuts. */

@@ -1,16 +1,14 @@
 package io.thalweg.broker.simulation.transaction;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.simulation.coordinator.CoordinatorSituation;
 import io.thalweg.broker.simulation.coordinator.Seeds;
-import java.util.Set;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 
 /** Transactions keep T1 to T7, L4, L6 and L9. {@link Seeds} describes the options. */
 @Tag("simulator")
 final class TransactionSimulationTest {
-    private final Seeds seeds = TransactionSimulation.seeds(CoordinatorRules.ALL, Set.of(), Set.of());
+    private final Seeds seeds = TransactionSimulation.seeds();
 
     @Test
     void shouldKeepEveryInvariantUnderFaults() {

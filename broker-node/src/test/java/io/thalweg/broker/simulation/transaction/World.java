@@ -12,7 +12,6 @@ import io.thalweg.broker.simulation.coordinator.SimCluster;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.coordinator.TransactionLimits;
-import io.thalweg.broker.transaction.partition.ParticipantRule;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.nio.ByteBuffer;
@@ -26,7 +25,7 @@ import java.util.concurrent.CompletableFuture;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
-/** What all parts of one run share: time, the network, the servers, and the rules in force. */
+/** What all parts of one run share: time, the network, and the servers. */
 final class World {
     static final int PARTITIONS = 2;
     static final String INPUT_NAME = "input";
@@ -53,27 +52,18 @@ final class World {
 
     final List<ModelPartition> partitions = new ArrayList<>();
 
-    final Set<ParticipantRule> brokenRules;
-
-    private final Set<Assumption> dropped;
     private final Set<Marked> marked = new HashSet<>();
     private long lastId;
 
     /** A transaction whose marker a coordinator partition has acknowledged. */
     private record Marked(int shard, long producerId, long number) {}
 
-    World(SimCluster cluster, Set<ParticipantRule> brokenRules, Set<Assumption> dropped) {
+    World(SimCluster cluster) {
         this.cluster = cluster;
         this.clock = cluster.clock;
         this.messages = new Messages(clock);
-        this.brokenRules = brokenRules;
-        this.dropped = dropped;
         this.evictsIds = clock.chance(0.15);
         this.limits = new TransactionLimits(60_000, MAX_EPOCH, 100, 1_000, 1_000, evictsIds ? 3 : 1_000);
-    }
-
-    boolean breaks(Assumption assumption) {
-        return dropped.contains(assumption);
     }
 
     void reach(Situation situation) {

@@ -1,6 +1,5 @@
 package io.thalweg.broker.transaction.coordinator;
 
-import io.thalweg.broker.coordinator.CoordinatorRules;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.transaction.EnlistResponse;
 import io.thalweg.broker.transaction.Enlistment;
@@ -36,7 +35,7 @@ final class ScriptedShard {
 
     ScriptedShard(TransactionLimits limits) {
         this.limits = limits;
-        this.shard = new TransactionShard(INDEX, limits, CoordinatorRules.ALL, host);
+        this.shard = new TransactionShard(INDEX, limits, host);
         shard.start(0, 1);
     }
 
@@ -54,7 +53,7 @@ final class ScriptedShard {
 
     void failOver(long recoveryEpoch, long firstConnection) {
         host.endTerm();
-        shard = new TransactionShard(INDEX, limits, CoordinatorRules.ALL, host);
+        shard = new TransactionShard(INDEX, limits, host);
         host.table.forEach(shard::restore);
         shard.start(recoveryEpoch, firstConnection);
         host.commitAll();

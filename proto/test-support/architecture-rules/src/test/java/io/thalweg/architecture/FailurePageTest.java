@@ -41,16 +41,13 @@ final class FailurePageTest {
     }
 
     @Test
-    void shouldNameRulesThatTheSimulatorIsShownToNeed() {
+    void shouldNameRulesThatTheSimulatorIsShownToNeed() throws IOException {
+        String mutants = Checkout.read("broker-node/src/test/resources/mutants/transactions.txt");
         List<MatchResult> named = RULE.matcher(page).results().toList();
 
         assertThat(named)
                 .hasSizeGreaterThan(5)
-                .allSatisfy(rule -> assertThat(SOURCES.get("RuleMutationTest.java")
-                                + SOURCES.get("ParticipantRule.java")
-                                + SOURCES.get("CoordinatorRules.java")
-                                + SOURCES.get("EpochScenariosTest.java"))
-                        .contains(rule.group(1)));
+                .allSatisfy(rule -> assertThat(mutants).contains("\n" + rule.group(1) + " violates "));
     }
 
     @Test

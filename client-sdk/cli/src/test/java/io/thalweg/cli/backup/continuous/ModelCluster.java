@@ -69,7 +69,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
-import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -130,7 +129,7 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         store(new Commit(0, "", 0, 0));
         catalogs = new CatalogWriter(bucket, settings.keepMillis());
         var tier = TierSettings.defaults(null, Duration.ofMillis(settings.keepMillis()));
-        sweeper = new TierSweeper(SELF, bucket, Runnable::run, tier, uid -> {}, Set.of());
+        sweeper = new TierSweeper(SELF, bucket, Runnable::run, tier, uid -> {});
         runTier();
     }
 
