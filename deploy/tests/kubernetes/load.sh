@@ -73,8 +73,12 @@ start_reader() { # READER COMMAND...
 start_thalweg_load() {
   start_writer thalweg thalweg_client produce load --key-separator :
   start_reader thalweg thalweg_client consume load --group thalweg
-  touch "$work"/{thalweg.read,pauses}
-  tail --follow --pid="${writers[thalweg]}" "$work/thalweg.read" | record_pauses &
+  watch_pauses thalweg
+}
+
+watch_pauses() { # READER
+  touch "$work"/{"$1.read",pauses}
+  tail --follow --pid="${writers[$1]}" "$work/$1.read" | record_pauses &
 }
 
 # Records the seconds between consecutive records of one writer and key, so that the outage of a single partition shows.
@@ -98,6 +102,7 @@ longest_pause() {
 start_kafka_load() {
   start_writer kafka kafka_client -P -t load -K : -X enable.idempotence=true
   start_reader kafka kafka_client -u -X auto.offset.reset=earliest -G kafka load
+  watch_pauses kafka
 }
 
 # Waits until every reader has received records that every writer sends from this moment on, with all keys.

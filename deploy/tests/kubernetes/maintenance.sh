@@ -121,6 +121,17 @@ scenario_policies() {
   await_rollout
 }
 
+check_that_starting_fewer_is_rejected() {
+  if [ "$tool" = helm ]; then
+    rejected 'would strand' helm --namespace "$namespace" upgrade thalweg "$home/deploy/helm/thalweg" --reuse-values \
+      --set replicas=1,voters=1
+  fi
+  if [ -n "$policies" ]; then
+    rejected 'would strand' k scale statefulset/thalweg --replicas=2
+    quietly k scale statefulset/thalweg --replicas=3 --dry-run=server
+  fi
+}
+
 zone_of() { kubectl get node "$(node_of "$1")" -o 'jsonpath={.metadata.labels.topology\.kubernetes\.io/zone}'; } # BROKER
 
 # Broker 3 restarts in the zone of broker 2. Only an upgraded installation allows that, because it does not require three zones.

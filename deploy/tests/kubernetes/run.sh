@@ -100,6 +100,7 @@ run_variant() { # NUMBER VARIANT:SCENARIO,...
   else
     stop_cluster "all brokers"
   fi
+  [ "$nodes" = 1 ] || [[ $scenarios != *scale* ]] || check_that_starting_fewer_is_rejected
   delete_cluster
 }
 
