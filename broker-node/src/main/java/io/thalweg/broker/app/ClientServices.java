@@ -86,7 +86,7 @@ final class ClientServices {
             SchemaPool schemaPool,
             int consumerSessionMillis) {
         ProduceParts produceParts(String listenerName, RequestListener listener, DueTimeCheck dueTimes) {
-            var images = new FreshImages(new MetadataChanges(membership.proposer(), view));
+            var images = new FreshImages(new MetadataChanges(membership.proposer(), view, UUID::randomUUID));
             var hints = new LeaderHints(view, listenerName);
             return new ProduceParts(
                     view,
@@ -101,7 +101,7 @@ final class ClientServices {
 
         CoordinatorTopic coordinatorTopic() {
             return new CoordinatorTopic(
-                    new MetadataChanges(membership.proposer(), view),
+                    new MetadataChanges(membership.proposer(), view, UUID::randomUUID),
                     image -> planning().planCoordinator(image, coordinatorReplicas.getAsInt()));
         }
     }
@@ -142,7 +142,7 @@ final class ClientServices {
         this.fileMoves = fileMoves;
         this.timer = timer;
         this.schemas = new SchemaEndpoint(
-                new MetadataChanges(sources.membership().proposer(), sources.view()),
+                new MetadataChanges(sources.membership().proposer(), sources.view(), UUID::randomUUID),
                 sources.schemaPool(),
                 readers,
                 authorization.audit());
@@ -204,7 +204,7 @@ final class ClientServices {
                         sources.memory()),
                 sources.groups().access(),
                 new NativeCalls(services, gate, handlers, timer),
-                new FreshImages(new MetadataChanges(sources.membership().proposer(), sources.view())),
+                new FreshImages(new MetadataChanges(sources.membership().proposer(), sources.view(), UUID::randomUUID)),
                 statistics.reports(),
                 handlers,
                 readers,
@@ -262,7 +262,7 @@ final class ClientServices {
                 census,
                 sources.view(),
                 sources.partitions(),
-                sources.membership().proposer(),
+                new MetadataChanges(sources.membership().proposer(), sources.view(), UUID::randomUUID),
                 sources.membership().voters(),
                 new TopicRules(planning(), this::topicGuard),
                 new AdminEndpoint.PeerWork(sources.membership().channels(), sources.tierEnabler()),
@@ -279,7 +279,7 @@ final class ClientServices {
 
     private BindableService access() {
         return new AccessEndpoint(
-                new MetadataChanges(sources.membership().proposer(), sources.view()),
+                new MetadataChanges(sources.membership().proposer(), sources.view(), UUID::randomUUID),
                 census,
                 () -> authorization.authorizer().observed().summary(),
                 authorization.audit(),

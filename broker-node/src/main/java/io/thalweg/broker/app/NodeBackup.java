@@ -36,7 +36,7 @@ final class NodeBackup {
         var ports = new BackupPass.Ports(
                 metadata,
                 view::image,
-                new FreshImages(new MetadataChanges(metadata, view))::next,
+                new FreshImages(new MetadataChanges(metadata, view, UUID::randomUUID))::next,
                 tiering::ownsTier,
                 image -> new EnabledTierStore(image, tiering.buckets()::shared),
                 threads.pool("backup", 1),

@@ -282,7 +282,7 @@ final class NodeBuilder {
             PeerChannels channels,
             ProducerIds producerIds,
             ScheduledExecutorService timer) {
-        var metadata = new MetadataChanges(membership.proposer(), view);
+        var metadata = new MetadataChanges(membership.proposer(), view, UUID::randomUUID);
         NodeTransactions transactions = new NodeTransactions(settings, metadata, groups, channels, clock);
         transactions.start(producerIds, timer, metrics);
         return assembly.add("transactions", transactions, transactions::close);

@@ -27,7 +27,6 @@ import io.thalweg.broker.rpc.queue.leader.PartitionLeaders;
 import io.thalweg.broker.rpc.queue.leader.PeerQueueEndpoint;
 import io.thalweg.broker.rpc.queue.leader.Retries;
 import io.thalweg.broker.runtime.loop.LoopClock;
-import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.runtime.share.ShareLeaderPorts;
 import io.thalweg.broker.runtime.share.ShareLeaders;
 import io.thalweg.broker.share.SavedState;
@@ -136,7 +135,7 @@ final class NodeQueues implements AutoCloseable {
                 new QueueCensus(sources.view()::image, coordinators::list, leaders::figures, SCHEDULED_TIMEOUT));
     }
 
-    ShareGroups groups() {
+    ShareRouter groups() {
         return coordinators;
     }
 

@@ -6,6 +6,7 @@ import io.thalweg.broker.rpc.admin.MetadataChanges;
 import io.thalweg.broker.rpc.admin.ReplicaRebuilder;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
 import java.time.Duration;
+import java.util.UUID;
 import java.util.concurrent.TimeUnit;
 
 /** Runs the {@link ReplicaRebuilder} on its own thread, unless {@code rereplication.after} is {@code never}. */
@@ -28,7 +29,7 @@ final class NodeRereplication {
         }
         NodeMembership membership = sources.membership();
         var rebuilder = new ReplicaRebuilder(
-                new MetadataChanges(membership.proposer(), sources.view()),
+                new MetadataChanges(membership.proposer(), sources.view(), UUID::randomUUID),
                 membership.channels(),
                 broker -> statistics.reports().apply(broker).statistics(DescribeStatisticsRequest.getDefaultInstance()),
                 after.toMillis(),

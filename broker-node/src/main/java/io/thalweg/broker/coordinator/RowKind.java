@@ -18,7 +18,8 @@ public enum RowKind {
     SHARE_GROUP(14),
     SHARE_MEMBER(15),
     SHARE_HEAD(16),
-    SHARE_PAGE(17);
+    SHARE_PAGE(17),
+    CALL_RESULT(18);
 
     private static final RowKind[] ALL = values();
 

@@ -2,6 +2,7 @@ package io.thalweg.broker.group;
 
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.UserAttempt;
 import java.util.Map;
 
 /**
@@ -51,6 +52,11 @@ public record GroupRejection(Reason reason, String message, Map<String, String> 
         return new GroupRejection(
                 Reason.INVALID_REQUEST,
                 "the member has sent a commit with a higher sequence; use the result of that commit");
+    }
+
+    /** The client has sent a later attempt of this admin call. */
+    public static GroupRejection overtakenAttempt() {
+        return new GroupRejection(Reason.INVALID_REQUEST, UserAttempt.OVERTAKEN);
     }
 
     /** No topic has this id. */

@@ -142,7 +142,7 @@ public record Catalog(String tierId, long writtenMillis, ClusterImage image) {
     }
 
     byte[] encode() {
-        byte[] encoded = ImageCodec.head(image);
+        byte[] encoded = ImageCodec.headForBackup(image);
         ByteBuffer bytes = ByteBuffer.allocate(HEADER_BYTES + encoded.length);
         bytes.putInt(0).putInt(FORMAT).putLong(writtenMillis);
         bytes.putLong(image.schemas().revision())

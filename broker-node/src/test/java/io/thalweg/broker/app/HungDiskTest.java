@@ -171,7 +171,7 @@ final class HungDiskTest {
 
     private List<Object> deleteGroup() {
         List<Object> outcomes = new ArrayList<>();
-        coordinators.delete(new GroupId("billing"), new GroupListener<>() {
+        coordinators.delete(new GroupId("billing"), null, new GroupListener<>() {
             @Override
             public void done(Boolean deleted) {
                 outcomes.add(deleted);

@@ -10,8 +10,8 @@ public class ScriptedClient<T> extends ServerCallStreamObserver<T> {
 
     public final List<T> heard = new ArrayList<>();
     public boolean ready = true;
-    public boolean completed;
-    public @Nullable Throwable failure;
+    public volatile boolean completed;
+    public volatile @Nullable Throwable failure;
 
     /** How many messages the stream has asked for. */
     public int requested;

@@ -108,7 +108,7 @@ final class RoundTripIT {
             "a copy has the tiered records (TierRestoreIT), and the target uploads them to its own tier",
             "ClusterImage.rates",
             "they throttle reassignments between the brokers of the source",
-            "ClusterImage.retriedCalls",
+            "ClusterImage.retriedCalls ClusterImage.callResults CALL_RESULT",
             "they fence attempts of calls that were sent to the source",
             "TRANSACTIONAL_ID TRANSACTION PARTICIPANT PENDING_OFFSET ENDED_TRANSACTION",
             "a copy waits for open transactions, and has only their outcome",

@@ -6,10 +6,11 @@ import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.UserAttempt;
 import java.util.ArrayList;
 import java.util.List;
 
-/** Rejects the commands of an attempt once a later attempt of the same call is in the log. */
+/** For feature level 4: rejects the commands of an attempt once a later attempt of the same call is in the log. */
 final class AttemptHandler {
 
     /** Part of the state machine: a different value needs a new feature level. */
@@ -21,14 +22,17 @@ final class AttemptHandler {
         if (edit.counters().featureLevel() < FeatureLevel.CALL_ATTEMPTS) {
             return FinaliseFeaturesHandler.notFinalised(FeatureLevel.CALL_ATTEMPTS);
         }
+        if (!edit.callResults().all().isEmpty()) {
+            // The command predates level 5, and its retry may have been fenced under another id.
+            return CommandReply.rejected(RejectionReason.TIMED_OUT, "the feature level has changed; retry the request");
+        }
         CallAttempt attempt = command.attempt();
         CallAttempt latest = edit.retriedCalls().stream()
                 .filter(each -> each.call().equals(attempt.call()))
                 .findFirst()
                 .orElseGet(() -> new CallAttempt(attempt.call(), 1));
         if (attempt.number() < latest.number()) {
-            return CommandReply.rejected(
-                    RejectionReason.TIMED_OUT, "the client has retried this call; use the result of the retry");
+            return CommandReply.rejected(RejectionReason.TIMED_OUT, UserAttempt.OVERTAKEN);
         }
         CommandReply reply = command.command().dispatch(handlers);
         if (reply.accepted() && attempt.number() > latest.number()) {

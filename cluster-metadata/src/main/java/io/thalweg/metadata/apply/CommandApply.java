@@ -17,8 +17,8 @@ public final class CommandApply {
     private CommandApply() {}
 
     /**
-     * Applies the command of log index {@code index}. A rejected command leaves everything but the index as it was. An
-     * index that is not above the image's is one that the image already contains: the image is returned unchanged.
+     * Applies the command of log index {@code index}. A rejected command changes only the index and the stored result
+     * of its call. If the index is not above the image's, the image already contains it, and is returned unchanged.
      */
     public static Applied apply(ClusterImage image, Command command, long index) {
         if (index <= image.index()) {
@@ -185,6 +185,11 @@ public final class CommandApply {
         @Override
         public CommandReply changeSchemas(Command.ChangeSchemas command) {
             return ChangeSchemasHandler.handle(edit, command);
+        }
+
+        @Override
+        public CommandReply once(Command.Once command) {
+            return OnceHandler.handle(edit, command, this);
         }
 
         @Override

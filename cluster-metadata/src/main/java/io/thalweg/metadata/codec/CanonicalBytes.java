@@ -6,11 +6,11 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 
 /** Serialises messages so that equal ones have equal bytes, maps included. */
-final class CanonicalBytes {
+public final class CanonicalBytes {
 
     private CanonicalBytes() {}
 
-    static byte[] of(MessageLite message) {
+    public static byte[] of(MessageLite message) {
         byte[] bytes = new byte[message.getSerializedSize()];
         CodedOutputStream output = CodedOutputStream.newInstance(bytes);
         output.useDeterministicSerialization();

@@ -35,6 +35,7 @@ final class CommandReader {
                 new Command.FenceBrokers(message.getFenceBrokers().getBrokersList().stream()
                         .map(ModelReader::identity)
                         .toList());
+            case ONCE -> CallCodec.read(message.getOnce());
             case ATTEMPT -> attempt(message.getAttempt());
             case DRAIN_BROKER -> drainBroker(message.getDrainBroker());
             case DEGRADE_BROKER -> degradeBroker(message.getDegradeBroker());

@@ -321,6 +321,13 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
     }
 
     @Override
+    public io.thalweg.proto.v1.Command once(Command.Once command) {
+        return io.thalweg.proto.v1.Command.newBuilder()
+                .setOnce(CallCodec.write(command))
+                .build();
+    }
+
+    @Override
     public io.thalweg.proto.v1.Command attempt(Command.Attempt command) {
         var message = io.thalweg.proto.v1.Command.newBuilder();
         message.getAttemptBuilder()

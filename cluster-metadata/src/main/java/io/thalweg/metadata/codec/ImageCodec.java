@@ -22,14 +22,25 @@ public final class ImageCodec {
     }
 
     public static ImageSnapshot toProto(ClusterImage image) {
-        ImageSnapshot.Builder message = ImageWriter.write(image).toBuilder();
+        ImageSnapshot.Builder message = withResults(image);
         schemaParts(image).forEachRemaining(message::addSchemaParts);
         return message.build();
     }
 
     /** Encodes the image without its {@link #schemaParts}. */
     public static byte[] head(ClusterImage image) {
+        return CanonicalBytes.of(withResults(image).build());
+    }
+
+    /** As {@link #head}, but without the results of calls, which only their own cluster needs. */
+    public static byte[] headForBackup(ClusterImage image) {
         return CanonicalBytes.of(ImageWriter.write(image));
+    }
+
+    private static ImageSnapshot.Builder withResults(ClusterImage image) {
+        ImageSnapshot.Builder message = ImageWriter.write(image).toBuilder();
+        image.callResults().all().forEach(result -> message.addCallResults(CallCodec.write(result)));
+        return message;
     }
 
     /** Encodes the schema registry on demand, in parts of less than 1 MiB. */

@@ -10,6 +10,7 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerState;
 import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.CallResults;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Drain;
 import io.thalweg.metadata.model.GroupSetting;
@@ -57,6 +58,8 @@ final class ImageReader {
                         group.getGroup(), GroupSetting.changed(Map.of(), group.getSetMap(), List.of())));
         message.getBrokerRatesList()
                 .forEach(rates -> edit.rates(edit.rates().changed(rates.getBrokerId(), rates.getSetMap(), List.of())));
+        edit.callResults(new CallResults(
+                message.getCallResultsList().stream().map(CallCodec::read).toList()));
         edit.retriedCalls(
                 message.getRetriedCallsList().stream().map(CallAttempt::parse).toList());
         if (message.hasTiering()) {

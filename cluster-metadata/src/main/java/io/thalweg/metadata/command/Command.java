@@ -5,12 +5,14 @@ import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
 import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.CallResponse;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.UserAttempt;
 import io.thalweg.metadata.model.access.SecretBytes;
 import java.util.Collections;
 import java.util.List;
@@ -92,6 +94,8 @@ public sealed interface Command {
         R changeSchemas(ChangeSchemas command);
 
         R attempt(Attempt command);
+
+        R once(Once command);
 
         R undecodable(Undecodable command);
     }
@@ -462,7 +466,15 @@ public sealed interface Command {
         }
     }
 
-    /** Applies {@code command} unless the client has replaced this attempt with a later one. */
+    /** Applies a command of an admin call at most once, and stores the result. Step 0 only fences earlier attempts. */
+    record Once(UserAttempt attempt, int step, CallResponse response, Command command) implements Command {
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.once(this);
+        }
+    }
+
+    /** At feature level 4: applies {@code command} unless the client has replaced this attempt with a later one. */
     record Attempt(CallAttempt attempt, Command command) implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {

@@ -4,6 +4,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.CallResults;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -38,6 +39,7 @@ public final class ClusterImage {
     private final BrokerRates rates;
     private final @Nullable Tiering tiering;
     private final List<CallAttempt> retriedCalls;
+    private final CallResults callResults;
     final TreePMap<BrokerId, Broker> brokers;
     final TreePMap<TopicId, Topic> topics;
     final TreePMap<String, TopicId> topicNames;
@@ -55,6 +57,7 @@ public final class ClusterImage {
         this.rates = edit.rates();
         this.tiering = edit.tiering();
         this.retriedCalls = edit.retriedCalls();
+        this.callResults = edit.callResults();
         this.brokers = edit.brokers;
         this.topics = edit.topics;
         this.topicNames = edit.topicNames;
@@ -73,6 +76,7 @@ public final class ClusterImage {
         this.rates = BrokerRates.NONE;
         this.tiering = null;
         this.retriedCalls = List.of();
+        this.callResults = CallResults.EMPTY;
         this.brokers = TreePMap.empty();
         this.topics = TreePMap.empty();
         this.topicNames = TreePMap.empty();
@@ -138,6 +142,10 @@ public final class ClusterImage {
     /** The latest attempt of each recently retried call, oldest first. */
     public List<CallAttempt> retriedCalls() {
         return retriedCalls;
+    }
+
+    public CallResults callResults() {
+        return callResults;
     }
 
     public Collection<Broker> brokers() {
@@ -289,6 +297,7 @@ public final class ClusterImage {
                 && rates.equals(that.rates)
                 && Objects.equals(tiering, that.tiering)
                 && retriedCalls.equals(that.retriedCalls)
+                && callResults.equals(that.callResults)
                 && brokers.equals(that.brokers)
                 && topics.equals(that.topics)
                 && tombstones.equals(that.tombstones)

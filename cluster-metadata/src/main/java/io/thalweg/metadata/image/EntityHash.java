@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.BrokerSecurity;
 import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.CallResult;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Inheritance;
@@ -25,6 +26,7 @@ import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.UserAttempt;
 import io.thalweg.metadata.model.access.AccessRule;
 import io.thalweg.metadata.model.access.ApiToken;
 import io.thalweg.metadata.model.access.Quota;
@@ -197,6 +199,15 @@ final class EntityHash {
                 new EntityHash(10).add(rule.user()).add(rule.resourceType().name());
         hash.add(rule.patternType().name()).add(rule.resourceName());
         return hash.add(rule.operation().name()).add(rule.permission().name()).value();
+    }
+
+    static long of(CallResult result) {
+        UserAttempt attempt = result.attempt();
+        EntityHash hash =
+                new EntityHash(23).add(attempt.user()).add(attempt.call()).add(attempt.number());
+        hash.add(result.step().number()).add(result.step().accepted() ? 1 : 0);
+        result.step().items().forEach(accepted -> hash.add(accepted ? 1 : 0));
+        return hash.add(result.index()).add(result.response().hashCode()).value();
     }
 
     static long ofRetries(List<CallAttempt> attempts) {

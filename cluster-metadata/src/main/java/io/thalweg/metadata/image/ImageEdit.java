@@ -4,6 +4,8 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.CallResult;
+import io.thalweg.metadata.model.CallResults;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.Partition;
@@ -39,6 +41,7 @@ public final class ImageEdit {
     private BrokerRates rates;
     private @Nullable Tiering tiering;
     private List<CallAttempt> retriedCalls;
+    private CallResults callResults;
     TreePMap<BrokerId, Broker> brokers;
     TreePMap<TopicId, Topic> topics;
     TreePMap<String, TopicId> topicNames;
@@ -73,6 +76,7 @@ public final class ImageEdit {
         this.rates = base.rates();
         this.tiering = base.tiering();
         this.retriedCalls = base.retriedCalls();
+        this.callResults = base.callResults();
         this.brokers = base.brokers;
         this.topics = base.topics;
         this.topicNames = base.topicNames;
@@ -202,6 +206,22 @@ public final class ImageEdit {
     public void retriedCalls(List<CallAttempt> next) {
         digest += EntityHash.ofRetries(next) - EntityHash.ofRetries(retriedCalls);
         retriedCalls = List.copyOf(next);
+    }
+
+    public CallResults callResults() {
+        return callResults;
+    }
+
+    public void callResults(CallResults next) {
+        callResults.all().forEach(each -> digest -= EntityHash.of(each));
+        next.all().forEach(each -> digest += EntityHash.of(each));
+        callResults = next;
+    }
+
+    /** Drops older results if the table would exceed {@code maxBytes}. */
+    public void put(CallResult result, int maxBytes) {
+        callResults = callResults.with(result, maxBytes, removed -> digest -= EntityHash.of(removed));
+        digest += EntityHash.of(result);
     }
 
     public @Nullable Tiering tiering() {

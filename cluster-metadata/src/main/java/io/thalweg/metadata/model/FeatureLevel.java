@@ -112,6 +112,9 @@ public final class FeatureLevel {
     /** The continuous backup, and moves of the tier. */
     public static final int CONTINUOUS_BACKUP = 5;
 
+    /** The stored results of admin calls, in the metadata and in {@code __coordinator}. */
+    public static final int CALL_RESULTS = 5;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 5;
 

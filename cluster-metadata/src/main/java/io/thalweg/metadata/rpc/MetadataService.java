@@ -124,6 +124,9 @@ public final class MetadataService extends MetadataServiceImplBase {
     }
 
     private static Command unwrapped(Command command) {
+        if (command instanceof Command.Once once) {
+            return once.command();
+        }
         return command instanceof Command.Attempt attempt ? unwrapped(attempt.command()) : command;
     }
 

@@ -58,7 +58,7 @@ final class AttemptTest {
         return applied.reply().accepted();
     }
 
-    private static ClusterImage atLevel(int level) {
+    static ClusterImage atLevel(int level) {
         ImageEdit edit = ImageEdit.restoring(new UUID(1, 1), 1);
         edit.counters(edit.counters().withFeatureLevel(level));
         return edit.restored();

@@ -12,6 +12,8 @@ import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.CallResponse;
+import io.thalweg.metadata.model.UserAttempt;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.ImageSnapshot;
 import java.util.HashSet;
@@ -41,6 +43,10 @@ final class CodecTest {
                 Command nested = new Command.Attempt(new CallAttempt(new UUID(8, at), 1), marked);
                 assertThat(CommandCodec.decode(CommandCodec.encode(nested))).isEqualTo(nested);
                 kinds.add(marked.getClass());
+                Command once = new Command.Once(
+                        new UserAttempt(-at, new UUID(9, at), 2), at, new CallResponse(new byte[] {1, 2}), command);
+                assertThat(CommandCodec.decode(CommandCodec.encode(once))).isEqualTo(once);
+                kinds.add(once.getClass());
             }
             cluster.apply(command);
         }

@@ -13,9 +13,12 @@ import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.CallResponse;
+import io.thalweg.metadata.model.CallResult;
 import io.thalweg.metadata.model.access.AccessRule;
 import io.thalweg.metadata.model.access.SecretBytes;
 import io.thalweg.proto.v1.ErrorReason;
+import java.util.BitSet;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
@@ -36,18 +39,13 @@ final class AccessChanges {
     /**
      * How a change ended.
      *
-     * @param before the image that it was planned on
+     * @param positions those of the change's rules that were added or removed; retries get nothing else from the log
      */
-    record ChangeResult(long index, AccessChange change, boolean changed, AccessImage before) {
+    record ChangeResult(long index, AccessChange change, boolean changed, BitSet positions) {
 
         /** The rules that were added or removed. */
         List<AccessRule> changedRules() {
-            if (change instanceof AccessChange.AddRules add) {
-                return add.rules().stream().filter(rule -> !before.has(rule)).toList();
-            }
-            return change instanceof AccessChange.RemoveRules remove
-                    ? remove.rules().stream().filter(before::has).toList()
-                    : List.of();
+            return positions.stream().mapToObj(rulesOf(change)::get).toList();
         }
     }
 
@@ -70,7 +68,10 @@ final class AccessChanges {
         ChangeQueue queue = call.principal().superUser() ? ofSuperUsers : ofOthers;
         return CallStep.run(() -> {
             AccessRights.check(call, change, call.seen());
-            return queue.add(() -> proposals.fenced(call.context(), marked -> attempt(marked, call, change, kept, 1)));
+            return queue.add(() -> proposals.once(
+                    call.context(),
+                    stored -> repeat(stored, change),
+                    marked -> attempt(marked, call, change, kept, 1)));
         });
     }
 
@@ -99,14 +100,38 @@ final class AccessChanges {
         Applied trial = CommandApply.apply(image, command, image.index() + 1);
         if (!trial.changes().access() || AccessRights.isHidden(call, change, access)) {
             return Replies.accepted(trial.reply())
-                    .thenApply(accepted -> new ChangeResult(image.index(), change, false, access));
+                    .thenApply(accepted -> new ChangeResult(image.index(), change, false, new BitSet()));
         }
-        return marked.propose(command, false)
+        BitSet positions = changedPositions(change, access);
+        return marked.responding(new CallResponse(positions.toByteArray()))
+                .propose(command, false)
                 .thenCompose(proposed -> isStale(proposed.reply()) && attempt < MOST_ATTEMPTS
                         ? attempt(marked, call, asked, kept, attempt + 1)
                         : proposals
                                 .accepted(proposed)
-                                .thenApply(index -> new ChangeResult(index, change, true, access)));
+                                .thenApply(index -> new ChangeResult(index, change, true, positions)));
+    }
+
+    private static CompletableFuture<ChangeResult> repeat(CallResult stored, AccessChange change) {
+        BitSet positions = BitSet.valueOf(stored.response().toByteArray());
+        return CompletableFuture.completedFuture(new ChangeResult(stored.index(), change, true, positions));
+    }
+
+    private static BitSet changedPositions(AccessChange change, AccessImage before) {
+        List<AccessRule> rules = rulesOf(change);
+        boolean removes = change instanceof AccessChange.RemoveRules;
+        var positions = new BitSet();
+        for (int at = 0; at < rules.size(); at++) {
+            positions.set(at, before.has(rules.get(at)) == removes);
+        }
+        return positions;
+    }
+
+    private static List<AccessRule> rulesOf(AccessChange change) {
+        if (change instanceof AccessChange.AddRules add) {
+            return add.rules();
+        }
+        return change instanceof AccessChange.RemoveRules remove ? remove.rules() : List.of();
     }
 
     private Command command(AccessCall call, AccessChange change, ClusterImage image) {

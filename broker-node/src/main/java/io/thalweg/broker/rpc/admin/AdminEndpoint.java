@@ -12,11 +12,11 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.broker.runtime.access.PartitionAccess;
-import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.CallResult;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.AlterBrokerRatesRequest;
@@ -106,7 +106,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     private final ClusterDescriber cluster;
     private final LocalPositions positions;
     private final DrainWait drains;
-    private final Function<MetadataChanges, Demotions> demotions;
+    private final Demotions demotions;
     private final Function<MetadataChanges, BrokerRateChanges> rates;
     private final Function<MetadataChanges, GroupSettingCalls> groupSettings;
     private final Function<MetadataChanges, PartitionRecovery> recovery;
@@ -144,7 +144,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
      *
      * @param security knows this broker, and how it and the others are secured
      * @param partitions positions of what this broker leads
-     * @param metadata the way to the metadata leader
+     * @param proposals the way to the metadata leader
      * @param voters the metadata leader's voters
      * @param rules plan and check the changes of topics
      * @param signals what the health check reports of this broker
@@ -154,7 +154,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
             SecurityCensus security,
             ImageView view,
             PartitionAccess partitions,
-            MetadataLink metadata,
+            MetadataChanges proposals,
             VoterGateway voters,
             TopicRules rules,
             PeerWork peers,
@@ -171,7 +171,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.metadataLeader = metadataLeader;
         ImageAnswers answers = new ImageAnswers(listener);
         LeaderHints hints = new LeaderHints(view, listener);
-        this.proposals = new MetadataChanges(metadata, view);
+        this.proposals = proposals;
         this.tiering = peers.tiering();
         this.images = new FreshImages(proposals);
         this.trims = new PartitionTrims(partitions, hints, ForkJoinPool.commonPool());
@@ -182,7 +182,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.drains = new DrainWait(view);
         this.groupSettings = marked -> new GroupSettingCalls(images, marked, settings.consumerSessionMillis());
         this.rates = marked -> new BrokerRateChanges(images, marked);
-        this.demotions = marked -> new Demotions(images, marked, drains, log);
+        this.demotions = new Demotions(images, proposals, drains, log);
         this.recovery = marked -> new PartitionRecovery(images, marked, new ReplicaCensus(replicas));
         this.localReplicas = new LocalReplicas(partitions);
         this.condition = new LocalCondition(
@@ -206,31 +206,36 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void createTopic(CreateTopicRequest request, StreamObserver<CreateTopicResponse> client) {
-        Replies.send(
-                log.tell(fenced(marked -> changes.apply(marked).create(request)), done -> Deeds.created(request, done)),
-                client);
+        var response = proposals.once(
+                CreateTopicResponse.getDefaultInstance(),
+                marked -> changes.apply(marked).create(request));
+        Replies.send(log.tell(response, done -> Deeds.created(request, done)), client);
     }
 
     @Override
     public void attachTopic(AttachTopicRequest request, StreamObserver<CreateTopicResponse> client) {
         var attachment = new TopicAttachment(tiering, request.getSource());
         CreateTopicRequest topic = request.getTopic();
-        var created = fenced(marked -> changes.apply(marked).create(topic, attachment));
+        var created = proposals.once(
+                CreateTopicResponse.getDefaultInstance(),
+                marked -> changes.apply(marked).create(topic, attachment));
         Replies.send(log.tell(created, done -> Deeds.created(topic, done)), client);
     }
 
     @Override
     public void alterTopic(AlterTopicRequest request, StreamObserver<AlterTopicResponse> client) {
-        Replies.send(
-                log.tell(fenced(marked -> changes.apply(marked).alter(request)), done -> Deeds.altered(request, done)),
-                client);
+        var response = proposals.once(
+                AlterTopicResponse.getDefaultInstance(),
+                marked -> changes.apply(marked).alter(request));
+        Replies.send(log.tell(response, done -> Deeds.altered(request, done)), client);
     }
 
     @Override
     public void deleteTopic(DeleteTopicRequest request, StreamObserver<DeleteTopicResponse> client) {
-        Replies.send(
-                log.tell(fenced(marked -> changes.apply(marked).delete(request)), done -> Deeds.deleted(request, done)),
-                client);
+        var response = proposals.once(
+                DeleteTopicResponse.getDefaultInstance(),
+                marked -> changes.apply(marked).delete(request));
+        Replies.send(log.tell(response, done -> Deeds.deleted(request, done)), client);
     }
 
     @Override
@@ -297,7 +302,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         long waitMillis = request.getDrain() ? waitMillis() : 0;
         Replies.send(
                 log.tell(
-                                fenced(marked ->
+                                proposals.once(marked ->
                                         marked.accepted(new Command.DrainBroker(broker, request.getDrain()), false)),
                                 index -> Deeds.drained(request))
                         .thenCompose(index -> drains.untilEmpty(broker, waitMillis))
@@ -309,13 +314,17 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void demoteBroker(DemoteBrokerRequest request, StreamObserver<DemoteBrokerResponse> client) {
-        Replies.send(fenced(marked -> demotions.apply(marked).change(request, waitMillis())), client);
+        Replies.send(demotions.change(request, waitMillis()), client);
     }
 
     @Override
     public void alterGroupSettings(
             AlterGroupSettingsRequest request, StreamObserver<AlterGroupSettingsResponse> client) {
-        Replies.send(fenced(marked -> groupSettings.apply(marked).alter(request)), client);
+        Replies.send(
+                proposals.once(
+                        AlterGroupSettingsResponse.getDefaultInstance(),
+                        marked -> groupSettings.apply(marked).alter(request)),
+                client);
     }
 
     @Override
@@ -329,7 +338,11 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void alterBrokerRates(AlterBrokerRatesRequest request, StreamObserver<AlterBrokerRatesResponse> client) {
-        Replies.send(fenced(marked -> rates.apply(marked).alter(request)), client);
+        Replies.send(
+                proposals.once(
+                        AlterBrokerRatesResponse.getDefaultInstance(),
+                        marked -> rates.apply(marked).alter(request)),
+                client);
     }
 
     @Override
@@ -345,8 +358,9 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void enableTiering(EnableTieringRequest request, StreamObserver<EnableTieringResponse> client) {
-        Replies.send(
-                log.tell(fenced(marked -> tiering.enable(request, images, marked)), Deeds::tieringEnabled), client);
+        var response = once(
+                stored -> TierEnabler.repeat(stored, view.image()), marked -> tiering.enable(request, images, marked));
+        Replies.send(log.tell(response, Deeds::tieringEnabled), client);
     }
 
     @Override
@@ -356,11 +370,8 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void alterTiering(AlterTieringRequest request, StreamObserver<DescribeTieringResponse> client) {
-        Replies.send(
-                log.tell(
-                        fenced(marked -> tiering.alter(request, images, marked)),
-                        done -> Deeds.tieringAltered(request)),
-                client);
+        var response = once(stored -> tiering.describe(view.image()), marked -> tiering.alter(request, images, marked));
+        Replies.send(log.tell(response, done -> Deeds.tieringAltered(request)), client);
     }
 
     @Override
@@ -384,7 +395,13 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void changeVoters(ChangeVotersRequest request, StreamObserver<ChangeVotersResponse> client) {
-        Replies.send(log.tell(voters.change(request), done -> Deeds.votersChanged(request)), client);
+        var type = ChangeVotersResponse.getDefaultInstance();
+        // The list reports a lost quorum sooner than a proposal does.
+        var response = voters.list()
+                .thenComposeAsync(
+                        listed -> proposals.once(type, marked -> marked.around(() -> voters.change(request))),
+                        Context.current()::run);
+        Replies.send(log.tell(response, done -> Deeds.votersChanged(request)), client);
     }
 
     @Override
@@ -412,29 +429,27 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void recoverPartition(RecoverPartitionRequest request, StreamObserver<RecoverPartitionResponse> client) {
-        Replies.send(
-                log.tell(
-                        fenced(marked -> recovery.apply(marked).recover(request)),
-                        done -> Deeds.recovered(request, done)),
-                client);
+        var response = proposals.once(
+                RecoverPartitionResponse.getDefaultInstance(),
+                marked -> recovery.apply(marked).recover(request));
+        Replies.send(log.tell(response, done -> Deeds.recovered(request, done)), client);
     }
 
     @Override
     public void reassignPartition(ReassignPartitionRequest request, StreamObserver<ReassignPartitionResponse> client) {
-        Replies.send(
-                log.tell(
-                        fenced(marked -> moves.apply(marked).reassign(request)),
-                        done -> Deeds.reassigned(request, done)),
-                client);
+        var response = proposals.once(
+                ReassignPartitionResponse.getDefaultInstance(),
+                marked -> moves.apply(marked).reassign(request));
+        Replies.send(log.tell(response, done -> Deeds.reassigned(request, done)), client);
     }
 
     @Override
     public void reassignPartitions(
             ReassignPartitionsRequest request, StreamObserver<ReassignPartitionsResponse> client) {
-        Replies.send(
-                log.tell(
-                        fenced(marked -> batches.apply(marked).step(request)), done -> Deeds.reassigned(request, done)),
-                client);
+        var response = once(
+                stored -> MoveBatches.repeat(stored, view.image()),
+                marked -> batches.apply(marked).step(request));
+        Replies.send(log.tell(response, done -> Deeds.reassigned(request, done)), client);
     }
 
     @Override
@@ -445,9 +460,10 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
     public void cancelReassignment(
             CancelReassignmentRequest request, StreamObserver<CancelReassignmentResponse> client) {
-        Replies.send(
-                log.tell(fenced(marked -> moves.apply(marked).cancel(request)), done -> Deeds.cancelled(request, done)),
-                client);
+        var response = proposals.once(
+                CancelReassignmentResponse.getDefaultInstance(),
+                marked -> moves.apply(marked).cancel(request));
+        Replies.send(log.tell(response, done -> Deeds.cancelled(request, done)), client);
     }
 
     @Override
@@ -458,13 +474,16 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
     @Override
     public void decommissionBroker(
             DecommissionBrokerRequest request, StreamObserver<DecommissionBrokerResponse> client) {
-        Replies.send(
-                log.tell(fenced(marked -> removal.apply(marked).step(request)), done -> Deeds.removed(request, done)),
-                client);
+        var response = once(
+                stored -> BrokerRemoval.repeat(request, view.image()),
+                marked -> removal.apply(marked).step(request));
+        Replies.send(log.tell(response, done -> Deeds.removed(request, done)), client);
     }
 
-    private <T> CompletableFuture<T> fenced(Function<MetadataChanges, CompletableFuture<T>> call) {
-        return proposals.fenced(Context.current(), call);
+    /** For a call whose response describes the state after its change. */
+    private <T> CompletableFuture<T> once(
+            Function<CallResult, T> repeat, Function<MetadataChanges, CompletableFuture<T>> call) {
+        return proposals.once(Context.current(), repeat.andThen(CompletableFuture::completedFuture), call);
     }
 
     /** A little less than the client waits, so that it hears how far the drain came. */

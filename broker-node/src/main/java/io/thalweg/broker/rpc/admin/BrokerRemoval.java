@@ -80,6 +80,11 @@ final class BrokerRemoval {
         });
     }
 
+    /** The response to a retry of a step that has changed something: the current progress. */
+    static DecommissionBrokerResponse repeat(DecommissionBrokerRequest request, ClusterImage image) {
+        return how(image, new BrokerId(request.getBrokerId()), DecommissionBrokerResponse.newBuilder());
+    }
+
     private CompletableFuture<DecommissionBrokerResponse> judged(
             ClusterImage image, Broker broker, DescribeVotersResponse quorum, DecommissionBrokerRequest request) {
         BrokerId id = broker.id();

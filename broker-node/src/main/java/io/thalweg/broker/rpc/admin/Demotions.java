@@ -25,14 +25,16 @@ record Demotions(FreshImages images, MetadataChanges proposals, DrainWait drains
         BrokerId broker = new BrokerId(request.getBrokerId());
         Degradation.Cause cause = request.getDemote() ? Degradation.Cause.OPERATOR : Degradation.Cause.NONE;
         return log.tell(
-                        images.next().thenCompose(image -> propose(image, broker, cause)),
+                        proposals.once(
+                                marked -> images.next().thenCompose(image -> propose(marked, image, broker, cause))),
                         index -> Deeds.demoted(request))
                 .thenCompose(index -> drains.until(image -> isReplaced(image, broker), broker, waitMillis))
                 .thenApply(left ->
                         DemoteBrokerResponse.newBuilder().setLeadersLeft(left).build());
     }
 
-    private CompletableFuture<Long> propose(ClusterImage image, BrokerId broker, Degradation.Cause cause) {
+    private static CompletableFuture<Long> propose(
+            MetadataChanges marked, ClusterImage image, BrokerId broker, Degradation.Cause cause) {
         // Voters of an older release cannot read the command, so it must not reach the log.
         if (image.counters().featureLevel() < FeatureLevel.DEMOTION) {
             return CompletableFuture.failedFuture(new RejectedException(new Failure(
@@ -42,7 +44,7 @@ record Demotions(FreshImages images, MetadataChanges proposals, DrainWait drains
                             + FeatureLevel.DEMOTION + "`. Until then, drain or stop the broker.",
                     Map.of("level", Integer.toString(FeatureLevel.DEMOTION)))));
         }
-        return proposals.accepted(new Command.DegradeBroker(broker, cause, "", image.index()), false);
+        return marked.accepted(new Command.DegradeBroker(broker, cause, "", image.index()), false);
     }
 
     private static boolean isReplaced(ClusterImage image, BrokerId broker) {

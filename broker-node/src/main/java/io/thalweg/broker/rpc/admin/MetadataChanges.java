@@ -1,44 +1,67 @@
 package io.thalweg.broker.rpc.admin;
 
+import com.google.protobuf.Message;
 import io.grpc.Context;
 import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.rpc.StoredResponses;
+import io.thalweg.broker.rpc.authentication.CallerPrincipal;
 import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.link.Proposed;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ItemOutcome;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.CallAttempt;
-import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.CallResponse;
+import io.thalweg.metadata.model.CallResult;
+import io.thalweg.metadata.model.UserAttempt;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** Brings changes to the metadata leader and their outcome back to this broker's own image. Thread-safe. */
+/**
+ * Brings changes to the metadata leader and their outcome back to this broker's own image. Each change is applied at
+ * most once; see "Retried calls" in docs/design/metadata.md. Thread-safe.
+ */
 public final class MetadataChanges {
 
-    private static final long TIMEOUT_MILLIS = 20_000;
+    static final long TIMEOUT_MILLIS = 20_000;
     private static final long OWN_IMAGE_WAIT_SECONDS = 5;
 
     private final MetadataLink metadata;
     private final ImageView view;
-    private final @Nullable CallAttempt mark;
+    private final Supplier<UUID> ids;
+    private final LegacyRetries legacy;
+    private final @Nullable RunningAttempt running;
 
-    public MetadataChanges(MetadataLink metadata, ImageView view) {
-        this(metadata, view, null);
+    /** @param response is stored with the next change */
+    private record RunningAttempt(UserAttempt attempt, AtomicInteger steps, CallResponse response) {
+
+        RunningAttempt(UserAttempt attempt) {
+            this(attempt, new AtomicInteger(), CallResponse.EMPTY);
+        }
     }
 
-    private MetadataChanges(MetadataLink metadata, ImageView view, @Nullable CallAttempt mark) {
-        this.mark = mark;
-        this.metadata = metadata;
-        this.view = view;
+    /** @param ids returns random ids for the calls that have none */
+    public MetadataChanges(MetadataLink metadata, ImageView view, Supplier<UUID> ids) {
+        this(ids, new LegacyRetries(metadata, view, null), null);
+    }
+
+    private MetadataChanges(Supplier<UUID> ids, LegacyRetries legacy, @Nullable RunningAttempt running) {
+        this.metadata = legacy.metadata();
+        this.view = legacy.view();
+        this.ids = ids;
+        this.legacy = legacy;
+        this.running = running;
     }
 
     /** The image of this broker. */
@@ -46,10 +69,20 @@ public final class MetadataChanges {
         return view;
     }
 
-    /** The id of the client's call, which all its attempts share, or null if the client sent none. */
-    @Nullable
-    UUID call() {
-        return mark == null ? null : mark.call();
+    LegacyRetries legacy() {
+        return legacy;
+    }
+
+    /** Returns a proposer that stores this response with its change, for the retries of the call. */
+    public MetadataChanges responding(Message response) {
+        return responding(StoredResponses.encode(response));
+    }
+
+    /** The same for a response in the caller's own encoding. */
+    public MetadataChanges responding(CallResponse response) {
+        return running == null || legacy.mark() == null
+                ? this
+                : new MetadataChanges(ids, legacy, new RunningAttempt(running.attempt(), running.steps(), response));
     }
 
     /**
@@ -59,31 +92,16 @@ public final class MetadataChanges {
      * @param waitUntilServed complete after the brokers concerned have acted on it, within a bound
      */
     public CompletableFuture<Proposed> propose(Command command, boolean waitUntilServed) {
-        Command proposed = mark != null && supportsAttempts() ? new Command.Attempt(mark, command) : command;
         if (command instanceof Command.Barrier) {
-            return metadata.propose(proposed, waitUntilServed, TIMEOUT_MILLIS);
+            return metadata.propose(command, waitUntilServed, TIMEOUT_MILLIS);
         }
-        // If two concurrent proposals get the same id, the worst result is that one is fenced, with TIMED_OUT.
-        UUID id = new UUID(view.image().index(), proposed.hashCode());
-        boolean fences = supportsAttempts();
-        Command sent = fences ? new Command.Attempt(new CallAttempt(id, 1), proposed) : proposed;
-        return metadata.propose(sent, waitUntilServed, TIMEOUT_MILLIS).thenCompose(outcome -> {
-            if (!outcome.duplicated()) {
-                return CompletableFuture.completedFuture(outcome);
-            }
-            return (fences ? fenceCopies(id) : CompletableFuture.allOf())
-                    .thenCompose(fenced -> ownImage(outcome.index()))
-                    .thenApply(image -> new Proposed(
-                            outcome.index(), DuplicateReplies.resolve(command, outcome.reply(), image), true));
-        });
+        return legacy.applies() ? legacy.propose(command, waitUntilServed) : step(command, waitUntilServed);
     }
 
-    /** Keeps a copy that is still in transit from undoing a change that follows the response. */
-    private CompletableFuture<Void> fenceCopies(UUID id) {
-        Command fence = new Command.Attempt(new CallAttempt(id, 2), new Command.Barrier());
-        return metadata.propose(fence, false, TIMEOUT_MILLIS)
-                .thenAccept(outcome -> {})
-                .exceptionallyCompose(MetadataChanges::unconfirmed);
+    private CompletableFuture<Proposed> step(Command command, boolean waitUntilServed) {
+        RunningAttempt call = running == null ? new RunningAttempt(new UserAttempt(0, ids.get(), 1)) : running;
+        var once = new Command.Once(call.attempt(), call.steps().incrementAndGet(), call.response(), command);
+        return metadata.propose(once, waitUntilServed, TIMEOUT_MILLIS);
     }
 
     /** A step that follows a change must not fail with a reason that says that nothing has changed. */
@@ -95,32 +113,76 @@ public final class MetadataChanges {
     }
 
     /** Waits for the index, and returns an older image if that takes too long. */
-    private CompletableFuture<ClusterImage> ownImage(long index) {
+    static CompletableFuture<ClusterImage> ownImage(ImageView view, long index) {
         return view.atLeast(index).completeOnTimeout(view.image(), OWN_IMAGE_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     /**
-     * Runs a client's call in its context. A retry first fences the earlier attempts through the log, so that they
-     * cannot take effect later, even if the retry itself changes nothing.
+     * Runs a client's call in its context, unless an earlier attempt has taken effect. A retry first fences the earlier
+     * attempts through the log, so that they cannot take effect later, even if the retry itself changes nothing.
      *
-     * @param call must propose through its argument, which marks the commands with the attempt
+     * @param repeat builds the response from the stored result, which this broker's image contains
+     * @param call must propose through its argument, one command at a time
      */
-    public <T> CompletableFuture<T> fenced(Context context, Function<MetadataChanges, CompletableFuture<T>> call) {
-        CallAttempt attempt = AttemptHeader.ATTEMPT.get(context);
-        if (attempt == null) {
-            return call.apply(this);
-        }
-        MetadataChanges marked = new MetadataChanges(metadata, view, attempt);
-        if (attempt.number() == 1 || !supportsAttempts()) {
+    public <T> CompletableFuture<T> once(
+            Context context,
+            Function<CallResult, CompletableFuture<T>> repeat,
+            Function<MetadataChanges, CompletableFuture<T>> call) {
+        String user = CallerPrincipal.of(context).name();
+        UserAttempt attempt = Objects.requireNonNullElseGet(
+                AttemptHeader.identify(context, user), () -> new UserAttempt(AttemptHeader.hashOf(user), ids.get(), 1));
+        var marked = new MetadataChanges(
+                ids,
+                new LegacyRetries(metadata, view, AttemptHeader.ATTEMPT.get(context)),
+                new RunningAttempt(attempt));
+        if (!attempt.isRetry()) {
             return call.apply(marked);
         }
-        return marked.accepted(new Command.Barrier(), false)
-                .thenComposeAsync(index -> call.apply(marked), context::run);
+        if (marked.legacy.applies()) {
+            return marked.legacy.fenceEarlierAttempts().thenComposeAsync(fenced -> call.apply(marked), context::run);
+        }
+        return fence(attempt)
+                .thenComposeAsync(
+                        image -> {
+                            CallResult stored = image.callResults().find(attempt.call());
+                            return stored != null && stored.tookEffect() ? repeat.apply(stored) : call.apply(marked);
+                        },
+                        context::run);
     }
 
-    /** Voters of an older release cannot read the marked command. */
-    private boolean supportsAttempts() {
-        return view.image().counters().featureLevel() >= FeatureLevel.CALL_ATTEMPTS;
+    /** Runs the current call, which stores a response of this type. A retry also waits until the change is served. */
+    <A extends Message> CompletableFuture<A> once(A type, Function<MetadataChanges, CompletableFuture<A>> call) {
+        return once(
+                Context.current(),
+                stored ->
+                        accepted(new Command.Barrier(), true).thenApply(served -> StoredResponses.decode(stored, type)),
+                call);
+    }
+
+    /** Runs the current call, whose result is the index of its change. */
+    CompletableFuture<Long> once(Function<MetadataChanges, CompletableFuture<Long>> call) {
+        return once(Context.current(), stored -> CompletableFuture.completedFuture(stored.index()), call);
+    }
+
+    /** For a change that is not a command: checks the fence before it, and stores the result after it if possible. */
+    <A extends Message> CompletableFuture<A> around(Supplier<CompletableFuture<A>> change) {
+        if (running == null || legacy.mark() == null || legacy.applies()) {
+            return change.get();
+        }
+        return fence(running.attempt())
+                .thenComposeAsync(image -> change.get(), Context.current()::run)
+                .thenApply(response -> {
+                    responding(response).step(new Command.Barrier(), false);
+                    return response;
+                });
+    }
+
+    private CompletableFuture<ClusterImage> fence(UserAttempt attempt) {
+        return metadata.propose(
+                        new Command.Once(attempt, 0, CallResponse.EMPTY, new Command.Barrier()), false, TIMEOUT_MILLIS)
+                .thenCompose(outcome -> Replies.accepted(outcome.reply())
+                        .thenCompose(reply ->
+                                view.atLeast(outcome.index()).orTimeout(OWN_IMAGE_WAIT_SECONDS, TimeUnit.SECONDS)));
     }
 
     /** Outcome of each item of a command with many, in order, and the index of the command. */
@@ -144,6 +206,6 @@ public final class MetadataChanges {
      */
     public CompletableFuture<Long> accepted(Proposed outcome) {
         return Replies.accepted(outcome.reply())
-                .thenCompose(accepted -> ownImage(outcome.index()).thenApply(image -> outcome.index()));
+                .thenCompose(accepted -> ownImage(view, outcome.index()).thenApply(image -> outcome.index()));
     }
 }

@@ -4,11 +4,13 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.rpc.StoredResponses;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ItemOutcome;
 import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.CallResult;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Reassignment;
@@ -67,6 +69,18 @@ final class MoveBatches {
                 return CompletableFuture.failedFuture(e);
             }
         });
+    }
+
+    /** The response to a retry: the moves that the call began, and the current progress. */
+    static ReassignPartitionsResponse repeat(CallResult stored, ClusterImage image) {
+        var offered = StoredResponses.decode(stored, ReassignPartitionsResponse.getDefaultInstance());
+        ReassignPartitionsResponse.Builder response = offered.toBuilder().clearBegun();
+        for (int at = 0; at < offered.getBegunCount(); at++) {
+            if (stored.step().items().get(at)) {
+                response.addBegun(offered.getBegun(at));
+            }
+        }
+        return how(image, moving(image), response);
     }
 
     private static void checkForm(ReassignPartitionsRequest request) throws RejectedException {
@@ -154,9 +168,14 @@ final class MoveBatches {
         if (request.hasThrottle()) {
             items.addAll(rethrottled(watched, request.getThrottle()));
         }
+        ReassignPartitionsResponse.Builder offered = response.clone();
+        chosen.forEach(move -> offered.addBegun(ReplicaMoves.move(image, move)));
         CompletableFuture<List<ItemOutcome>> proposed = items.isEmpty()
                 ? CompletableFuture.completedFuture(List.of())
-                : proposals.items(new Command.Reassign(items)).thenApply(MetadataChanges.Items::items);
+                : proposals
+                        .responding(offered.build())
+                        .items(new Command.Reassign(items))
+                        .thenApply(MetadataChanges.Items::items);
         return proposed.thenCompose(outcomes -> {
                     for (int at = 0; at < chosen.size(); at++) {
                         // A partition that changed meanwhile, as when its leader moved, is offered again.

@@ -141,6 +141,7 @@ final class PartitionRecovery {
                 String.join(" ", plan.losses()),
                 plan.command().evidence());
         return proposals
+                .responding(response.build())
                 .accepted(plan.command(), true)
                 .thenApply(index -> response.setMetadataIndex(index).build());
     }

@@ -83,7 +83,8 @@ final class ReplicaMoves {
             return CompletableFuture.completedFuture(
                     response.setMetadataIndex(image.index()).build());
         }
-        return proposals.items(plan.command(1)).thenCompose(answer -> {
+        MetadataChanges proposer = proposals.responding(response.build());
+        return proposer.items(plan.command(1)).thenCompose(answer -> {
             RejectionReason refused = answer.items().get(0).rejection();
             if (refused == RejectionReason.STALE_VERSION && attempts > 1) {
                 return reassign(request, attempts - 1);
@@ -122,15 +123,16 @@ final class ReplicaMoves {
                     response.setMetadataIndex(image.index()).build());
         }
         PartitionVersion item = new PartitionVersion(partition.uid(), partition.version());
-        return proposals.items(new Command.CancelReassign(List.of(item))).thenCompose(answer -> {
+        MetadataChanges proposer =
+                proposals.responding(response.setChanged(true).build());
+        return proposer.items(new Command.CancelReassign(List.of(item))).thenCompose(answer -> {
             RejectionReason refused = answer.items().get(0).rejection();
             if (refused == RejectionReason.STALE_VERSION && attempts > 1) {
                 return cancel(request, attempts - 1);
             }
             return refused == null
-                    ? CompletableFuture.completedFuture(response.setChanged(true)
-                            .setMetadataIndex(answer.index())
-                            .build())
+                    ? CompletableFuture.completedFuture(
+                            response.setMetadataIndex(answer.index()).build())
                     : failed(refused, request.getTopic(), request.getPartition());
         });
     }

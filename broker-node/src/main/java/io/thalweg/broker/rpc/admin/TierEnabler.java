@@ -3,6 +3,7 @@ package io.thalweg.broker.rpc.admin;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.rpc.StoredResponses;
 import io.thalweg.broker.tier.MoveMarks;
 import io.thalweg.broker.tier.OwnerMarks;
 import io.thalweg.broker.tier.TierFailure;
@@ -13,6 +14,7 @@ import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BackupState;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.CallResult;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.Tiering;
@@ -49,6 +51,13 @@ public record TierEnabler(
                         .thenCompose(index -> images.next()
                                 .exceptionallyCompose(MetadataChanges::unconfirmed)
                                 .thenApply(after -> response(before, after, index))));
+    }
+
+    /** The response to a retry of {@link #enable}. */
+    static EnableTieringResponse repeat(CallResult stored, ClusterImage image) {
+        return response(image, image, stored.index()).toBuilder()
+                .mergeFrom(StoredResponses.decode(stored, EnableTieringResponse.getDefaultInstance()))
+                .build();
     }
 
     CompletableFuture<DescribeTieringResponse> alter(
@@ -141,9 +150,11 @@ public record TierEnabler(
 
     private CompletableFuture<Long> propose(
             ClusterImage image, EnableTieringRequest request, MetadataChanges proposals) {
+        var response = EnableTieringResponse.newBuilder().setChanged(image.tiering() == null);
+        MetadataChanges proposer = proposals.responding(response.build());
         return locate(request, "", image)
                 .thenCompose(location -> propose(
-                        image, new TierChange.Enable(location, ids.get()), () -> check(image, location), proposals));
+                        image, new TierChange.Enable(location, ids.get()), () -> check(image, location), proposer));
     }
 
     private static CompletableFuture<Long> propose(

@@ -11,7 +11,6 @@ import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
-import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.planning.AlterationPlan;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
@@ -22,9 +21,9 @@ import io.thalweg.proto.v1.DeleteTopicResponse;
 import io.thalweg.proto.v1.DescribeTopicRequest;
 import io.thalweg.proto.v1.DescribeTopicResponse;
 import io.thalweg.proto.v1.ErrorReason;
+import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -67,7 +66,9 @@ final class TopicChanges {
     CompletableFuture<CreateTopicResponse> create(CreateTopicRequest request, Creation creation) {
         return images.next().thenCompose(image -> {
             Topic existing = image.topic(request.getName());
-            if (existing != null && !request.getValidateOnly() && isAsCreatedByThisCall(existing)) {
+            if (existing != null
+                    && !request.getValidateOnly()
+                    && proposals.legacy().isAsCreatedByThisCall(existing)) {
                 return confirmCreation(image, existing);
             }
             TopicPlanning.Plan plan;
@@ -76,7 +77,7 @@ final class TopicChanges {
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
-            Command.CreateTopic planned = withIdOfCall(plan.command());
+            Command.CreateTopic planned = proposals.legacy().withIdOfCall(plan.command());
             return creation.command(image, planned)
                     .thenCompose(proposal ->
                             create(image, request, new TopicPlanning.Plan(planned, plan.warnings()), proposal));
@@ -97,23 +98,12 @@ final class TopicChanges {
         }
         response.setTopicId(ByteString.copyFrom(command.topic().toBytes()));
         return proposals
+                .responding(response.build())
                 .accepted(proposal, true)
                 .thenApply(index -> response.setMetadataIndex(index).build());
     }
 
-    /** The permission to create a topic does not include that to read its later settings. */
-    private boolean isAsCreatedByThisCall(Topic topic) {
-        UUID call = proposals.call();
-        return call != null && topic.version() == topic.createdIndex() && CallTopicIds.createdBy(call, topic.id());
-    }
-
-    private Command.CreateTopic withIdOfCall(Command.CreateTopic planned) {
-        UUID call = proposals.call();
-        TopicId id = call == null ? planned.topic() : CallTopicIds.of(call, planned.topic());
-        return new Command.CreateTopic(id, planned.name(), planned.internal(), planned.config(), planned.replicas());
-    }
-
-    /** Responds to a retry. The creation is not proposed again, because it could undo a concurrent deletion. */
+    /** Responds to a retry without a stored result. Another proposal could undo a concurrent deletion. */
     private CompletableFuture<CreateTopicResponse> confirmCreation(ClusterImage image, Topic topic) {
         Partition first =
                 Objects.requireNonNull(image.partition(topic.partitions().get(0)));
@@ -142,9 +132,7 @@ final class TopicChanges {
                 return CompletableFuture.failedFuture(e);
             }
             return guard.check(plan.before(), plan.after(), request.getForce(), () -> describe(plan.before()))
-                    .thenCompose(warnings -> alter(guard, image, request, plan, attempts)
-                            .thenApply(done ->
-                                    done.toBuilder().addAllWarnings(warnings).build()));
+                    .thenCompose(warnings -> alter(guard, image, request, plan, warnings, attempts));
         });
     }
 
@@ -154,21 +142,26 @@ final class TopicChanges {
             ClusterImage image,
             AlterTopicRequest request,
             AlterationPlan.Planned plan,
+            List<String> warnings,
             int attempts) {
-        AlterTopicResponse.Builder response = response(plan);
+        AlterTopicResponse.Builder response = response(plan).addAllWarnings(warnings);
         if (request.getValidateOnly() || !response.getChanged()) {
             return CompletableFuture.completedFuture(
                     response.setMetadataIndex(image.index()).build());
         }
-        return proposals.propose(plan.command(), true).thenCompose(outcome -> {
-            boolean stale = outcome.reply() instanceof CommandReply.Rejected rejected
-                    && rejected.reason() == RejectionReason.STALE_VERSION;
-            return stale && attempts > 1
-                    ? alter(guard, request, attempts - 1)
-                    : proposals
-                            .accepted(outcome)
-                            .thenApply(index -> response.setMetadataIndex(index).build());
-        });
+        return proposals
+                .responding(response.build())
+                .propose(plan.command(), true)
+                .thenCompose(outcome -> {
+                    boolean stale = outcome.reply() instanceof CommandReply.Rejected rejected
+                            && rejected.reason() == RejectionReason.STALE_VERSION;
+                    return stale && attempts > 1
+                            ? alter(guard, request, attempts - 1)
+                            : proposals
+                                    .accepted(outcome)
+                                    .thenApply(index ->
+                                            response.setMetadataIndex(index).build());
+                });
     }
 
     private static AlterTopicResponse.Builder response(AlterationPlan.Planned plan) {
@@ -214,13 +207,13 @@ final class TopicChanges {
     private CompletableFuture<DeleteTopicResponse> delete(TopicRules.Guard guard, Topic topic, boolean force)
             throws RejectedException {
         requireOfClients(topic);
-        return guard.check(topic, null, force, () -> describe(topic))
-                .thenCompose(warnings -> proposals
-                        .accepted(new Command.DeleteTopic(topic.id()), false)
-                        .thenApply(index -> DeleteTopicResponse.newBuilder()
-                                .setMetadataIndex(index)
-                                .addAllWarnings(warnings)
-                                .build()));
+        return guard.check(topic, null, force, () -> describe(topic)).thenCompose(warnings -> {
+            var response = DeleteTopicResponse.newBuilder().addAllWarnings(warnings);
+            return proposals
+                    .responding(response.build())
+                    .accepted(new Command.DeleteTopic(topic.id()), false)
+                    .thenApply(index -> response.setMetadataIndex(index).build());
+        });
     }
 
     private CompletableFuture<DescribeTopicResponse> describe(Topic topic) {

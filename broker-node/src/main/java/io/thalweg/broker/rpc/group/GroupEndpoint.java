@@ -10,6 +10,7 @@ import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.transactional.StableOffsets;
+import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.LeaderHints;
@@ -23,6 +24,7 @@ import io.thalweg.broker.runtime.group.GroupRefusal;
 import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.UserAttempt;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.proto.v1.CommitOffsetsRequest;
@@ -258,8 +260,11 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
         answer(client, rights -> {
             GroupId group = rights.group(Operation.READ, request.getGroup());
             var offsets = GroupMessages.offsets(request.getOffsetsList());
+            UserAttempt attempt = AttemptHeader.forCoordinator(
+                    view.image(), Caller.current().actor().user());
             var reset = rights.commit(false, offsets.keySet(), existing)
-                    .thenCompose(exist -> calls.<Boolean>call(outcome -> groups.reset(group, offsets, outcome)))
+                    .thenCompose(
+                            exist -> calls.<Boolean>call(outcome -> groups.reset(group, offsets, attempt, outcome)))
                     .thenApply(done -> ResetOffsetsResponse.getDefaultInstance());
             return log.tell(
                     reset,
@@ -272,7 +277,9 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
     public void deleteGroup(DeleteGroupRequest request, StreamObserver<DeleteGroupResponse> client) {
         answer(client, rights -> {
             GroupId group = rights.group(Operation.DELETE, request.getGroup());
-            CompletableFuture<Boolean> deleted = calls.call(outcome -> groups.delete(group, outcome));
+            UserAttempt attempt = AttemptHeader.forCoordinator(
+                    view.image(), Caller.current().actor().user());
+            CompletableFuture<Boolean> deleted = calls.call(outcome -> groups.delete(group, attempt, outcome));
             return log.tell(deleted, done -> "Group " + group + " deleted")
                     .thenApply(done -> DeleteGroupResponse.getDefaultInstance());
         });

@@ -4,15 +4,18 @@ import static io.thalweg.broker.rpc.schema.SchemaRequests.rejected;
 import static java.util.Objects.requireNonNull;
 import static java.util.concurrent.CompletableFuture.completedFuture;
 
+import com.google.protobuf.Message;
 import com.google.protobuf.MessageLite;
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.rpc.StoredResponses;
 import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.broker.rpc.admin.MetadataChanges;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.schema.format.SchemaException;
+import io.thalweg.metadata.apply.Applied;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
@@ -27,6 +30,7 @@ import java.util.concurrent.CompletionException;
 import java.util.concurrent.Executor;
 import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 
 /**
@@ -110,25 +114,46 @@ final class SchemaCalls {
     }
 
     /** Must be called in the context of the client's call. */
-    <A> CompletableFuture<Outcome<A>> change(Step<SchemaPlans.Plan<A>> planner) {
+    <A extends Message> CompletableFuture<A> change(A type, Step<SchemaPlans.Plan<A>> planner) {
         Context context = Context.current();
-        return changes.fenced(
+        return changes.once(
                 context,
-                proposer ->
-                        fresh(planner).thenCompose(plan -> new Rounds<>(context, proposer, planner).propose(plan, 1)));
+                stored -> completedFuture(StoredResponses.decode(stored, type)),
+                proposer -> fresh(planner)
+                        .thenCompose(plan -> new Rounds<>(context, proposer, planner, true).propose(plan, 1))
+                        .thenApply(Outcome::response));
     }
 
-    /** Like {@link #change}, but a request that is already fulfilled needs no quorum. */
-    <A> CompletableFuture<Outcome<A>> changeIfNeeded(Step<SchemaPlans.Plan<A>> planner) {
+    /**
+     * Like {@link #change}, but a schema that is already registered needs no quorum. The response is not stored,
+     * because the state machine assigns its id: a retry finds the schema in the image.
+     */
+    <A extends Message> CompletableFuture<Outcome<A>> register(Step<SchemaPlans.Plan<A>> planner) {
         Context context = Context.current();
-        Step<SchemaPlans.Plan<A>> fulfilled = stale -> planner.apply(stale)
-                .thenCompose(plan ->
-                        plan.change() == null ? completedFuture(plan) : CompletableFuture.failedFuture(noQuorum()));
-        return fresh(planner, fulfilled)
-                .thenCompose(plan -> plan.change() == null
-                        ? unchanged(plan)
-                        : changes.fenced(
-                                context, proposer -> new Rounds<>(context, proposer, planner).propose(plan, 1)));
+        var hasQuorum = new AtomicBoolean(true);
+        Step<SchemaPlans.Plan<A>> withoutQuorum = stale -> {
+            hasQuorum.set(false);
+            return registered(planner, stale);
+        };
+        return fresh(planner, withoutQuorum)
+                .thenCompose(plan -> hasQuorum.get()
+                        ? changes.once(
+                                context,
+                                stored -> registered(planner, local()).thenCompose(this::unchanged),
+                                proposer -> new Rounds<>(context, proposer, planner, false).propose(plan, 1))
+                        : unchanged(plan));
+    }
+
+    private static <A> CompletableFuture<SchemaPlans.Plan<A>> registered(
+            Step<SchemaPlans.Plan<A>> planner, SchemaImage image) {
+        return planner.apply(image).thenApply(plan -> {
+            if (plan.change() != null) {
+                throw rejected(
+                        SchemaError.VERSION_NOT_FOUND,
+                        "The schema was registered, and has been deleted since. Register it again if you need it.");
+            }
+            return plan;
+        });
     }
 
     private <A> CompletableFuture<Outcome<A>> unchanged(SchemaPlans.Plan<A> plan) {
@@ -151,15 +176,17 @@ final class SchemaCalls {
     }
 
     /** The compare-and-set loop of one call. */
-    private final class Rounds<A> {
+    private final class Rounds<A extends Message> {
         private final Context context;
         private final MetadataChanges proposer;
         private final Step<SchemaPlans.Plan<A>> planner;
+        private final boolean storesResponse;
 
-        Rounds(Context context, MetadataChanges proposer, Step<SchemaPlans.Plan<A>> planner) {
+        Rounds(Context context, MetadataChanges proposer, Step<SchemaPlans.Plan<A>> planner, boolean storesResponse) {
             this.context = context;
             this.proposer = proposer;
             this.planner = planner;
+            this.storesResponse = storesResponse;
         }
 
         CompletableFuture<Outcome<A>> propose(SchemaPlans.Plan<A> plan, int round) {
@@ -169,15 +196,17 @@ final class SchemaCalls {
             }
             // A trial keeps large rejected commands out of the log, and all commands away from older voters.
             ClusterImage current = changes.view().image();
-            CommandReply trial = CommandApply.apply(current, change.command(), current.index() + 1)
-                    .reply();
-            if (trial instanceof CommandReply.Rejected rejection && !isStale(trial)) {
+            Applied trial = CommandApply.apply(current, change.command(), current.index() + 1);
+            if (trial.reply() instanceof CommandReply.Rejected rejection && !isStale(rejection)) {
                 throw rejected(Replies.failure(rejection));
             }
             if (round > MAX_ROUNDS || context.isCancelled()) {
                 throw overloaded("Concurrent requests delayed the change for too long.");
             }
-            return proposer.propose(change.command(), false).thenCompose(outcome -> {
+            MetadataChanges marked = storesResponse
+                    ? proposer.responding(plan.response().apply(trial.image().schemas()))
+                    : proposer;
+            return marked.propose(change.command(), false).thenCompose(outcome -> {
                 if (isStale(outcome.reply())) {
                     return after(outcome.index(), planner).thenCompose(next -> propose(next, round + 1));
                 }

@@ -147,7 +147,7 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
         calls.serve(request, client, caller -> {
             requireAnyVersion(caller, Operation.WRITE, request.getSubject());
             String resource = "subject:" + request.getSubject();
-            return calls.<SchemaVersion>changeIfNeeded(
+            return calls.<SchemaVersion>register(
                             image -> pool.submit(checker -> new SchemaPlans(caller, image).register(request, checker)))
                     .whenComplete((outcome, problem) -> {
                         if (problem != null) {
@@ -172,7 +172,9 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
         boolean retry = attempt != null && attempt.number() > 1;
         calls.serve(request, client, caller -> {
             SubjectAccess.require(caller, Operation.DELETE, request.getSubject());
-            return change(image -> completedFuture(new SchemaPlans(caller, image).delete(request, retry)));
+            return calls.change(
+                    DeleteSchemasResponse.getDefaultInstance(),
+                    image -> completedFuture(new SchemaPlans(caller, image).delete(request, retry)));
         });
     }
 
@@ -184,7 +186,8 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
             } else {
                 SubjectAccess.require(caller, Operation.ALTER_CONFIGS, request.getSubject());
             }
-            return change(
+            return calls.change(
+                    SchemaConfigResponse.getDefaultInstance(),
                     image -> completedFuture(new SchemaPlans(caller, image).configure(request, calls.isExtended())));
         });
     }
@@ -198,14 +201,11 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
         calls.serve(
                 request,
                 client,
-                caller -> change(planner).thenApply(response -> {
-                    response.getWarningsList()
-                            .forEach(warning -> LOG.warn("{}", warning.replaceAll("\\p{Cntrl}", " ")));
-                    return response;
-                }));
-    }
-
-    private <A> CompletableFuture<A> change(SchemaCalls.Step<SchemaPlans.Plan<A>> planner) {
-        return calls.change(planner).thenApply(SchemaCalls.Outcome::response);
+                caller -> calls.change(ImportSchemasResponse.getDefaultInstance(), planner)
+                        .thenApply(response -> {
+                            response.getWarningsList()
+                                    .forEach(warning -> LOG.warn("{}", warning.replaceAll("\\p{Cntrl}", " ")));
+                            return response;
+                        }));
     }
 }

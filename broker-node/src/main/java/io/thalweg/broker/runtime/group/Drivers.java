@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.coordinator.StoredCalls;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.runtime.coordinator.Shard;
@@ -18,6 +19,7 @@ final class Drivers implements Iterable<Shard> {
     final TransactionDriver transactions;
     final ShareDriver shares;
     final CutMarks cuts;
+    final StoredCalls calls = new StoredCalls();
     private final List<Shard> all;
 
     Drivers(
@@ -35,7 +37,8 @@ final class Drivers implements Iterable<Shard> {
         groups = new GroupDriver(term, consumers, memory, transactions::onMemberRemoved);
         shares = new ShareDriver(term, queues, memory, () -> context.recoveryEpoch(term.partition()));
         cuts = new CutMarks(term, transactions.shard(), consumers.shard());
-        all = List.of(groups, transactions, shares, cuts);
+        // The first owner of a row restores it, and the groups claim every kind that they do not know.
+        all = List.of(new CallDriver(calls), groups, transactions, shares, cuts);
     }
 
     @Override

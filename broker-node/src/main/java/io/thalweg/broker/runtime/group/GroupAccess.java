@@ -8,6 +8,7 @@ import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.UserAttempt;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -68,11 +69,15 @@ public interface GroupAccess {
 
     void describe(GroupId group, GroupListener<GroupDescription> listener);
 
-    /** Sets positions of a group without members. */
-    void reset(GroupId group, Map<PartitionId, CommittedOffset> offsets, GroupListener<Boolean> listener);
+    /** Sets positions of a group without members. With an attempt, the call takes effect at most once. */
+    void reset(
+            GroupId group,
+            Map<PartitionId, CommittedOffset> offsets,
+            @Nullable UserAttempt attempt,
+            GroupListener<Boolean> listener);
 
-    /** Removes a group without members. */
-    void delete(GroupId group, GroupListener<Boolean> listener);
+    /** Removes a group without members. With an attempt, the call takes effect at most once. */
+    void delete(GroupId group, @Nullable UserAttempt attempt, GroupListener<Boolean> listener);
 
     /**
      * Removes positions, but for those in topics to which a member subscribes; the listener hears these topics. Refused

@@ -28,6 +28,7 @@ import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.UserAttempt;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -217,20 +218,17 @@ public final class GroupCoordinators implements GroupAccess {
     }
 
     @Override
-    public void reset(GroupId group, Map<PartitionId, CommittedOffset> offsets, GroupListener<Boolean> listener) {
-        route.toGroup(group, DiskUse.NEEDS_SPACE, listener, (driver, reply) -> {
-            Runnable reset = () -> driver.respond(reply, driver.shard().onReset(group, offsets), true);
-            driver.admission(group, reply).reset(offsets, reset);
-        });
+    public void reset(
+            GroupId group,
+            Map<PartitionId, CommittedOffset> offsets,
+            @Nullable UserAttempt attempt,
+            GroupListener<Boolean> listener) {
+        GroupChange.request(route, group, DiskUse.NEEDS_SPACE, attempt, listener, change -> change.reset(offsets));
     }
 
     @Override
-    public void delete(GroupId group, GroupListener<Boolean> listener) {
-        route.toGroup(
-                group,
-                DiskUse.UNCHECKED,
-                listener,
-                (driver, reply) -> driver.respond(reply, driver.shard().onDelete(group), true));
+    public void delete(GroupId group, @Nullable UserAttempt attempt, GroupListener<Boolean> listener) {
+        GroupChange.request(route, group, DiskUse.UNCHECKED, attempt, listener, GroupChange::delete);
     }
 
     @Override

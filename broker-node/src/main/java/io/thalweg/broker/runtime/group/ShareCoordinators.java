@@ -1,9 +1,12 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.coordinator.StoredCalls;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.coordinator.ShareDecision;
 import io.thalweg.broker.share.coordinator.ShareShard;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /**
  * The share groups that this broker coordinates. No method blocks. A future completes on the partition's loop, when all
@@ -24,4 +27,7 @@ public interface ShareCoordinators {
 
     /** As {@link #commit}, for what workers need to drain a backlog. It may use most of the reserve of a full disk. */
     <T> CompletableFuture<T> drain(int shard, Operation<T> operation);
+
+    /** Runs an operation that also reads or stores the results of admin calls. */
+    <T> CompletableFuture<T> change(int shard, DiskUse use, Function<StoredCalls, Operation<T>> operation);
 }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
+import io.thalweg.broker.coordinator.StoredCalls;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.coordinator.CoordinatorFailure;
@@ -7,31 +8,33 @@ import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 
 /** Takes requests about share groups to the loops of their coordinator partitions. Thread-safe. */
 record ShareRequests(CoordinatorRoute route) implements ShareCoordinators {
     @Override
     public <T> CompletableFuture<T> run(int shard, Operation<T> operation) {
-        return request(shard, DiskUse.UNCHECKED, operation);
+        return change(shard, DiskUse.UNCHECKED, calls -> operation);
     }
 
     @Override
     public <T> CompletableFuture<T> commit(int shard, Operation<T> operation) {
-        return request(shard, DiskUse.NEEDS_SPACE, operation);
+        return change(shard, DiskUse.NEEDS_SPACE, calls -> operation);
     }
 
     @Override
     public <T> CompletableFuture<T> drain(int shard, Operation<T> operation) {
-        return request(shard, DiskUse.SHARES_RESERVE, operation);
+        return change(shard, DiskUse.SHARES_RESERVE, calls -> operation);
     }
 
-    private <T> CompletableFuture<T> request(int shard, DiskUse use, Operation<T> operation) {
+    @Override
+    public <T> CompletableFuture<T> change(int shard, DiskUse use, Function<StoredCalls, Operation<T>> operation) {
         var result = new CompletableFuture<T>();
         route.request(
                 count -> shard,
                 use,
                 failure -> result.completeExceptionally(exceptionOf(failure)),
-                (drivers, request) -> drivers.shares.run(request, operation, result));
+                (drivers, request) -> drivers.shares.run(request, operation.apply(drivers.calls), result));
         return result;
     }
 

@@ -2,6 +2,7 @@ package io.thalweg.broker.share.coordinator;
 
 import io.thalweg.broker.coordinator.Row;
 import java.util.List;
+import java.util.function.Function;
 
 /**
  * The outcome of a call to a {@link ShareShard}.
@@ -10,4 +11,10 @@ import java.util.List;
  * @param notes lines for the log
  * @param result may be passed on when these rows and all earlier ones are committed
  */
-public record ShareDecision<T>(List<Row> rows, List<String> notes, T result) {}
+public record ShareDecision<T>(List<Row> rows, List<String> notes, T result) {
+
+    /** The same change with another result. */
+    public <R> ShareDecision<R> map(Function<T, R> mapping) {
+        return new ShareDecision<>(rows, notes, mapping.apply(result));
+    }
+}

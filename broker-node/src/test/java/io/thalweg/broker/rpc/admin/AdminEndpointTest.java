@@ -40,7 +40,7 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
             new SecurityCensus(new BrokerId(1), BrokerSecurityInfo::getDefaultInstance, this),
             metadata.view,
             new StandingPartitions(),
-            metadata,
+            metadata.changes,
             this,
             new TopicRules(this, () -> (before, after, force, sizes) -> CompletableFuture.completedFuture(List.of())),
             new AdminEndpoint.PeerWork((peer, request) -> new CompletableFuture<>(), TierEnablerTest.enabler()),

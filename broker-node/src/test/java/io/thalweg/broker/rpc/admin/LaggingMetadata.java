@@ -34,7 +34,7 @@ import java.util.function.Consumer;
 public final class LaggingMetadata implements MetadataLink {
 
     final ImageView view = new ImageView(ClusterImage.empty(new UUID(1, 1)));
-    public final MetadataChanges changes = new MetadataChanges(this, view);
+    public final MetadataChanges changes = new MetadataChanges(this, view, UUID::randomUUID);
     public final List<Command> proposed = new ArrayList<>();
     /** What others do just before this broker's next proposals that are no barriers. */
     public final Deque<Command> meanwhile = new ArrayDeque<>();

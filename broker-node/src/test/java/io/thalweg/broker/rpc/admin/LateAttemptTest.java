@@ -1,11 +1,13 @@
 package io.thalweg.broker.rpc.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.awaitility.Awaitility.await;
 
 import io.grpc.Context;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.ScriptedClient;
+import io.thalweg.broker.rpc.StoredResponses;
 import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
@@ -17,6 +19,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.CallResponse;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RecoveryEvidence;
@@ -27,14 +30,20 @@ import io.thalweg.metadata.planning.AlterationPlan;
 import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.BrokerSecurityInfo;
+import io.thalweg.proto.v1.CancelReassignmentRequest;
 import io.thalweg.proto.v1.ChangeVotersRequest;
 import io.thalweg.proto.v1.ChangeVotersResponse;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.CreateTopicResponse;
+import io.thalweg.proto.v1.DecommissionBrokerRequest;
 import io.thalweg.proto.v1.DeleteTopicRequest;
 import io.thalweg.proto.v1.DescribeVotersResponse;
+import io.thalweg.proto.v1.EnableTieringRequest;
 import io.thalweg.proto.v1.FinaliseFeatureLevelRequest;
+import io.thalweg.proto.v1.ReassignPartitionsRequest;
+import java.time.Duration;
 import java.util.ArrayList;
+import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -53,10 +62,13 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
     private static final DeleteTopicRequest DELETE =
             DeleteTopicRequest.newBuilder().setName("t").build();
 
+    private int voterChanges;
     private LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.CALL_ATTEMPTS);
 
-    @Test
-    void shouldNotRecreateADeletedTopic() {
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.CALL_ATTEMPTS, FeatureLevel.CALL_RESULTS})
+    void shouldNotRecreateADeletedTopic(int level) {
+        metadata = new LaggingMetadata(3, level);
         metadata.holds = true;
         var late = call(1, 1, broker()::createTopic, CREATE);
         metadata.holds = false;
@@ -94,12 +106,14 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
     void shouldNotReuseATopicIdForARepeatedCallId() {
         UUID call = new UUID(0, 1);
 
-        assertThat(CallTopicIds.of(call, new TopicId(new UUID(1, 0))))
-                .isNotEqualTo(CallTopicIds.of(call, new TopicId(new UUID(2, 0))));
+        assertThat(LegacyRetries.topicId(call, new TopicId(new UUID(1, 0))))
+                .isNotEqualTo(LegacyRetries.topicId(call, new TopicId(new UUID(2, 0))));
     }
 
-    @Test
-    void shouldNotDeleteARecreatedTopic() {
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.CALL_ATTEMPTS, FeatureLevel.CALL_RESULTS})
+    void shouldNotDeleteARecreatedTopic(int level) {
+        metadata = new LaggingMetadata(3, level);
         metadata.elsewhere(metadata.creation("t"));
         assertThat(call(1, 2, broker()::deleteTopic, DELETE).completed).isTrue();
         metadata.elsewhere(metadata.creation("t"));
@@ -108,8 +122,10 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
         assertThat(metadata.image().topic("t")).isNotNull();
     }
 
-    @Test
-    void shouldNotUndoALaterSetting() {
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.CALL_ATTEMPTS, FeatureLevel.CALL_RESULTS})
+    void shouldNotUndoALaterSetting(int level) {
+        metadata = new LaggingMetadata(3, level);
         String key = "consumer.session.timeout.ms";
         var request = AlterGroupSettingsRequest.newBuilder()
                 .setGroup("g")
@@ -232,6 +248,109 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
         assertThat(outcome.join().reply()).isEqualTo(CommandReply.done());
     }
 
+    @Test
+    void shouldReturnTheFirstResultInsteadOfUndoingANewerChange() {
+        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
+        var created = call(1, 1, broker()::createTopic, CREATE);
+        var deleted = call(2, 1, broker()::deleteTopic, DELETE);
+        metadata.elsewhere(metadata.creation("t"));
+        Topic newer = metadata.topic("t");
+
+        var retry = call(2, 2, broker()::deleteTopic, DELETE);
+
+        assertThat(metadata.image().topic("t")).isEqualTo(newer);
+        assertThat(retry.heard).hasSize(1).isEqualTo(deleted.heard);
+        assertThat(call(1, 2, broker()::createTopic, CREATE).heard).hasSize(1).isEqualTo(created.heard);
+    }
+
+    @Test
+    void shouldApplyOnlyOneCopyOfAProposalWithoutAHeader() {
+        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
+        BrokerId id = new BrokerId(3);
+        metadata.earlierCopies.add(copy -> {
+            metadata.elsewhere(copy);
+            metadata.elsewhere(new Command.DrainBroker(id, false));
+        });
+
+        var outcome = metadata.changes.accepted(new Command.DrainBroker(id, true), false);
+        metadata.catchUp();
+
+        assertThat(outcome).isCompleted();
+        assertThat(metadata.image().brokers()).noneMatch(Broker::draining);
+        assertThat(metadata.proposed).hasSize(1);
+    }
+
+    @Test
+    void shouldChangeTheVotersOnce() {
+        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
+        var request = ChangeVotersRequest.newBuilder().setAddBroker(3).build();
+        var first = call(1, 2, broker()::changeVoters, request);
+
+        assertThat(call(1, 3, broker()::changeVoters, request).heard).hasSize(1).isEqualTo(first.heard);
+        assertThat(call(1, 1, broker()::changeVoters, request).failure).hasMessageContaining("retried");
+        assertThat(voterChanges).isOne();
+    }
+
+    @Test
+    void shouldShortenAResponseThatIsTooLargeToStore() {
+        var response = CreateTopicResponse.newBuilder().setPartitions(3).putConfig("a", "b");
+        CallResponse expected = StoredResponses.encode(response.build());
+
+        response.addAllWarnings(Collections.nCopies(1_000, "w".repeat(100)));
+
+        assertThat(StoredResponses.encode(response.build())).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldNotBeginCanceledMovesAgain() {
+        metadata = new LaggingMetadata(4, FeatureLevel.SUPPORTED);
+        metadata.elsewhere(metadata.creation("t"));
+        var request = ReassignPartitionsRequest.newBuilder();
+        request.addMovesBuilder().setTopic("t").addAllTo(List.of(1, 2, 4));
+        metadata.earlierCopies.add(metadata::elsewhere);
+        var first = response(call(1, 1, broker()::reassignPartitions, request.build()));
+        var cancel = CancelReassignmentRequest.newBuilder().setTopic("t").build();
+        var canceled = response(call(2, 1, broker()::cancelReassignment, cancel));
+
+        var retry = response(call(1, 2, broker()::reassignPartitions, request.build()));
+
+        assertThat(retry.getBegunList()).hasSize(1).isEqualTo(first.getBegunList());
+        assertThat(MoveBatches.moving(metadata.image())).isEmpty();
+        assertThat(response(call(2, 2, broker()::cancelReassignment, cancel))).isEqualTo(canceled);
+    }
+
+    @Test
+    void shouldConfirmADecommissionOfSeveralCommands() {
+        metadata = new LaggingMetadata(4, FeatureLevel.SUPPORTED);
+        var request = DecommissionBrokerRequest.newBuilder().setBrokerId(4).build();
+
+        assertThat(response(call(1, 1, broker()::decommissionBroker, request)).getRemoved())
+                .isTrue();
+        assertThat(response(call(1, 2, broker()::decommissionBroker, request)).getRemoved())
+                .isTrue();
+    }
+
+    @Test
+    void shouldTellARetryThatItsCallEnabledTiering() {
+        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
+        var request = EnableTieringRequest.newBuilder()
+                .setLocation("s3://bucket/path")
+                .build();
+        var first = response(call(1, 1, broker()::enableTiering, request));
+
+        assertThat(response(call(1, 2, broker()::enableTiering, request))).isEqualTo(first);
+    }
+
+    /** Some calls continue on another thread. */
+    private <A> A response(ScriptedClient<A> client) {
+        await().pollInterval(Duration.ofMillis(1)).atMost(Duration.ofMinutes(1)).until(() -> {
+            metadata.catchUp();
+            return client.completed || client.failure != null;
+        });
+        assertThat(client.failure).isNull();
+        return client.heard.get(0);
+    }
+
     private <Q, A> ScriptedClient<A> call(int id, int number, BiConsumer<Q, StreamObserver<A>> method, Q request) {
         ScriptedClient<A> client = new ScriptedClient<>();
         Context.current()
@@ -251,7 +370,7 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
                         (peer, request) -> new CompletableFuture<>()),
                 metadata.view,
                 new StandingPartitions(),
-                metadata,
+                metadata.changes,
                 this,
                 new TopicRules(
                         this, () -> (before, after, force, sizes) -> CompletableFuture.completedFuture(List.of())),
@@ -279,11 +398,13 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
 
     @Override
     public CompletableFuture<DescribeVotersResponse> list() {
-        throw new AssertionError("not used");
+        return CompletableFuture.completedFuture(DescribeVotersResponse.getDefaultInstance());
     }
 
     @Override
     public CompletableFuture<ChangeVotersResponse> change(ChangeVotersRequest request) {
-        throw new AssertionError("not used");
+        var response = ChangeVotersResponse.newBuilder();
+        response.getVotersBuilder().setIndex(++voterChanges);
+        return CompletableFuture.completedFuture(response.build());
     }
 }

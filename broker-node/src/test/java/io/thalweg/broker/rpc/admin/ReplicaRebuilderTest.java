@@ -12,6 +12,7 @@ import io.thalweg.proto.v1.PartitionPositions;
 import java.io.IOException;
 import java.util.List;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -28,7 +29,8 @@ final class ReplicaRebuilderTest {
             new MetadataChanges(
                     (command, served, timeout) -> metadata.propose(command, served, timeout)
                             .whenComplete((reply, failure) -> metadata.catchUp()),
-                    metadata.view),
+                    metadata.view,
+                    UUID::randomUUID),
             (peer, request) -> CompletableFuture.completedFuture(DescribePartitionsResponse.newBuilder()
                     .addPositions(PartitionPositions.newBuilder().setSizeBytes(GIB))
                     .build()),

@@ -74,7 +74,7 @@ final class GroupAdmissionTest {
         assertThat(commit(generated(0), 6).outcome).isEqualTo("ok");
         assertThat(commit(BILLING, 6).events).containsExactly("new groups");
         assertThat(commit(BILLING, 6).events).isEmpty();
-        assertThat(broker.<Boolean>call(to -> broker.groups.reset(generated(FLOOD), offsets(6), to)).outcome)
+        assertThat(broker.<Boolean>call(to -> broker.groups.reset(generated(FLOOD), offsets(6), null, to)).outcome)
                 .isEqualTo("ok");
     }
 
@@ -135,7 +135,7 @@ final class GroupAdmissionTest {
         assertThat(commit(generated(0), 6).outcome).contains("cannot store more offsets");
         assertThat(commit(BILLING, 6).outcome).isEqualTo("ok");
         assertThat(join(BILLING, "", 0).outcome).isEqualTo("ok");
-        flood(n -> broker.<Boolean>call(to -> broker.groups.delete(generated(n), to)));
+        flood(n -> broker.<Boolean>call(to -> broker.groups.delete(generated(n), null, to)));
         assertThat(broker.percent(StateKind.GROUPS)).isZero();
     }
 

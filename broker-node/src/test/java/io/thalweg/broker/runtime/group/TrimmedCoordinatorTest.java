@@ -149,7 +149,7 @@ final class TrimmedCoordinatorTest {
 
     private void deleteAGroupAndCommit() {
         var deleted = new Response<Boolean>();
-        leader().delete(DELETED, deleted);
+        leader().delete(DELETED, null, deleted);
         deleted.join();
         for (int offset = 1; offset <= COMMITS; offset++) {
             commit(BUSY, offset);
@@ -158,7 +158,7 @@ final class TrimmedCoordinatorTest {
 
     private void commit(GroupId group, long offset) {
         var committed = new Response<Boolean>();
-        leader().reset(group, Map.of(ORDERS, new CommittedOffset(offset, 1, "m".repeat(4_000))), committed);
+        leader().reset(group, Map.of(ORDERS, new CommittedOffset(offset, 1, "m".repeat(4_000))), null, committed);
         committed.join();
     }
 

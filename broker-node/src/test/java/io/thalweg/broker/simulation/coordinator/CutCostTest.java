@@ -210,7 +210,10 @@ final class CutCostTest {
         CoordinatorProcess process =
                 cluster.shards.get(group.coordinatorPartition(2)).leader();
         process.groups.reset(
-                group, offsets, process.listener("reset", done -> responded.complete(clock.now()), refusal -> {}));
+                group,
+                offsets,
+                null,
+                process.listener("reset", done -> responded.complete(clock.now()), refusal -> {}));
         return responded;
     }
 

@@ -60,7 +60,7 @@ final class CutCodec {
 
     private static void write(StoredCut cut, CodedOutputStream out) throws IOException {
         out.writeByteArrayNoTag(ManifestJson.content(withPositions(cut.manifest(), Map.of(), Map.of())));
-        out.writeByteArrayNoTag(ImageCodec.head(cut.catalog().image()));
+        out.writeByteArrayNoTag(ImageCodec.headForBackup(cut.catalog().image()));
         Map<String, Integer> numbers = new HashMap<>();
         out.writeInt32NoTag(cut.packs().size());
         for (Pack pack : cut.packs()) {

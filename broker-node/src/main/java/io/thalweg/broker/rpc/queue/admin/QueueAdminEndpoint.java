@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.queue.admin;
 
 import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.PartitionLookup;
@@ -11,6 +12,8 @@ import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.broker.rpc.admin.OperatorLog;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.group.GroupRights;
+import io.thalweg.broker.rpc.queue.coordinator.QueueCall;
+import io.thalweg.broker.rpc.queue.coordinator.ShareRouter;
 import io.thalweg.broker.rpc.queue.leader.PartitionLeaders;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
 import io.thalweg.broker.rpc.statistics.CallLimit;
@@ -76,7 +79,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     private final CallLimit censuses = new CallLimit(MAX_CONCURRENT_CENSUSES);
     private final ImageView view;
     private final FreshImages images;
-    private final ShareGroups groups;
+    private final ShareRouter groups;
     private final QueueCensus census;
     private final QueueGuard guard;
     private final PartitionLeaders leaders;
@@ -85,7 +88,7 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     public QueueAdminEndpoint(
             ImageView view,
             FreshImages images,
-            ShareGroups groups,
+            ShareRouter groups,
             QueueCensus census,
             QueueGuard guard,
             PartitionLeaders leaders,
@@ -106,8 +109,9 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                 throw new RejectedException(Failure.invalid("topics must have at most " + MAX_TOPICS + " names."));
             }
             Map<String, String> settings = ShareSettingCatalogue.nativeSettings(request.getSettingsMap());
-            return QueueFailures.attributed(
-                            create(caller, group, settings), ShareGroups.Creation::created, caller, ClientEvent.QUEUES)
+            QueueCall call = call(caller, group);
+            var created = call.once(QueueCall::creation, () -> create(caller, call, settings));
+            return QueueFailures.attributed(created, ShareGroups.Creation::created, caller, ClientEvent.QUEUES)
                     .thenCompose(creation ->
                             awaitMissing(caller, group, request, creation).thenApply(stored -> creation))
                     .thenApply(creation -> CreateQueueResponse.newBuilder()
@@ -139,19 +143,20 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     }
 
     /** A group that exists ignores the settings, so its workers need nothing of the dead-letter topic. */
-    private CompletableFuture<ShareGroups.Creation> create(Caller caller, GroupId group, Map<String, String> settings) {
+    private CompletableFuture<ShareGroups.Creation> create(
+            Caller caller, QueueCall call, Map<String, String> settings) {
         String topic = DeadLetterTopics.namedIn(settings);
         if (topic.isEmpty()) {
-            return groups.create(group, settings);
+            return call.create(settings);
         }
         // Copying is the default of a new group, so only the choice of the topic is attributed.
         Map<String, String> stored = new HashMap<>(settings);
         stored.putAll(DeadLetterTopics.attributed(caller, Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, topic)));
-        return groups.describe(group)
+        return groups.describe(call.group())
                 .thenApply(found -> new ShareGroups.Creation(false, found.storedSettings()))
                 .exceptionallyCompose(problem -> QueueGuard.isMissing(problem)
                         ? DeadLetterTopics.check(caller, view.image(), images::next, settings)
-                                .thenCompose(allowed -> groups.create(group, stored))
+                                .thenCompose(allowed -> call.create(stored))
                         : CompletableFuture.failedFuture(problem));
     }
 
@@ -175,9 +180,12 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                 }
             }
             Map<String, String> attributed = DeadLetterTopics.attributed(caller, set);
-            var altered = DeadLetterTopics.check(caller, view.image(), images::next, set)
-                    .thenCompose(allowed -> guard.checkChange(group, set, unset))
-                    .thenCompose(safe -> groups.alter(group, defaults, attributed, unset, false));
+            QueueCall call = call(caller, group);
+            var altered = call.once(
+                    QueueCall::storedSettings,
+                    () -> DeadLetterTopics.check(caller, view.image(), images::next, set)
+                            .thenCompose(allowed -> guard.checkChange(group, set, unset))
+                            .thenCompose(safe -> call.alter(defaults, attributed, unset, false)));
             return log.tell(altered, stored -> "Queue " + group + ": settings changed to " + stored)
                     .thenApply(stored -> AlterQueueResponse.newBuilder()
                             .putAllSettings(ShareSettingCatalogue.effective(stored))
@@ -233,13 +241,14 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             if (request.hasDueSinceMillis()) {
                 requireControlLevel("A reset of a scheduled queue to a time needs");
             }
-            CompletableFuture<Void> reset = resolve(view.image(), request)
+            QueueCall call = call(caller, group);
+            CompletableFuture<Void> reset = call.once(() -> resolve(view.image(), request)
                     .exceptionallyCompose(
                             perhapsOutdated -> images.next().thenCompose(image -> resolve(image, request)))
-                    .thenCompose(offsets -> groups.create(group, ShareSettingCatalogue.NATIVE_DEFAULTS)
+                    .thenCompose(offsets -> call.prepare(ShareSettingCatalogue.NATIVE_DEFAULTS)
                             .thenCompose(
                                     exists -> guard.requireNoLocks(group, offsets::containsKey, request.getForce()))
-                            .thenCompose(idle -> groups.reset(group, offsets, filters(request, offsets.keySet()))));
+                            .thenCompose(idle -> call.reset(offsets, filters(request, offsets.keySet())))));
             return log.tell(reset, done -> "Queue " + group + ": offsets of " + topics + " reset")
                     .thenApply(done -> ResetQueueResponse.getDefaultInstance());
         });
@@ -285,8 +294,10 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     @Override
     public void deleteQueue(DeleteQueueRequest request, StreamObserver<DeleteQueueResponse> client) {
         respond(client, Operation.DELETE, request.getGroup(), (caller, group) -> {
-            CompletableFuture<Void> deleted = guard.requireNoWorkers(group, partition -> true, request.getForce())
-                    .thenCompose(idle -> groups.delete(group));
+            QueueCall call = call(caller, group);
+            CompletableFuture<Void> deleted =
+                    call.once(() -> guard.requireNoWorkers(group, partition -> true, request.getForce())
+                            .thenCompose(idle -> call.delete()));
             return log.tell(deleted, done -> "Queue " + group + " deleted")
                     .thenApply(done -> DeleteQueueResponse.getDefaultInstance());
         });
@@ -334,7 +345,14 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                 client,
                 Operation.READ,
                 request.getGroup(),
-                (caller, group) -> copies(caller, request.getTopic()).store(group, request));
+                (caller, group) -> copies(caller, request.getTopic()).store(call(caller, group), request));
+    }
+
+    private QueueCall call(Caller caller, GroupId group) {
+        return new QueueCall(
+                groups,
+                group,
+                AttemptHeader.forCoordinator(view.image(), caller.actor().user()));
     }
 
     private QueueTransfers copies(Caller caller, String topic) throws RejectedException {

@@ -6,6 +6,7 @@ import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.admin.FreshImages;
+import io.thalweg.broker.rpc.queue.coordinator.QueueCall;
 import io.thalweg.broker.rpc.statistics.CallLimit;
 import io.thalweg.broker.runtime.share.ShareGroups;
 import io.thalweg.broker.share.SavedState;
@@ -20,6 +21,7 @@ import io.thalweg.proto.v1.ExportQueueStateRequest;
 import io.thalweg.proto.v1.ExportQueueStateResponse;
 import io.thalweg.proto.v1.ImportQueueStateRequest;
 import io.thalweg.proto.v1.ImportQueueStateResponse;
+import io.thalweg.proto.v1.PeerShareResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** Serves the authorized calls that export and import the state of a queue. Thread-safe. */
@@ -35,16 +37,19 @@ record QueueTransfers(ImageView view, FreshImages images, ShareGroups groups, Qu
                         .build()));
     }
 
-    CompletableFuture<ImportQueueStateResponse> store(GroupId group, ImportQueueStateRequest request) {
+    CompletableFuture<ImportQueueStateResponse> store(QueueCall call, ImportQueueStateRequest request) {
         SavedState state = stateOf(request);
-        return limit.run(() -> find(request.getTopic(), request.getTopicId(), request.getPartition())
-                .thenApply(partition -> new ShareKey(group, partition))
-                .thenCompose(key -> groups.exportState(key)
-                        .thenCompose(present -> guard.requireNoLocks(
-                                group, key.partition()::equals, present.isHeld() || present.readPosition() < 0))
-                        .thenCompose(idle -> groups.importState(key, state, request.getReplace())))
+        return limit.run(() -> call.once(PeerShareResponse::getAhead, () -> store(call, request, state))
                 .thenApply(ahead ->
                         ImportQueueStateResponse.newBuilder().setAhead(ahead).build()));
+    }
+
+    private CompletableFuture<Boolean> store(QueueCall call, ImportQueueStateRequest request, SavedState state) {
+        return find(request.getTopic(), request.getTopicId(), request.getPartition())
+                .thenCompose(partition -> groups.exportState(new ShareKey(call.group(), partition))
+                        .thenCompose(present -> guard.requireNoLocks(
+                                call.group(), partition::equals, present.isHeld() || present.readPosition() < 0))
+                        .thenCompose(idle -> call.importState(partition, state, request.getReplace())));
     }
 
     private static SavedState stateOf(ImportQueueStateRequest request) {

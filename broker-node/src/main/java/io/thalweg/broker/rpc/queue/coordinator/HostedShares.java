@@ -2,6 +2,8 @@ package io.thalweg.broker.rpc.queue.coordinator;
 
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.rpc.StoredResponses;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.share.ResetFilter;
 import io.thalweg.broker.share.SavedState;
@@ -15,8 +17,12 @@ import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
 import io.thalweg.broker.share.coordinator.ShareDecision;
 import io.thalweg.broker.share.coordinator.ShareShard;
+import io.thalweg.metadata.codec.CallCodec;
+import io.thalweg.metadata.model.CallResponse;
+import io.thalweg.metadata.model.CallResult;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.UserAttempt;
 import io.thalweg.proto.v1.PeerShareRequest;
 import io.thalweg.proto.v1.PeerShareResponse;
 import java.util.HashMap;
@@ -65,11 +71,13 @@ final class HostedShares {
         return switch (request.getRequestCase()) {
             case WRITE ->
                 write(index, StateMessages.decodeWrites(request.getWrite())).thenApply(StateMessages::encodeResults);
-            case CREATE -> create(index, request.getCreate());
-            case ALTER -> alter(index, request.getAlter());
-            case RESET -> reset(index, request.getReset());
+            case CREATE -> change(request, DiskUse.SHARES_RESERVE, create(request.getCreate()));
+            case ALTER -> change(request, DiskUse.NEEDS_SPACE, alter(request.getAlter()));
+            case RESET -> change(request, DiskUse.NEEDS_SPACE, reset(request.getReset()));
+            case FENCE ->
+                change(request, DiskUse.SHARES_RESERVE, (shard, now) -> unchanged(PeerShareResponse.newBuilder()));
             case EXPORT_STATE -> exportState(index, request.getExportState());
-            case IMPORT_STATE -> importState(index, request.getImportState());
+            case IMPORT_STATE -> change(request, DiskUse.NEEDS_SPACE, importState(request.getImportState()));
             case DELETE_OFFSETS -> deleteOffsets(index, request.getDeleteOffsets());
             case AWAIT_TOPICS -> {
                 var group = new GroupId(request.getAwaitTopics().getGroup());
@@ -78,7 +86,10 @@ final class HostedShares {
             }
             case DELETE_GROUP -> {
                 var group = new GroupId(request.getDeleteGroup());
-                yield withoutResult(coordinators.run(index, (shard, now) -> shard.delete(group)));
+                yield change(
+                        request,
+                        DiskUse.UNCHECKED,
+                        (shard, now) -> shard.delete(group).map(done -> PeerShareResponse.newBuilder()));
             }
             case DESCRIBE_GROUP -> {
                 var group = new GroupId(request.getDescribeGroup());
@@ -90,28 +101,55 @@ final class HostedShares {
         };
     }
 
-    private CompletableFuture<PeerShareResponse.Builder> create(int index, PeerShareRequest.Create request) {
-        var group = new GroupId(request.getGroup());
-        return coordinators.drain(index, (shard, now) -> {
-            ShareDecision<Boolean> decision = shard.create(group, request.getSettingsMap(), now);
-            var response = PeerShareResponse.newBuilder()
-                    .setCreated(decision.result())
-                    .putAllStoredSettings(shard.storedSettings(group));
-            return new ShareDecision<>(decision.rows(), decision.notes(), response);
+    /** A change that an admin call can make. */
+    private interface AdminOperation extends ShareCoordinators.Operation<PeerShareResponse.Builder> {}
+
+    private CompletableFuture<PeerShareResponse.Builder> change(
+            PeerShareRequest request, DiskUse use, AdminOperation operation) {
+        if (!request.hasAttempt()) {
+            return coordinators.change(request.getShard(), use, calls -> operation);
+        }
+        UserAttempt attempt = CallCodec.read(request.getAttempt());
+        return coordinators.change(request.getShard(), use, calls -> (shard, now) -> {
+            CallResult stored = calls.resultOf(attempt);
+            if (stored != null) {
+                return unchanged(StoredResponses.decode(stored, PeerShareResponse.getDefaultInstance()).toBuilder()
+                        .setRepeated(true));
+            }
+            if (calls.isOvertaken(attempt)) {
+                throw new ShareException(ShareError.INVALID_REQUEST, UserAttempt.OVERTAKEN);
+            }
+            ShareDecision<PeerShareResponse.Builder> decision = operation.on(shard, now);
+            if (request.getPreliminary()) {
+                return decision;
+            }
+            CallResponse response = StoredResponses.encode(decision.result().build());
+            return new ShareDecision<>(
+                    calls.record(attempt, decision.rows(), response), decision.notes(), decision.result());
         });
     }
 
-    private CompletableFuture<PeerShareResponse.Builder> alter(int index, PeerShareRequest.Alter request) {
-        var group = new GroupId(request.getGroup());
-        Set<String> unset = new HashSet<>(request.getUnsetList());
-        CompletableFuture<Map<String, String>> stored = coordinators.commit(
-                index,
-                (shard, now) -> shard.alter(
-                        group, request.getInitialMap(), request.getSetMap(), unset, request.getValidateOnly(), now));
-        return stored.thenApply(settings -> PeerShareResponse.newBuilder().putAllStoredSettings(settings));
+    private static <T> ShareDecision<T> unchanged(T result) {
+        return new ShareDecision<>(List.of(), List.of(), result);
     }
 
-    private CompletableFuture<PeerShareResponse.Builder> reset(int index, PeerShareRequest.Reset request) {
+    private static AdminOperation create(PeerShareRequest.Create request) {
+        var group = new GroupId(request.getGroup());
+        return (shard, now) -> shard.create(group, request.getSettingsMap(), now)
+                .map(created -> PeerShareResponse.newBuilder()
+                        .setCreated(created)
+                        .putAllStoredSettings(shard.storedSettings(group)));
+    }
+
+    private static AdminOperation alter(PeerShareRequest.Alter request) {
+        var group = new GroupId(request.getGroup());
+        Set<String> unset = new HashSet<>(request.getUnsetList());
+        return (shard, now) -> shard.alter(
+                        group, request.getInitialMap(), request.getSetMap(), unset, request.getValidateOnly(), now)
+                .map(PeerShareResponse.newBuilder()::putAllStoredSettings);
+    }
+
+    private static AdminOperation reset(PeerShareRequest.Reset request) {
         var group = new GroupId(request.getGroup());
         Map<PartitionId, Long> offsets = ShareGroupMessages.decodeOffsets(request.getOffsetsList());
         Map<PartitionId, ResetFilter> filters = new HashMap<>();
@@ -120,7 +158,7 @@ final class HostedShares {
                     StateMessages.decode(filter.getEnd()),
                     new ResetFilter(filter.getEnd().getOffset(), filter.getTimeMillis()));
         }
-        return withoutResult(coordinators.commit(index, (shard, now) -> shard.reset(group, offsets, filters, now)));
+        return (shard, now) -> shard.reset(group, offsets, filters, now).map(done -> PeerShareResponse.newBuilder());
     }
 
     private CompletableFuture<PeerShareResponse.Builder> deleteOffsets(
@@ -135,7 +173,7 @@ final class HostedShares {
     private CompletableFuture<PeerShareResponse.Builder> describe(
             int index, Function<ShareShard, List<ShareGroupDescription>> query) {
         CompletableFuture<List<ShareGroupDescription>> groups =
-                coordinators.run(index, (shard, now) -> new ShareDecision<>(List.of(), List.of(), query.apply(shard)));
+                coordinators.run(index, (shard, now) -> unchanged(query.apply(shard)));
         return groups.thenApply(ShareGroupMessages::encodeGroups);
     }
 
@@ -150,11 +188,10 @@ final class HostedShares {
                 state -> PeerShareResponse.newBuilder().setSavedState(ByteString.copyFrom(state.encode())));
     }
 
-    private CompletableFuture<PeerShareResponse.Builder> importState(int index, PeerShareRequest.Transfer request) {
+    private static AdminOperation importState(PeerShareRequest.Transfer request) {
         ShareKey key = StateMessages.key(request.getGroup(), request.getPartition());
         SavedState state = SavedState.decode(request.getState().toByteArray());
-        CompletableFuture<Boolean> ahead =
-                coordinators.commit(index, (shard, now) -> shard.importState(key, state, request.getReplace()));
-        return ahead.thenApply(PeerShareResponse.newBuilder()::setAhead);
+        return (shard, now) ->
+                shard.importState(key, state, request.getReplace()).map(PeerShareResponse.newBuilder()::setAhead);
     }
 }

@@ -28,7 +28,6 @@ import io.thalweg.proto.v1.PeerShareResponse;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.IntFunction;
@@ -79,12 +78,7 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
 
     @Override
     public CompletableFuture<Creation> create(GroupId group, Map<String, String> settings) {
-        var create =
-                PeerShareRequest.Create.newBuilder().setGroup(group.value()).putAllSettings(settings);
-        return ask(
-                group::coordinatorPartition,
-                PeerShareRequest.newBuilder().setCreate(create).build(),
-                response -> new Creation(response.getCreated(), storedSettings(response)));
+        return new QueueCall(this, group, null).create(settings);
     }
 
     @Override
@@ -94,16 +88,7 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
             Map<String, String> set,
             Set<String> unset,
             boolean validateOnly) {
-        var alter = PeerShareRequest.Alter.newBuilder()
-                .setGroup(group.value())
-                .putAllInitial(initial)
-                .putAllSet(set)
-                .addAllUnset(unset)
-                .setValidateOnly(validateOnly);
-        return ask(
-                group::coordinatorPartition,
-                PeerShareRequest.newBuilder().setAlter(alter).build(),
-                ShareRouter::storedSettings);
+        return new QueueCall(this, group, null).alter(initial, set, unset, validateOnly);
     }
 
     @Override
@@ -145,13 +130,7 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
     @Override
     public CompletableFuture<Void> reset(
             GroupId group, Map<PartitionId, Long> offsets, Map<PartitionId, ResetFilter> filters) {
-        var reset = PeerShareRequest.Reset.newBuilder()
-                .setGroup(group.value())
-                .addAllOffsets(ShareGroupMessages.encodeOffsets(offsets));
-        filters.forEach((partition, filter) -> reset.addFiltersBuilder()
-                .setEnd(StateMessages.encode(partition).setOffset(filter.endOffset()))
-                .setTimeMillis(filter.timeMillis()));
-        return change(group, PeerShareRequest.newBuilder().setReset(reset));
+        return new QueueCall(this, group, null).reset(offsets, filters);
     }
 
     @Override
@@ -163,7 +142,7 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
 
     @Override
     public CompletableFuture<Void> delete(GroupId group) {
-        return change(group, PeerShareRequest.newBuilder().setDeleteGroup(group.value()));
+        return new QueueCall(this, group, null).delete();
     }
 
     @Override
@@ -184,15 +163,10 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
 
     @Override
     public CompletableFuture<Boolean> importState(ShareKey key, SavedState state, boolean replace) {
-        var transfer =
-                transfer(key).setState(ByteString.copyFrom(state.encode())).setReplace(replace);
-        return ask(
-                key.group()::coordinatorPartition,
-                PeerShareRequest.newBuilder().setImportState(transfer).build(),
-                PeerShareResponse::getAhead);
+        return new QueueCall(this, key.group(), null).importState(key.partition(), state, replace);
     }
 
-    private static PeerShareRequest.Transfer.Builder transfer(ShareKey key) {
+    static PeerShareRequest.Transfer.Builder transfer(ShareKey key) {
         return PeerShareRequest.Transfer.newBuilder()
                 .setGroup(key.group().value())
                 .setPartition(StateMessages.encode(key.partition()));
@@ -204,7 +178,7 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
     }
 
     /** Sends an infrequent request, which has the form of a message on this broker too. */
-    private <T> CompletableFuture<T> ask(
+    <T> CompletableFuture<T> ask(
             IntUnaryOperator shard, PeerShareRequest request, Function<PeerShareResponse, T> decode) {
         IntFunction<CompletableFuture<T>> local =
                 index -> hosted.run(request.toBuilder().setShard(index).build())
@@ -232,9 +206,5 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
 
     private static <T> CompletableFuture<T> refuse(ShareError error, String message) {
         return CompletableFuture.failedFuture(new ShareException(error, message));
-    }
-
-    private static Map<String, String> storedSettings(PeerShareResponse response) {
-        return new TreeMap<>(response.getStoredSettingsMap());
     }
 }

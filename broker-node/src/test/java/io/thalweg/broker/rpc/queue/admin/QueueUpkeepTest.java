@@ -2,9 +2,11 @@ package io.thalweg.broker.rpc.queue.admin;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.StoredCalls;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.broker.rpc.admin.LaggingMetadata;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.share.ShareError;
@@ -29,6 +31,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 
@@ -51,11 +54,18 @@ final class QueueUpkeepTest {
     private boolean leaderResponds = true;
 
     private final class Coordinators implements ShareCoordinators {
+        private final StoredCalls stored = new StoredCalls();
+
         @Override
         public <T> CompletableFuture<T> run(int index, Operation<T> operation) {
             return index == 1
                     ? CompletableFuture.completedFuture(operation.on(shard, 0).result())
                     : CompletableFuture.failedFuture(new ShareException(ShareError.NOT_COORDINATOR, "loading"));
+        }
+
+        @Override
+        public <T> CompletableFuture<T> change(int asked, DiskUse use, Function<StoredCalls, Operation<T>> operation) {
+            return run(asked, operation.apply(stored));
         }
 
         @Override

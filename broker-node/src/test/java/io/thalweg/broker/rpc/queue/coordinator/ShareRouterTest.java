@@ -6,8 +6,10 @@ import io.grpc.ManagedChannel;
 import io.grpc.Server;
 import io.grpc.inprocess.InProcessChannelBuilder;
 import io.grpc.inprocess.InProcessServerBuilder;
+import io.thalweg.broker.coordinator.StoredCalls;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.group.ShareCoordinators;
 import io.thalweg.broker.runtime.share.ShareGroups;
@@ -36,6 +38,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.UserAttempt;
 import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
@@ -47,6 +50,9 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicLong;
+import java.util.function.Function;
+import java.util.function.IntFunction;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
@@ -75,6 +81,7 @@ final class ShareRouterTest {
 
     /** One shard whose decisions are committed at once. */
     private static final class Coordinator implements ShareCoordinators {
+        private final StoredCalls stored = new StoredCalls();
         final ShareShard shard = new ShareShard(ShardLimits.DEFAULT, group -> false, 1, 0);
         int index;
         boolean serving = true;
@@ -95,6 +102,11 @@ final class ShareRouterTest {
                 return CompletableFuture.failedFuture(new ShareException(ShareError.NOT_COORDINATOR, "not here"));
             }
             return CompletableFuture.supplyAsync(() -> operation.on(shard, 0).result(), Runnable::run);
+        }
+
+        @Override
+        public <T> CompletableFuture<T> change(int asked, DiskUse use, Function<StoredCalls, Operation<T>> operation) {
+            return run(asked, operation.apply(stored));
         }
 
         @Override
@@ -148,6 +160,24 @@ final class ShareRouterTest {
         assertThat(router.delete(group)).isCompleted();
         assertThat(errorOf(router.describe(group))).isEqualTo("GROUP_NOT_FOUND");
         assertThat(dialed).hasSize(shard);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 1})
+    void shouldFenceAnAttemptWhoseRetryFailedItsChecks(int shard) {
+        registerBrokers(FeatureLevel.CALL_RESULTS);
+        GroupId group = groupOf(shard);
+        IntFunction<QueueCall> attempt = number -> new QueueCall(router, group, new UserAttempt(1, CLUSTER, number));
+        Supplier<CompletableFuture<Void>> failedCheck =
+                () -> CompletableFuture.failedFuture(new IllegalStateException());
+        router.create(group, Map.of());
+
+        assertThat(attempt.apply(2).once(failedCheck)).isCompletedExceptionally();
+        assertThat(errorOf(attempt.apply(1).delete())).isEqualTo("INVALID_REQUEST");
+        assertThat(attempt.apply(3).delete()).isCompleted();
+        assertThat(attempt.apply(4).once(failedCheck)).isCompleted();
+        assertThat(attempt.apply(1).prepare(Map.of())).isCompleted();
+        assertThat(errorOf(router.describe(group))).isEqualTo("GROUP_NOT_FOUND");
     }
 
     @ParameterizedTest

@@ -136,7 +136,7 @@ public final class ClientCore {
 
     /** A change that any broker brings about. */
     public <T> CompletableFuture<T> changeOnAny(Function<BrokerAddress, CompletableFuture<T>> call) {
-        return change(new AnyBroker(), Attempts.numbered(callIds.get(), call));
+        return change(new AnyBroker(), call);
     }
 
     /** A change on a condition: once this reason says that it is not met, the same request can never succeed. */
@@ -149,7 +149,7 @@ public final class ClientCore {
                         return error.reason() == conditionNotMet || super.isFinal(error);
                     }
                 },
-                Attempts.numbered(callIds.get(), call));
+                call);
     }
 
     /** A question that the leader of a partition answers; its topic must be watched. */
@@ -184,10 +184,10 @@ public final class ClientCore {
      */
     public <T> CompletableFuture<T> change(
             RetriedCall.Route route, Function<BrokerAddress, CompletableFuture<T>> call) {
-        return change(route, clocks.nowNanos(), call);
+        return change(route, clocks.nowNanos(), Attempts.numbered(callIds.get(), call));
     }
 
-    /** As the other, but the request timeout began at that time: the change had to wait for others. */
+    /** For a commit, whose attempts are not numbered. Its timeout began at that time, because it waited for others. */
     public <T> CompletableFuture<T> change(
             RetriedCall.Route route, long askedNanos, Function<BrokerAddress, CompletableFuture<T>> call) {
         long left = requestMillis() - (clocks.nowNanos() - askedNanos) / 1_000_000;

@@ -5,7 +5,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** Numbers the attempts of a change, so that the cluster can reject one that arrives after its retry. */
+/** Numbers the attempts of a change, so that the cluster applies at most one of them. */
 public final class Attempts {
 
     private static final ThreadLocal<String> CURRENT = new ThreadLocal<>();

@@ -1,0 +1,65 @@
+package io.thalweg.broker.runtime.group;
+
+import io.thalweg.broker.coordinator.Decision;
+import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.group.GroupDecision;
+import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.group.GroupRejection;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
+import io.thalweg.metadata.model.CallResponse;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.UserAttempt;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
+
+/** An admin call that changes a consumer group, on the partition's loop. With an attempt, it stores its result. */
+record GroupChange(Drivers drivers, GroupId group, @Nullable UserAttempt attempt, ListenerReply<Boolean> reply) {
+
+    /** Runs the handler unless another attempt of the call has taken effect or has overtaken this one. */
+    static void request(
+            CoordinatorRoute route,
+            GroupId group,
+            DiskUse use,
+            @Nullable UserAttempt attempt,
+            GroupListener<Boolean> listener,
+            Consumer<GroupChange> handler) {
+        route.request(
+                group::coordinatorPartition,
+                use,
+                failure -> listener.refused(GroupRefusal.of(failure)),
+                (drivers, request) -> {
+                    var reply = new ListenerReply<>(request, listener);
+                    if (attempt != null && drivers.calls.resultOf(attempt) != null) {
+                        reply.respond(Decision.NONE, true);
+                    } else if (attempt != null && drivers.calls.isOvertaken(attempt)) {
+                        reply.reject(Decision.NONE, new GroupRefusal.ByGroup(GroupRejection.overtakenAttempt()));
+                    } else {
+                        handler.accept(new GroupChange(drivers, group, attempt, reply));
+                    }
+                });
+    }
+
+    void reset(Map<PartitionId, CommittedOffset> offsets) {
+        GroupDriver groups = drivers.groups;
+        groups.admission(group, reply)
+                .reset(offsets, () -> respond(groups.shard().onReset(group, offsets)));
+    }
+
+    void delete() {
+        respond(drivers.groups.shard().onDelete(group));
+    }
+
+    private void respond(GroupDecision decision) {
+        List<Row> rows =
+                attempt == null ? decision.rows() : drivers.calls.record(attempt, decision.rows(), CallResponse.EMPTY);
+        GroupRejection rejection = decision.rejection();
+        if (rejection == null) {
+            drivers.groups.respond(reply, new GroupDecision(rows, decision.effects(), decision.notes(), null), true);
+        } else {
+            reply.reject(new Decision(rows, false, () -> {}), new GroupRefusal.ByGroup(rejection));
+        }
+    }
+}
