@@ -63,14 +63,15 @@ public final class StoredCalls {
     /**
      * Returns the rows to append for an attempt that has no result and is not overtaken.
      *
-     * @param change the rows of its change. If there are none, a retry still fences the earlier attempts
+     * @param change the rows of its change
+     * @param response null if the attempt has no result; a retry then still fences the earlier attempts
      */
-    public List<Row> record(UserAttempt attempt, List<Row> change, CallResponse response) {
-        if (change.isEmpty() && (!attempt.isRetry() || CallResult.open(attempt).equals(results.find(attempt.call())))) {
+    public List<Row> record(UserAttempt attempt, List<Row> change, @Nullable CallResponse response) {
+        if (response == null && (!attempt.isRetry() || CallResult.open(attempt).equals(results.find(attempt.call())))) {
             return change;
         }
         sequence++;
-        CallResult result = change.isEmpty()
+        CallResult result = response == null
                 ? CallResult.open(attempt)
                 : new CallResult(attempt, CallResult.Step.NONE, sequence, response);
         List<Row> rows = new ArrayList<>(change);

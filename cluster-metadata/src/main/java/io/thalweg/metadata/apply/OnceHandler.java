@@ -34,16 +34,19 @@ final class OnceHandler {
         }
         boolean newAttempt = attempt.number() > stored.attempt().number();
         int lastStep = newAttempt ? 0 : stored.step().number();
-        if (command.step() < lastStep) {
-            return OVERTAKEN;
-        }
         if (command.step() == 0) {
-            var fence = new CallResult.Step(0, true, stored.step().items());
-            edit.put(new CallResult(attempt, fence, stored.index(), stored.response()), MAX_BYTES);
+            if (lastStep == 0) {
+                var fence = new CallResult.Step(0, 0, true, stored.step().items());
+                edit.put(new CallResult(attempt, fence, stored.index(), stored.response()), MAX_BYTES);
+            }
             return CommandReply.done();
         }
+        if (command.step() < lastStep
+                || (lastStep > 0 && command.execution() != stored.step().execution())) {
+            return OVERTAKEN;
+        }
         if (command.step() == lastStep) {
-            return repeat(edit, command, stored);
+            return repeat(edit, command, stored.step());
         }
         if (lastStep == 0 && stored.tookEffect()) {
             return OVERTAKEN;
@@ -51,6 +54,7 @@ final class OnceHandler {
         CommandReply reply = command.command().dispatch(handlers);
         List<ItemOutcome> items = reply instanceof CommandReply.Accepted accepted ? accepted.items() : List.of();
         var step = new CallResult.Step(
+                command.execution(),
                 command.step(),
                 reply.accepted(),
                 items.stream().map(ItemOutcome::accepted).toList());
@@ -63,8 +67,7 @@ final class OnceHandler {
     }
 
     /** Replies to a duplicate. Brokers plan again after {@code STALE_VERSION}, which stands for a lost reason. */
-    private static CommandReply repeat(ImageEdit edit, Command.Once command, CallResult stored) {
-        CallResult.Step step = stored.step();
+    private static CommandReply repeat(ImageEdit edit, Command.Once command, CallResult.Step step) {
         if (!step.accepted()) {
             CommandReply trial = CommandApply.apply(edit.base(), command.command(), edit.index())
                     .reply();
@@ -73,10 +76,7 @@ final class OnceHandler {
                             RejectionReason.STALE_VERSION, "the metadata was changed concurrently; try again")
                     : trial;
         }
-        if (step.tookEffect() && !stored.response().equals(command.response())) {
-            // The client has used an attempt number twice, so this is another plan.
-            return OVERTAKEN;
-        }
+
         return CommandReply.items(step.items().stream()
                 .map(accepted -> accepted ? ItemOutcome.ACCEPTED : ItemOutcome.rejected(RejectionReason.STALE_VERSION))
                 .toList());

@@ -26,6 +26,7 @@ public final class CallCodec {
     static StoredCallResult write(CallResult result) {
         return StoredCallResult.newBuilder()
                 .setAttempt(write(result.attempt()))
+                .setExecution(result.step().execution())
                 .setStep(result.step().number())
                 .setAccepted(result.step().accepted())
                 .addAllAcceptedItems(result.step().items())
@@ -37,6 +38,7 @@ public final class CallCodec {
     static OnceCommand write(Command.Once once) {
         return OnceCommand.newBuilder()
                 .setAttempt(write(once.attempt()))
+                .setExecution(once.execution())
                 .setStep(once.step())
                 .setResponse(ByteString.copyFrom(once.response().toByteArray()))
                 .setCommand(CommandCodec.toProto(once.command()))
@@ -50,7 +52,11 @@ public final class CallCodec {
     static CallResult read(StoredCallResult message) {
         return new CallResult(
                 read(message.getAttempt()),
-                new CallResult.Step(message.getStep(), message.getAccepted(), message.getAcceptedItemsList()),
+                new CallResult.Step(
+                        message.getExecution(),
+                        message.getStep(),
+                        message.getAccepted(),
+                        message.getAcceptedItemsList()),
                 message.getIndex(),
                 new CallResponse(message.getResponse().toByteArray()));
     }
@@ -61,6 +67,7 @@ public final class CallCodec {
         }
         return new Command.Once(
                 read(message.getAttempt()),
+                message.getExecution(),
                 message.getStep(),
                 new CallResponse(message.getResponse().toByteArray()),
                 CommandReader.read(message.getCommand()));

@@ -467,7 +467,8 @@ public sealed interface Command {
     }
 
     /** Applies a command of an admin call at most once, and stores the result. Step 0 only fences earlier attempts. */
-    record Once(UserAttempt attempt, int step, CallResponse response, Command command) implements Command {
+    record Once(UserAttempt attempt, long execution, int step, CallResponse response, Command command)
+            implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.once(this);

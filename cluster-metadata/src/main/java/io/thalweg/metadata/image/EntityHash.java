@@ -205,7 +205,9 @@ final class EntityHash {
         UserAttempt attempt = result.attempt();
         EntityHash hash =
                 new EntityHash(23).add(attempt.user()).add(attempt.call()).add(attempt.number());
-        hash.add(result.step().number()).add(result.step().accepted() ? 1 : 0);
+        hash.add(result.step().execution())
+                .add(result.step().number())
+                .add(result.step().accepted() ? 1 : 0);
         result.step().items().forEach(accepted -> hash.add(accepted ? 1 : 0));
         return hash.add(result.index()).add(result.response().hashCode()).value();
     }

@@ -15,12 +15,13 @@ public record CallResult(UserAttempt attempt, Step step, long index, CallRespons
     /**
      * The outcome of one command. It has no error message, because messages differ between versions.
      *
-     * @param number counts from 1 within an attempt
+     * @param execution random; tells apart the executions of an attempt that a proxy has sent twice
+     * @param number counts from 1 within an execution
      * @param items whether each item was accepted, if the command has items
      */
-    public record Step(int number, boolean accepted, List<Boolean> items) {
+    public record Step(long execution, int number, boolean accepted, List<Boolean> items) {
 
-        public static final Step NONE = new Step(0, false, List.of());
+        public static final Step NONE = new Step(0, 0, false, List.of());
 
         public Step {
             items = List.copyOf(items);

@@ -59,10 +59,20 @@ public record CallResults(List<CallResult> all) {
         }
         if (bytes > maxBytes) {
             // An eighth is freed at once, so that few calls pay for the grouping.
-            drop(next, bytes - maxBytes * 7L / 8, removed);
+            drop(next.subList(0, startOfNewest(next, maxBytes / 8)), bytes - maxBytes * 7L / 8, removed);
         }
         next.add(result);
         return new CallResults(next);
+    }
+
+    /** The newest results are never dropped, because their calls may still be running. */
+    private static int startOfNewest(List<CallResult> results, int bytes) {
+        int start = results.size();
+        int kept = 0;
+        while (start > 0 && kept < bytes) {
+            kept += bytesOf(results.get(--start));
+        }
+        return start;
     }
 
     private static void drop(List<CallResult> results, long bytes, Consumer<CallResult> removed) {

@@ -10,6 +10,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.CallResponse;
 import io.thalweg.metadata.model.CallResult;
+import io.thalweg.metadata.model.CallResults;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.UserAttempt;
 import java.util.ArrayList;
@@ -89,7 +90,7 @@ final class OnceTest {
         var response = new CallResponse(new byte[responseBytes]);
         int largest = 0;
         for (int call = 0; call < limit + 10; call++) {
-            apply(new Command.Once(attempt(2, call, 1), 1, response, FENCE));
+            apply(new Command.Once(attempt(2, call, 1), 7, 1, response, FENCE));
             largest = Math.max(largest, image.callResults().all().size());
         }
         restart();
@@ -122,6 +123,28 @@ final class OnceTest {
                 .isFalse();
     }
 
+    @Test
+    void shouldNotTakeASecondExecutionOfAnAttemptForADuplicate() {
+        apply(once(attempt(1, 1, 1), 1, set("50000")));
+
+        var second = new Command.Once(attempt(1, 1, 1), 8, 1, CallResponse.EMPTY, set("60000"));
+
+        assertThat(apply(second).accepted()).isFalse();
+    }
+
+    @Test
+    void shouldKeepTheNewestResultsOfABusyUserAmongManyIdleOnes() {
+        CallResults results = CallResults.EMPTY;
+        for (int call = 0; call <= 256; call++) {
+            results = results.with(CallResult.open(attempt(Math.min(call, 230), call, 1)), 64 << 10, dropped -> {});
+        }
+
+        assertThat(results.all())
+                .hasSize(224)
+                .filteredOn(each -> each.attempt().user() == 230)
+                .hasSize(27);
+    }
+
     private void restart() throws MalformedImageException {
         ClusterImage restored = ImageCodec.decode(ImageCodec.encode(image));
         assertThat(restored).isEqualTo(image);
@@ -140,7 +163,7 @@ final class OnceTest {
     }
 
     private static Command.Once once(UserAttempt attempt, int step, Command command) {
-        return new Command.Once(attempt, step, CallResponse.EMPTY, command);
+        return new Command.Once(attempt, 7, step, CallResponse.EMPTY, command);
     }
 
     private static UserAttempt attempt(int user, int call, int number) {

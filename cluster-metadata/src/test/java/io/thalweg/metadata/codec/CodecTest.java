@@ -44,7 +44,7 @@ final class CodecTest {
                 assertThat(CommandCodec.decode(CommandCodec.encode(nested))).isEqualTo(nested);
                 kinds.add(marked.getClass());
                 Command once = new Command.Once(
-                        new UserAttempt(-at, new UUID(9, at), 2), at, new CallResponse(new byte[] {1, 2}), command);
+                        new UserAttempt(-at, new UUID(9, at), 2), 77, at, new CallResponse(new byte[] {1, 2}), command);
                 assertThat(CommandCodec.decode(CommandCodec.encode(once))).isEqualTo(once);
                 kinds.add(once.getClass());
             }

@@ -36,6 +36,9 @@ final class AccessChanges {
 
     private static final int SALT_SEED_BYTES = 32;
 
+    /** The bytes of a {@link BitSet} never end with zero, so no change stores this. */
+    private static final CallResponse UNCHANGED = new CallResponse(new byte[1]);
+
     /**
      * How a change ended.
      *
@@ -100,7 +103,8 @@ final class AccessChanges {
         Applied trial = CommandApply.apply(image, command, image.index() + 1);
         if (!trial.changes().access() || AccessRights.isHidden(call, change, access)) {
             return Replies.accepted(trial.reply())
-                    .thenApply(accepted -> new ChangeResult(image.index(), change, false, new BitSet()));
+                    .thenCompose(accepted -> marked.responding(UNCHANGED).unchanged(image))
+                    .thenApply(index -> new ChangeResult(index, change, false, new BitSet()));
         }
         BitSet positions = changedPositions(change, access);
         return marked.responding(new CallResponse(positions.toByteArray()))
@@ -114,7 +118,8 @@ final class AccessChanges {
 
     private static CompletableFuture<ChangeResult> repeat(CallResult stored, AccessChange change) {
         BitSet positions = BitSet.valueOf(stored.response().toByteArray());
-        return CompletableFuture.completedFuture(new ChangeResult(stored.index(), change, true, positions));
+        return CompletableFuture.completedFuture(
+                new ChangeResult(stored.index(), change, !stored.response().equals(UNCHANGED), positions));
     }
 
     private static BitSet changedPositions(AccessChange change, AccessImage before) {

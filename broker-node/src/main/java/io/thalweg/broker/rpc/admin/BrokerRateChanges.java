@@ -28,7 +28,7 @@ record BrokerRateChanges(FreshImages images, MetadataChanges proposals) {
                 request.getUnsetList().stream().distinct().toList());
         // kafka-reassign-partitions --verify always removes the rates, so this must succeed at every feature level.
         if (command.set().isEmpty() && image.rates().of(command.broker()).isEmpty()) {
-            return CompletableFuture.completedFuture(image.index());
+            return proposals.unchanged(image);
         }
         // The trial also keeps the command from voters of an older release, which cannot read it.
         if (CommandApply.apply(image, command, image.index() + 1).reply() instanceof CommandReply.Rejected rejected) {

@@ -59,7 +59,10 @@ record GroupSettingCalls(FreshImages images, MetadataChanges proposals, int defa
             }
         }
         if (validateOnly || !changes) {
-            return Replies.accepted(trial.reply()).thenApply(accepted -> image.index());
+            return Replies.accepted(trial.reply())
+                    .thenCompose(accepted -> validateOnly
+                            ? CompletableFuture.completedFuture(image.index())
+                            : proposals.unchanged(image));
         }
         // Canonical values bound the size of the log entry.
         after.keySet().retainAll(command.set().keySet());

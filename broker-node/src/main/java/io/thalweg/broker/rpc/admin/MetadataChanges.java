@@ -44,10 +44,10 @@ public final class MetadataChanges {
     private final @Nullable RunningAttempt running;
 
     /** @param response is stored with the next change */
-    private record RunningAttempt(UserAttempt attempt, AtomicInteger steps, CallResponse response) {
+    private record RunningAttempt(UserAttempt attempt, long execution, AtomicInteger steps, CallResponse response) {
 
-        RunningAttempt(UserAttempt attempt) {
-            this(attempt, new AtomicInteger(), CallResponse.EMPTY);
+        RunningAttempt(UserAttempt attempt, long execution) {
+            this(attempt, execution, new AtomicInteger(), CallResponse.EMPTY);
         }
     }
 
@@ -82,7 +82,10 @@ public final class MetadataChanges {
     public MetadataChanges responding(CallResponse response) {
         return running == null || legacy.mark() == null
                 ? this
-                : new MetadataChanges(ids, legacy, new RunningAttempt(running.attempt(), running.steps(), response));
+                : new MetadataChanges(
+                        ids,
+                        legacy,
+                        new RunningAttempt(running.attempt(), running.execution(), running.steps(), response));
     }
 
     /**
@@ -99,8 +102,9 @@ public final class MetadataChanges {
     }
 
     private CompletableFuture<Proposed> step(Command command, boolean waitUntilServed) {
-        RunningAttempt call = running == null ? new RunningAttempt(new UserAttempt(0, ids.get(), 1)) : running;
-        var once = new Command.Once(call.attempt(), call.steps().incrementAndGet(), call.response(), command);
+        RunningAttempt call = running == null ? new RunningAttempt(new UserAttempt(0, ids.get(), 1), 0) : running;
+        var once = new Command.Once(
+                call.attempt(), call.execution(), call.steps().incrementAndGet(), call.response(), command);
         return metadata.propose(once, waitUntilServed, TIMEOUT_MILLIS);
     }
 
@@ -131,12 +135,20 @@ public final class MetadataChanges {
         String user = CallerPrincipal.of(context).name();
         UserAttempt attempt = Objects.requireNonNullElseGet(
                 AttemptHeader.identify(context, user), () -> new UserAttempt(AttemptHeader.hashOf(user), ids.get(), 1));
+        var started = new RunningAttempt(attempt, ids.get().getLeastSignificantBits());
         var marked = new MetadataChanges(
-                ids,
-                new LegacyRetries(metadata, view, AttemptHeader.ATTEMPT.get(context)),
-                new RunningAttempt(attempt));
+                ids, new LegacyRetries(metadata, view, AttemptHeader.ATTEMPT.get(context)), started);
         if (!attempt.isRetry()) {
-            return call.apply(marked);
+            // A proxy may send an attempt twice. The second execution changes nothing, and fails.
+            return call.apply(marked).exceptionallyCompose(problem -> {
+                CallResult stored = view.image().callResults().find(attempt.call());
+                return stored != null
+                                && stored.tookEffect()
+                                && stored.attempt().equals(attempt)
+                                && stored.step().execution() != started.execution()
+                        ? repeat.apply(stored)
+                        : CompletableFuture.failedFuture(problem);
+            });
         }
         if (marked.legacy.applies()) {
             return marked.legacy.fenceEarlierAttempts().thenComposeAsync(fenced -> call.apply(marked), context::run);
@@ -164,6 +176,17 @@ public final class MetadataChanges {
         return once(Context.current(), stored -> CompletableFuture.completedFuture(stored.index()), call);
     }
 
+    /**
+     * Ends a call whose request is already fulfilled, so that a retry cannot undo a newer change.
+     *
+     * @return the index of the stored result, or else that of the image
+     */
+    public CompletableFuture<Long> unchanged(ClusterImage image) {
+        return legacy.mark() == null || legacy.applies()
+                ? CompletableFuture.completedFuture(image.index())
+                : step(new Command.Barrier(), false).thenCompose(this::accepted);
+    }
+
     /** For a change that is not a command: checks the fence before it, and stores the result after it if possible. */
     <A extends Message> CompletableFuture<A> around(Supplier<CompletableFuture<A>> change) {
         if (running == null || legacy.mark() == null || legacy.applies()) {
@@ -179,7 +202,9 @@ public final class MetadataChanges {
 
     private CompletableFuture<ClusterImage> fence(UserAttempt attempt) {
         return metadata.propose(
-                        new Command.Once(attempt, 0, CallResponse.EMPTY, new Command.Barrier()), false, TIMEOUT_MILLIS)
+                        new Command.Once(attempt, 0, 0, CallResponse.EMPTY, new Command.Barrier()),
+                        false,
+                        TIMEOUT_MILLIS)
                 .thenCompose(outcome -> Replies.accepted(outcome.reply())
                         .thenCompose(reply ->
                                 view.atLeast(outcome.index()).orTimeout(OWN_IMAGE_WAIT_SECONDS, TimeUnit.SECONDS)));

@@ -79,9 +79,15 @@ final class ReplicaMoves {
                 .setMove(move(image, partition, present(partition), wanted))
                 .setChanged(!plan.moves().isEmpty())
                 .addAllWarnings(plan.warnings());
-        if (request.getDryRun() || plan.moves().isEmpty()) {
+        if (request.getDryRun()) {
             return CompletableFuture.completedFuture(
                     response.setMetadataIndex(image.index()).build());
+        }
+        if (plan.moves().isEmpty()) {
+            return proposals
+                    .responding(response.build())
+                    .unchanged(image)
+                    .thenApply(index -> response.setMetadataIndex(index).build());
         }
         MetadataChanges proposer = proposals.responding(response.build());
         return proposer.items(plan.command(1)).thenCompose(answer -> {
@@ -119,8 +125,10 @@ final class ReplicaMoves {
         CancelReassignmentResponse.Builder response =
                 CancelReassignmentResponse.newBuilder().setMove(move(image, partition, from, to));
         if (present == null || present.cancelled()) {
-            return CompletableFuture.completedFuture(
-                    response.setMetadataIndex(image.index()).build());
+            return proposals
+                    .responding(response.build())
+                    .unchanged(image)
+                    .thenApply(index -> response.setMetadataIndex(index).build());
         }
         PartitionVersion item = new PartitionVersion(partition.uid(), partition.version());
         MetadataChanges proposer =

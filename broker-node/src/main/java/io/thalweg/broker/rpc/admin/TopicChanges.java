@@ -145,9 +145,15 @@ final class TopicChanges {
             List<String> warnings,
             int attempts) {
         AlterTopicResponse.Builder response = response(plan).addAllWarnings(warnings);
-        if (request.getValidateOnly() || !response.getChanged()) {
+        if (request.getValidateOnly()) {
             return CompletableFuture.completedFuture(
                     response.setMetadataIndex(image.index()).build());
+        }
+        if (!response.getChanged()) {
+            return proposals
+                    .responding(response.build())
+                    .unchanged(image)
+                    .thenApply(index -> response.setMetadataIndex(index).build());
         }
         return proposals
                 .responding(response.build())

@@ -139,7 +139,9 @@ final class SchemaCalls {
                 .thenCompose(plan -> hasQuorum.get()
                         ? changes.once(
                                 context,
-                                stored -> registered(planner, local()).thenCompose(this::unchanged),
+                                stored -> registered(planner, local())
+                                        .thenApply(found ->
+                                                new Outcome<>(found.response().apply(local()), stored.index())),
                                 proposer -> new Rounds<>(context, proposer, planner, false).propose(plan, 1))
                         : unchanged(plan));
     }

@@ -53,9 +53,9 @@ record GroupChange(Drivers drivers, GroupId group, @Nullable UserAttempt attempt
     }
 
     private void respond(GroupDecision decision) {
-        List<Row> rows =
-                attempt == null ? decision.rows() : drivers.calls.record(attempt, decision.rows(), CallResponse.EMPTY);
         GroupRejection rejection = decision.rejection();
+        CallResponse response = rejection == null ? CallResponse.EMPTY : null;
+        List<Row> rows = attempt == null ? decision.rows() : drivers.calls.record(attempt, decision.rows(), response);
         if (rejection == null) {
             drivers.groups.respond(reply, new GroupDecision(rows, decision.effects(), decision.notes(), null), true);
         } else {

@@ -58,6 +58,19 @@ final class LateAccessChangeTest {
                 .containsOnly(CallResponse.EMPTY);
     }
 
+    @Test
+    void shouldNotRestoreAnAclThatTheFirstAttemptFoundPresent() throws Exception {
+        var rules = AccessBroker.rules(0, 1);
+        broker.answer(AccessBroker.ROOT, broker.service::addRules, rules);
+        var first = attempt(1).call(() -> broker.answer(AccessBroker.ROOT, broker.service::addRules, rules));
+        broker.answer(AccessBroker.ROOT, broker.service::removeRules, rules);
+
+        var retry = attempt(2).call(() -> broker.answer(AccessBroker.ROOT, broker.service::addRules, rules));
+
+        assertThat(retry).isEqualTo(first);
+        assertThat(broker.access().ruleCount()).isZero();
+    }
+
     private static Context attempt(int number) {
         return Context.current().withValue(AttemptHeader.ATTEMPT, new CallAttempt(new UUID(0, 1), number));
     }

@@ -252,6 +252,7 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
     void shouldReturnTheFirstResultInsteadOfUndoingANewerChange() {
         metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
         var created = call(1, 1, broker()::createTopic, CREATE);
+        assertThat(call(1, 1, broker()::createTopic, CREATE).heard).isEqualTo(created.heard);
         var deleted = call(2, 1, broker()::deleteTopic, DELETE);
         metadata.elsewhere(metadata.creation("t"));
         Topic newer = metadata.topic("t");

@@ -123,7 +123,10 @@ final class HostedShares {
             if (request.getPreliminary()) {
                 return decision;
             }
-            CallResponse response = StoredResponses.encode(decision.result().build());
+            // Workers repeat creations, and mirrors repeat imports. Those that change nothing cost no row.
+            boolean hasResult = request.hasAlter() || !decision.rows().isEmpty();
+            CallResponse response =
+                    hasResult ? StoredResponses.encode(decision.result().build()) : null;
             return new ShareDecision<>(
                     calls.record(attempt, decision.rows(), response), decision.notes(), decision.result());
         });
