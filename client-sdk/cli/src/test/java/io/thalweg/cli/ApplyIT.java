@@ -286,19 +286,27 @@ final class ApplyIT {
                   - name: ledger
                     partitions: 2
                     config: {retention.ms: 30d, retention.bytes: 1GiB, cleanup.policy: compact, durability: os}
+                queues: [{name: billing, config: {share.delivery.count.limit: 0}}]
                 """, " --yes").ended(0);
 
         apply("""
                 topics: [{name: ledger, partitions: 1, config: {retention.ms: 1d, retention.bytes: 2GiB}}]
+                queues: [{name: billing, config: {share.delivery.count.limit: 3}}]
                 ...
                 """, " --yes --prune settings --keep-records")
-                .ended(0, "cannot be removed", "cleanup.policy of ledger, retention.ms of ledger: not changed");
+                .ended(
+                        0,
+                        "cannot be removed",
+                        "cleanup.policy of ledger, retention.ms of ledger: not changed",
+                        "compact continues");
 
         apply("""
                 topics:
                   - {name: ledger, config: {retention.ms: 30d, retention.bytes: 2GiB, cleanup.policy: compact}}
+                queues: [{name: billing, config: {share.delivery.count.limit: 0}}]
                 ...
                 """, " --prune settings").ended(0, "no changes");
         shell.ok("topic delete ledger --yes");
+        shell.ok("queue delete billing");
     }
 }

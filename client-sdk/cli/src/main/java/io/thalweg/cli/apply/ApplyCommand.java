@@ -75,7 +75,7 @@ public final class ApplyCommand implements Callable<Integer> {
     @Option(
             names = "--keep-records",
             description =
-                    "skip, with a warning, what would remove topics, partitions or replicas, or shorten retention")
+                    "skip, with a warning, what would remove records, jobs, partitions or replicas; overrides --force")
     private boolean keepRecords;
 
     private ApplyCommand(Terminal terminal) {
@@ -122,7 +122,8 @@ public final class ApplyCommand implements Callable<Integer> {
     private void planResources(ThalwegClient client, Declaration file, Plan plan, Problems problems) {
         planTopics(client, file, plan, problems);
         if (!file.queues().isEmpty()) {
-            var queues = new QueueChanges(client.admin(), file, prune.contains(Prune.SETTINGS), plan, problems);
+            var queues =
+                    new QueueChanges(client.admin(), file, prune.contains(Prune.SETTINGS), keepRecords, plan, problems);
             deferral.attempt(() -> Workers.each(file.queues(), queues::planQueue));
         }
         if (file.sections().contains(Declaration.GROUPS)) {
@@ -138,7 +139,13 @@ public final class ApplyCommand implements Callable<Integer> {
         }
         var existing = new ExistingTopics(client);
         var changes = new TopicChanges(
-                client.admin(), existing, prune.contains(Prune.SETTINGS), force, keepRecords, plan, problems);
+                client.admin(),
+                existing,
+                prune.contains(Prune.SETTINGS),
+                force && !keepRecords,
+                keepRecords,
+                plan,
+                problems);
         deferral.attempt(() -> Workers.each(file.topics(), changes::plan));
         Set<String> unlisted = unlisted(existing, file);
         if (keepRecords) {

@@ -23,10 +23,12 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** Plans the creation or alteration of a file's queues. Thread-safe. */
-record QueueChanges(Admin admin, Declaration file, boolean pruneSettings, Plan plan, Problems problems) {
+record QueueChanges(
+        Admin admin, Declaration file, boolean pruneSettings, boolean keepRecords, Plan plan, Problems problems) {
     /** Listeners set these. Without them, jobs would be dropped, reordered or run early. */
     private static final Set<String> NEVER_PRUNED = Set.of(
             ShareSettingCatalogue.DEAD_LETTER_TOPIC, ShareSettingCatalogue.ORDER, ShareSettingCatalogue.SCHEDULE);
@@ -75,6 +77,12 @@ record QueueChanges(Admin admin, Declaration file, boolean pruneSettings, Plan p
         if (set.isEmpty() && reset.isEmpty()) {
             return;
         }
+        if (keepRecords
+                && Stream.concat(set.keySet().stream(), reset.stream()).anyMatch(key -> endangersJobs(key, present))) {
+            plan.warn(
+                    "queue " + queue.name(), "not changed with --keep-records, because that can drop or reorder jobs");
+            return;
+        }
         // Checks the rules that involve several settings.
         ShareSettingCatalogue.parse(ShareSettingCatalogue.changed(before.storedSettings(), queue.config(), reset));
         checkDeadLetterTopic(queue, set);
@@ -86,6 +94,13 @@ record QueueChanges(Admin admin, Declaration file, boolean pruneSettings, Plan p
             Optional.ofNullable(queue.config().get(key)).ifPresent(value -> set.put(key, value));
         }
         add(Step.ALTER_QUEUE, queue, details, set, reset);
+    }
+
+    private static boolean endangersJobs(String key, Map<String, String> present) {
+        return NEVER_PRUNED.contains(key)
+                || (key.equals(ShareSettingCatalogue.DELIVERY_LIMIT)
+                        && present.getOrDefault(ShareSettingCatalogue.DEAD_LETTER_TOPIC, "")
+                                .isEmpty());
     }
 
     private Set<String> resetSettings(Declaration.Queue queue, QueueDescription before) {

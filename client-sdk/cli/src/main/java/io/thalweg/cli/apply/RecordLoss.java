@@ -18,6 +18,7 @@ final class RecordLoss {
                 || next.compaction().deleteRetentionMillis()
                         < present.compaction().deleteRetentionMillis()
                 || next.compaction().minLagMillis() < present.compaction().minLagMillis()
+                || next.compaction().maxLagMillis() < present.compaction().maxLagMillis()
                 || (next.cleanupPolicy().deletes() && !present.cleanupPolicy().deletes())
                 || (next.cleanupPolicy().compacts() && !present.cleanupPolicy().compacts());
     }

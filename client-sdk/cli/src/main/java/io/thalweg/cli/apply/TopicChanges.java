@@ -148,6 +148,10 @@ final class TopicChanges {
                 keepRecords && RecordLoss.isPossible(key, topic.config().get(key), value);
         if (withheld) {
             plan.warn(key + " of " + topic.name(), "not changed with --keep-records, because that can delete records");
+            if (key.equals(TopicConfig.CLEANUP_POLICY)) {
+                plan.warn(
+                        topic.name(), "cleanup.policy=" + value(topic.config(), key) + " continues to delete records");
+            }
         }
         return withheld;
     }

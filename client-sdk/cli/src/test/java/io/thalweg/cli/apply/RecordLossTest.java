@@ -14,6 +14,7 @@ final class RecordLossTest {
             retention.bytes | | 1GiB
             delete.retention.ms | -1 | 2d
             min.compaction.lag.ms | 1h |
+            max.compaction.lag.ms | 3d | 2h
             cleanup.policy | compact | compact,delete
             cleanup.policy | | compact,delete
             """)
