@@ -45,7 +45,8 @@ final class LateAttemptIT {
             var schemas = new RawSchemas(first);
             schemas.register("s", RawSchemas.avro("R"));
             schemas.register("s", RawSchemas.avro("R", "a:int?"));
-            call(first, client -> new RawSchemas(client).delete("s", -1, false));
+            call(attempt(cluster, "1"), client -> new RawSchemas(client).delete("s", -1, false));
+            assertThat(schemas.get("s", -1).getVersion()).isOne();
             call(first, client -> new RawSchemas(client).register("s", RawSchemas.avro("R")));
             List<Object> newer = state(other);
 
