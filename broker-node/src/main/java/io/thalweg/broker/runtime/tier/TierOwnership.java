@@ -29,6 +29,7 @@ final class TierOwnership {
     private final MetadataLink metadata;
     private long startIndex = -1;
     private long committedIndex = -1;
+    private long refusedIndex = -1;
     private @Nullable String newestKeys;
     private int quietChecks;
     private boolean copy;
@@ -72,7 +73,7 @@ final class TierOwnership {
     /**
      * Returns whether a catalog may be written now. Call it once per interval.
      *
-     * @throws TierFailure if another cluster owns the tier, or the bucket fails
+     * @throws TierFailure if a second check finds that another cluster owns the tier, or the bucket fails
      */
     boolean check(OwnerMarks marks) {
         String previous = newestKeys;
@@ -100,6 +101,11 @@ final class TierOwnership {
                 // A copy should have no write access, so this must not replace the message below.
                 LOG.debug("Cannot dispute the tier", e);
             }
+        }
+        if (refusedIndex != committedIndex) {
+            // The listing is newer than the image, so it may show a commit that the next image explains.
+            refusedIndex = committedIndex;
+            return false;
         }
         throw new TierFailure(
                 TierFailure.Kind.UNAVAILABLE,

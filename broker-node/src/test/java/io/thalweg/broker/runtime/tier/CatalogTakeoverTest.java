@@ -83,6 +83,33 @@ final class CatalogTakeoverTest {
 
     @Test
     void shouldLetARestartedBrokerUploadAsSoonAsARunningOneHasCheckedTheBucket() {
+        restartFirstBroker();
+
+        run(5, 1);
+        assertThat(passes.get(0).ownsTier()).isFalse();
+
+        run(2, 1, 2, 3);
+        assertThat(passes.get(0).ownsTier()).isTrue();
+        assertCatalogedWithin(35, 1);
+    }
+
+    @Test
+    void shouldNotReportACopyWhenAnotherBrokerCommitsDuringTheListing() {
+        restartFirstBroker();
+        CatalogPass restarted = passes.get(0);
+        ClusterImage beforeListing = metadata.image();
+        run(2, 2, 3);
+
+        restarted.run(beforeListing, 1, 1);
+        now += 1_000;
+
+        assertThat(restarted.ownsTier()).isFalse();
+        assertThat(restarted.explain(new UploadFigures(0, 0, "")).lastError()).isEmpty();
+        assertCatalogedWithin(65, 1);
+        assertThat(restarted.ownsTier()).isTrue();
+    }
+
+    private void restartFirstBroker() {
         var id = new BrokerId(1);
         metadata.elsewhere(new Command.RegisterBroker(new BrokerRegistration(
                 id,
@@ -98,13 +125,6 @@ final class CatalogTakeoverTest {
         metadata.elsewhere(new Command.ActivateBroker(
                 requireNonNull(metadata.image().broker(id)).identity()));
         passes.set(0, pass(1));
-
-        run(5, 1);
-        assertThat(passes.get(0).ownsTier()).isFalse();
-
-        run(2, 1, 2, 3);
-        assertThat(passes.get(0).ownsTier()).isTrue();
-        assertCatalogedWithin(35, 1);
     }
 
     private CatalogPass pass(int id) {
