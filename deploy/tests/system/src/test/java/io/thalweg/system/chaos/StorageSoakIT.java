@@ -59,7 +59,7 @@ final class StorageSoakIT {
     }
 
     @Test
-    @ReleaseOnly("takes ten minutes and 5 GB of disk")
+    @ReleaseOnly("takes over half an hour and 5 GB of disk")
     void shouldFitTheFormulaWithSmallBatches() throws Exception {
         soak(SoakPlan.byFormula(256, 8, SoakPlan.Batches.SMALL), false);
     }
