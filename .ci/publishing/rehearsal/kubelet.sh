@@ -30,7 +30,7 @@ echo oar | kubectl exec --stdin thalweg-1 -- thalweg produce orders
 [ "$(kubectl exec thalweg-1 -- thalweg consume orders --until-end --format %v)" = oar ]
 
 kubectl create job backup --from cronjob/thalweg-backup
-# Runs the scale-in check and the Job that restores users and ACLs.
+# Runs the scale-in check and the Job that applies the earlier document.
 helm rollback thalweg 1
-kubectl wait --for condition=Complete --timeout 5m job/backup job/thalweg-apply job/thalweg-access
+kubectl wait --for condition=Complete --timeout 5m job/backup job/thalweg-apply job/thalweg-revert
 kubectl logs job/backup | grep verified
