@@ -29,14 +29,16 @@ start_load() {
   reader=$!
   "${thalweg[@]}" produce load --key-separator = --timeout "${timeout_seconds}s" < <(numbers "$work/load.sent") >>"$work/produced" 2>&1 &
   producers=($!)
+  background=("$reader" "${producers[@]}")
+  # The producers start one at a time, for the reason given in write_sample_data.
+  await "the group has read its first record" test -s "$work/group"
   if has_kafka_load; then
     quietly old topic create kafka-load --partitions 6
     kcat -b "$(kafka_bootstrap)" -m "$timeout_seconds" -E -P -t kafka-load -K = -X enable.idempotence=true \
       -X message.timeout.ms=$((timeout_seconds * 1000)) < <(numbers "$work/kafka-load.sent") >>"$work/produced" 2>&1 &
     producers+=($!)
+    background+=($!)
   fi
-  background=("$reader" "${producers[@]}")
-  await "the group has read its first record" test -s "$work/group"
 }
 
 start_listeners() {

@@ -82,9 +82,8 @@ write_level_3() {
   write_ended_transactions
 }
 
-write_cleaned_topics() {
+write_compacted_topic() {
   write_accounts
-  write_trimmed
   update_accounts
 }
 
@@ -103,7 +102,10 @@ write_sample_data() {
     topics+=(of-kafka)
     groups+=(kafka-readers)
   fi
-  together write_history write_cleaned_topics write_access_and_kafka_group
+  # The first producer runs alone. Before 0.4.0, concurrent requests for a block of producer ids can overtake each other,
+  # and the broker then gets no further block, which its transactions need.
+  write_trimmed
+  together write_history write_compacted_topic write_access_and_kafka_group
   since 0.3.0 || return 0
   topics+=(__stamped ended dead-jobs)
   groups+=(ended)
