@@ -62,16 +62,16 @@ test("a field condition follows paths and arrays, ignores case, and keeps every 
   for (const condition of ["id=12345678901234567892", "items.n=1", "street~a", "to=", "to.street=stra", "constructor~"])
     assert.ok(!matches(condition), condition);
   for (const condition of ["id", "=1", "id!=1", "id==1", "id>=1"]) assert.throws(() => matches(condition), condition);
-  assert.ok(!fieldMatch("id=1", {})(record(encoded("id=1"))));
+  assert.ok(!fieldMatch("id=1", {})(record(encoded("id=1"))), "plain text matches a field condition");
 });
 
 test("a search reads Protobuf by its schema", () => {
   const decoding = decodingOf({ value: "message Stock { int32 count = 1; string name = 2; }" });
   const stock = record(Buffer.from("0896011206c3896d696c65", "hex").toString("base64"));
 
-  assert.ok(textMatch('"count":150', decoding)(stock));
-  assert.ok(fieldMatch("name=émile", decoding.value)(stock));
-  assert.ok(!textMatch("151", decoding)(stock));
+  assert.ok(textMatch('"count":150', decoding)(stock), "the decoded text does not match");
+  assert.ok(fieldMatch("name=émile", decoding.value)(stock), "the decoded field does not match");
+  assert.ok(!textMatch("151", decoding)(stock), "another number matches");
 });
 
 test("a topic has no rate across a restart of a broker or a recreation of the topic", () => {

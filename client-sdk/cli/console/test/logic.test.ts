@@ -45,7 +45,7 @@ for (const newestFirst of [true, false]) {
         all.slice(0, wanted),
       );
       assert.equal(search.goesBeyond(wanted), wanted < all.length);
-      assert.ok(search.scanned < 3 * wanted);
+      assert.ok(search.scanned < 3 * wanted, `scanned ${search.scanned} records to find ${wanted}`);
     }
   });
 }

@@ -130,7 +130,7 @@ test("a user creates a token, sees it once, and revokes it", async () => {
   await user.findsAccessible();
   await user.press("Done");
   await user.seesIn("Tokens", "laptop");
-  assert.ok(!(await user.page.content()).includes(secret));
+  assert.ok(!(await user.page.content()).includes(secret), "the page still contains the secret");
   const { key } = await cluster.call("ConsoleService/LogIn", { secret });
   await assert.rejects(cluster.call("ConsoleService/IssueToken", { user: ANA.User }, key), /FORBIDDEN/);
   await user.submit(`Revoke token ${secret.split("_")[1]}`, {}, "Revoke");

@@ -200,14 +200,14 @@ test("a provider that hangs blocks neither other logins nor signed-in people", a
   const renewals = Array.from({ length: 12 }, () =>
     cluster.call("ConsoleService/RenewSignIn", { refreshToken: "any" }, "").catch((error) => reasons.push(`${error}`)),
   );
-  await soon(async () => assert.ok(reasons.length >= 10 && provider.held.length >= 2));
+  await soon(async () => assert.ok(reasons.length >= 10 && provider.held.length >= 2, "too few are rejected or held"));
   // The held requests still occupy their threads.
   provider.become("up");
   await cluster.call("ConsoleService/RenewSignIn", [idToken, { refreshToken }] as object, "");
   await cluster.logIn();
   const { topics } = await cluster.call("ConsoleService/ListTopics", [idToken, {}], "");
 
-  assert.ok(reasons.filter((reason) => reason.includes("SIGN_IN_BUSY")).length >= 10);
+  assert.ok(reasons.filter((reason) => reason.includes("SIGN_IN_BUSY")).length >= 10, reasons.join("\n"));
   assert.equal(topics.length, 2);
   for (const response of provider.held) response.destroy();
   await Promise.all(renewals);
@@ -232,7 +232,7 @@ test("a role suffices for groups and dead letters through a failover, and the pa
         assert.deepEqual([Number(offsets[0]?.offset), members.length], [Number(offset) + 1, 1], group);
       }
       const { letters } = await cluster.call("ConsoleService/ListDeadLetters", { topic: "pay-dead", limit: 10 });
-      assert.ok(letters.some(({ message }) => message.includes(`cannot do ${job}`)));
+      assert.match(letters.map(({ message }) => message).join("\n"), new RegExp(`cannot do ${job}`));
     }, 120);
   };
   await works("the job before");
@@ -247,7 +247,7 @@ test("a role suffices for groups and dead letters through a failover, and the pa
   assert.match(await shell.run("topic list"), /pay-orders/);
   await usesAllBrokers();
   // One more is due if the broker was killed during a renewal, and the rotated refresh token was lost.
-  assert.ok(balancer.served("ConsoleService/FinishSignIn").length - signIns <= 1);
+  assert.ok(balancer.served("ConsoleService/FinishSignIn").length - signIns <= 1, "the page signed in repeatedly");
 });
 
 flow("the page stays signed in through a rolling restart", async () => {
@@ -302,7 +302,7 @@ test("a new tab signs in by itself, and a logout applies to all tabs", async () 
 });
 
 test("no broker has logged a token, a code or the client secret", () => {
-  assert.ok(provider.secrets.has(lastCode.code));
+  assert.ok(provider.secrets.has(lastCode.code), "the provider has not recorded the last code");
 
   site.assertNotLogged([...provider.secrets, lastCode.verifier]);
 });

@@ -157,7 +157,7 @@ flow("a long search shows how far it is, stops, and goes on", async () => {
   await user.page.route("**/ScanRecords", (route) => ++steps === 2 || route.continue());
   await user.open("topics/orders?text=needle");
   await user.sees(/Searching at \d\d? %: .* among [1-9]/);
-  assert.ok(Number(await user.page.getByRole("progressbar").getAttribute("value")) > 0);
+  assert.ok(Number(await user.page.getByRole("progressbar").getAttribute("value")) > 0, "no progress is shown");
   await user.press("Stop");
   await user.sees(/Stopped at/);
   await user.press("Continue");
@@ -315,7 +315,7 @@ test("a partition names the transaction that holds it back, and an abort release
   const application = cluster.holdTransaction("billing/1", "invoices", "uncommitted");
   await soon(async () => {
     const { positions } = await cluster.call("AdminService/DescribeTopic", { name: "invoices" });
-    assert.ok(Date.now() - Number(positions[0]?.blockingTransaction?.startTimeMillis) > 1000);
+    assert.ok(Date.now() - Number(positions[0]?.blockingTransaction?.startTimeMillis) > 1000, "not blocked for 1 s");
   });
   application.kill("SIGKILL");
   await produce("invoices", "after");
@@ -464,6 +464,9 @@ flow("a move that cannot end is cancelled", async () => {
   await user.seesIn("Moves", "reverting");
 
   await soon(async () =>
-    assert.ok((await cluster.call("AdminService/ListReassignments")).reassignments.every(({ cancelled }) => cancelled)),
+    assert.ok(
+      (await cluster.call("AdminService/ListReassignments")).reassignments.every(({ cancelled }) => cancelled),
+      "a move is not canceled",
+    ),
   );
 });

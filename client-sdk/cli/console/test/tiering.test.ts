@@ -37,5 +37,5 @@ flow("local and remote bytes are shown, and the bucket is deleted with the clust
 
   cluster.kill(1);
   await cluster.local("down --delete");
-  assert.ok(!existsSync(cluster.folder));
+  assert.ok(!existsSync(cluster.folder), "the cluster's directory still exists");
 });

@@ -35,7 +35,7 @@ export class Shell {
   async logIn(email: string, flow: "redirect" | "device") {
     const { cluster, certificate, provider, user } = this.site;
     const page = await user.page.context().browser()?.newPage({ ignoreHTTPSErrors: true });
-    assert.ok(page);
+    assert.ok(page, "the visitor has no browser");
     page.setDefaultTimeout(60_000);
     const login = this.start(`login --sso --sso-ca ${certificate.cert} --save-as ${this.profile} -o json`, {
       // Only its addresses and its CA are used.
