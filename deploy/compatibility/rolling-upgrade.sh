@@ -38,6 +38,10 @@ start_load() {
       -X message.timeout.ms=$((timeout_seconds * 1000)) < <(numbers "$work/kafka-load.sent") >>"$work/produced" 2>&1 &
     producers+=($!)
     background+=($!)
+    # kcat buffers its input, so the lower rate would delay its first record.
+    touch "$work/busy"
+    await "kcat has written its first record" kafka -C -t kafka-load -o beginning -c 1 -f ''
+    rm "$work/busy"
   fi
 }
 
