@@ -87,6 +87,8 @@
     <!-- JUnit tag expressions that select *Test and *IT classes. The profiles below widen them: see docs/testing.md. -->
     <thalweg.test.unit>!slow &amp; !release &amp; !lint</thalweg.test.unit>
     <thalweg.test.integration>smoke</thalweg.test.integration>
+    <!-- Unit tests that a plain `mvn verify` leaves out. Each profile that widens the tags empties this property. -->
+    <thalweg.test.excluded>${maven.multiModuleProjectDirectory}/.mvn/slow-tests.txt</thalweg.test.excluded>
     <!-- Multiplies the number of the simulator's seeds. -->
     <thalweg.simulation.scale>0.1</thalweg.simulation.scale>
     <!-- False shows each test class with its time, not only the totals of each module. -->
@@ -850,6 +852,7 @@
               <LANGUAGE>C</LANGUAGE>
             </environmentVariables>
             <groups>${thalweg.test.unit}</groups>
+            <excludesFile>${thalweg.test.excluded}</excludesFile>
             <redirectTestOutputToFile>true</redirectTestOutputToFile>
             <enableOutErrElements>false</enableOutErrElements>
             <statelessTestsetInfoReporter>
@@ -1010,6 +1013,7 @@
       <properties>
         <thalweg.doclint>all,-missing</thalweg.doclint>
         <thalweg.test.unit>!slow &amp; !release</thalweg.test.unit>
+        <thalweg.test.excluded/>
       </properties>
       <build>
         <pluginManagement>
@@ -1118,6 +1122,7 @@
       <id>full</id>
       <properties>
         <thalweg.test.unit>!release</thalweg.test.unit>
+        <thalweg.test.excluded/>
         <thalweg.test.integration>!release</thalweg.test.integration>
         <thalweg.simulation.scale>4</thalweg.simulation.scale>
         <thalweg.test.quiet>false</thalweg.test.quiet>
@@ -1162,6 +1167,7 @@
       <id>release</id>
       <properties>
         <thalweg.test.unit>release</thalweg.test.unit>
+        <thalweg.test.excluded/>
         <thalweg.test.integration>release</thalweg.test.integration>
         <thalweg.test.quiet>false</thalweg.test.quiet>
       </properties>
@@ -1176,6 +1182,7 @@
       </activation>
       <properties>
         <thalweg.test.unit>any() | none()</thalweg.test.unit>
+        <thalweg.test.excluded/>
       </properties>
     </profile>
     <profile>

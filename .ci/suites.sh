@@ -39,9 +39,6 @@ integration() { # MODULES PATTERNS [MAVEN_OPTION...]
     failsafe:integration-test failsafe:verify
 }
 
-# Reads paths, and prints the class names of the Java files among them.
-class_names() { sed -n 's|.*/\(.*\)\.java$|\1|p' | sort -u; }
-
 # Starts a JVM only in the modules whose unit tests use the annotation.
 unit() { # TAGS ANNOTATION [EXCLUDED_CLASSES]
   local patterns
@@ -62,13 +59,34 @@ rest_of() { # PACKAGE PATTERNS...
   echo "io/thalweg/$1/**/*IT${others:+,!${others//,/,!}}"
 }
 
-console() (
+# As Maven does for integration tests, this gives brokers two loops. The options save them time on page faults, on
+# relocating the class archive, and on early collections.
+quick_start() { # COMMAND...
+  local options='-XX:+IgnoreUnrecognizedVMOptions -XX:+UseTransparentHugePages -Xlog:pagesize=off'
+  TEST_THALWEG_MIN_LOOPS=2 \
+    THALWEG_JAVA_OPTS="$options -XX:+UnlockDiagnosticVMOptions -XX:ArchiveRelocationMode=0 -XX:MetaspaceSize=128m" "$@"
+}
+
+# Leaves the console's checks of accessibility and of whole flows to .ci/release.
+guards_only() { TEST_ACCESSIBILITY=false TEST_FLOWS=false "$@"; } # COMMAND...
+
+# Two stages share one installation, so they take turns.
+console() ( # NPM_SCRIPT
   if [ "${CI:-}" != true ] && ! type npm chromium nginx openssl &>/dev/null; then
     echo "skipped: needs npm, chromium, nginx and openssl"
     return
   fi
   cd client-sdk/cli/console || exit
+  exec 9<package.json && flock 9
   npm ci --no-audit --no-fund
-  npm run check
-  npm test
+  npm run "$1" 9<&-
 )
+
+check_scripts() {
+  .ci/test-stages
+  if [ "${CI:-}" != true ] && ! command -v shellcheck >/dev/null; then
+    echo "skipped: needs shellcheck"
+    return
+  fi
+  git grep -lz '^#!/usr/bin/env bash' -- . ':!*.java' ':!*.md' | xargs -0 shellcheck --external-sources --severity=warning .ci/*.sh
+}

@@ -15,8 +15,7 @@
   <description>The broker: partition logs, replication, groups and the server process.</description>
 
   <properties>
-    <thalweg.test.forks>3</thalweg.test.forks>
-    <thalweg.test.clusters>3</thalweg.test.clusters>
+    <thalweg.test.forks>2</thalweg.test.forks>
   </properties>
 
   <dependencies>

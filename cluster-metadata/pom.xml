@@ -15,7 +15,7 @@
   <description>Cluster metadata: pure deciders and the Raft group that replicates them.</description>
 
   <properties>
-    <thalweg.test.forks>3</thalweg.test.forks>
+    <thalweg.test.forks>2</thalweg.test.forks>
   </properties>
 
   <dependencies>

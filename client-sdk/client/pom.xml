@@ -17,7 +17,7 @@
   <properties>
     <thalweg.internal>false</thalweg.internal>
     <thalweg.module>io.thalweg.client</thalweg.module>
-    <thalweg.test.forks>3</thalweg.test.forks>
+    <thalweg.test.forks>2</thalweg.test.forks>
   </properties>
 
   <dependencies>

@@ -24,7 +24,6 @@ import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.broker.security.authentication.TestUsers;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
-import io.thalweg.harness.Smoke;
 import io.thalweg.proto.v1.AccessServiceGrpc;
 import io.thalweg.proto.v1.Acks;
 import io.thalweg.proto.v1.AlterUserRequest;
@@ -61,7 +60,6 @@ import org.junit.jupiter.api.io.TempDir;
 /** One broker with TLS, an admin secret and an issuer, and clients that have the generated stubs only. */
 @Timeout(60)
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
-@Smoke
 final class SecuredBrokerIT {
 
     private static final String HOST = "127.0.0.1";

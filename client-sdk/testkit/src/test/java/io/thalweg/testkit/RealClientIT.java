@@ -15,7 +15,6 @@ import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
-import io.thalweg.harness.Smoke;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.UnaryOperator;
@@ -27,7 +26,6 @@ import org.junit.jupiter.params.provider.CsvSource;
 
 /** The contract of the fakes on a real broker, and the JUnit extension that runs it. */
 @ThalwegTest(topics = "orders")
-@Smoke
 final class RealClientIT extends ClientContract {
     private ThalwegClient client;
 

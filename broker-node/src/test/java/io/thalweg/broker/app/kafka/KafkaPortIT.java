@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.app.RawClient;
 import io.thalweg.broker.app.TestCluster;
-import io.thalweg.harness.Smoke;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -38,7 +37,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
 /** What Kafka's clients learn of a cluster of three, and how they read it. */
-@Smoke
 final class KafkaPortIT {
 
     @TempDir
