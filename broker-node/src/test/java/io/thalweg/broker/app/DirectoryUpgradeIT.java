@@ -50,6 +50,7 @@ final class DirectoryUpgradeIT {
         cluster.awaitReady(1);
 
         assertThat(directory.format()).isEqualTo(5);
+        assertThat(data.resolve("node.json")).content().contains("needs version 0.5.0 or later");
     }
 
     @ParameterizedTest

@@ -27,7 +27,8 @@ import org.slf4j.LoggerFactory;
  * {@link #previousEpoch}, then {@link #registered}. Thread-safe.
  *
  * <p>Opening leaves the {@linkplain DirectoryFormats format} unchanged. Only {@link #beforeOpeningStore},
- * {@link #beforeStoreWrite} and {@link #beforeUsingLevel} raise it, and they return once it is durable.
+ * {@link #beforeStoreWrite}, {@link #registered} and {@link #beforeUsingLevel} raise it, and they return once it is
+ * durable.
  */
 public final class DataFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
@@ -136,28 +137,39 @@ public final class DataFolder implements AutoCloseable {
         raiseFormat(DirectoryFormats.BASE);
     }
 
-    /** Marks the directory with the format of a finalized feature level. Blocks only if the format changes. */
+    /** Makes releases below a finalized feature level reject the directory. Blocks only if the mark changes. */
     public void beforeUsingLevel(int featureLevel) {
-        raiseFormat(formats.at(featureLevel));
+        mark(formats.at(featureLevel), featureLevel == DirectoryFormats.GUARDED_LEVEL);
     }
 
     private void raiseFormat(int format) {
-        if (identity.format() < format) {
-            storeFormat(format);
+        mark(format, false);
+    }
+
+    private void mark(int format, boolean guarded) {
+        if (!isMarked(format, guarded)) {
+            storeMark(format, guarded);
         }
     }
 
-    private synchronized void storeFormat(int format) {
-        if (identity.format() >= format) {
+    private boolean isMarked(int format, boolean guarded) {
+        FolderIdentity current = identity;
+        return current.format() > format || (current.format() == format && (current.guarded() || !guarded));
+    }
+
+    private synchronized void storeMark(int format, boolean guarded) {
+        if (isMarked(format, guarded)) {
             return;
         }
-        FolderIdentity raised = identity.withFormat(format);
+        FolderIdentity raised = identity.withFormat(format, guarded);
         try {
             storeIdentity(folder, raised);
         } catch (IOException e) {
             throw new StorageFault("cannot mark the data directory as format " + format + ": " + e.getMessage(), e);
         }
-        LOG.info("data directory format raised from {} to {}: older versions reject it", identity.format(), format);
+        if (format > identity.format()) {
+            LOG.info("data directory format raised from {} to {}: older versions reject it", identity.format(), format);
+        }
         identity = raised;
     }
 
@@ -241,6 +253,8 @@ public final class DataFolder implements AutoCloseable {
 
     /** The restart was reported and this broker epoch given. */
     public synchronized void registered(long brokerEpoch) {
+        // The cluster may now finalize a level while this broker is down.
+        raiseFormat(DirectoryFormats.BASE);
         store(new RestartMarker(true, bootId, identity.storageId(), brokerEpoch, ShutdownKind.CLEAN));
         try {
             DurableFiles.delete(folder.resolve("io-error"));
@@ -301,10 +315,13 @@ public final class DataFolder implements AutoCloseable {
 
     /** Readers prefer node.json, so replacing it commits the change. */
     private static void storeIdentity(Path folder, FolderIdentity identity) throws IOException {
-        for (Path file : List.of(folder.resolve("node.copy.json"), folder.resolve("node.json"))) {
-            if (!identity.equals(FolderIdentity.ofJson(DurableFiles.readOrEmpty(file)))) {
-                DurableFiles.replace(file, identity.toJson());
-            }
+        storeIfChanged(folder.resolve("node.copy.json"), identity.withFormat(identity.format(), false));
+        storeIfChanged(folder.resolve("node.json"), identity);
+    }
+
+    private static void storeIfChanged(Path file, FolderIdentity identity) throws IOException {
+        if (!identity.equals(FolderIdentity.ofJson(DurableFiles.readOrEmpty(file)))) {
+            DurableFiles.replace(file, identity.toJson());
         }
     }
 

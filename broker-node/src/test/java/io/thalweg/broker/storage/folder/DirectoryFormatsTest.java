@@ -20,8 +20,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class DirectoryFormatsTest {
     private static final int LEVEL = FeatureLevel.SUPPORTED;
     private static final int FORMAT = FolderIdentity.FORMAT;
-    private static final DirectoryFormats LATER =
-            new DirectoryFormats(Map.of(LEVEL, FORMAT, LEVEL + 1, FORMAT + 1, LEVEL + 2, FORMAT + 2));
+    private static final DirectoryFormats LATER = new DirectoryFormats(LEVEL + 2);
     private static final UUID STORAGE = new UUID(7, 7);
 
     private final Path directory;
@@ -32,7 +31,7 @@ final class DirectoryFormatsTest {
 
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
-    void shouldAllowARollbackUntilTheLevelIsFinalized(boolean joinsEmpty) {
+    void shouldAllowARollbackUntilTheLevelIsFinalized(boolean joinsEmpty) throws IOException {
         if (!joinsEmpty) {
             open(DirectoryFormats.SUPPORTED).closeCleanly();
         }
@@ -49,7 +48,7 @@ final class DirectoryFormatsTest {
 
     @ParameterizedTest
     @ValueSource(ints = {1, 2})
-    void shouldKeepTheFormatOfTheHighestFinalizedLevel(int levels) {
+    void shouldKeepTheFormatOfTheHighestFinalizedLevel(int levels) throws IOException {
         try (DataFolder folder = open(LATER)) {
             folder.beforeUsingLevel(LEVEL + levels);
             assertFormat(FORMAT + levels);
@@ -95,16 +94,68 @@ final class DirectoryFormatsTest {
                         .isEqualTo(DirectoryFormats.SUPPORTED.at(Integer.parseInt(release[3])))
                         .isGreaterThanOrEqualTo(DirectoryFormats.BASE));
         assertThat(DirectoryFormats.SUPPORTED.at(LEVEL)).isEqualTo(FORMAT);
+        assertThat(DirectoryFormats.SUPPORTED.newestLevel()).isEqualTo(LEVEL);
+    }
+
+    @Test
+    void shouldGuardLevel5AgainstTheOlderReleaseOfItsFormat() throws IOException {
+        try (DataFolder folder = open(LATER)) {
+            folder.beforeUsingLevel(4);
+            assertThat(fields("node.json")).containsEntry("broker", "1");
+            folder.beforeUsingLevel(5);
+            folder.recordGeneration(9);
+            folder.beforeStoreWrite();
+        }
+        open(LATER).close();
+
+        // 0.4.0 reads the broker from node.json. 0.5.0 fails to parse its generation, and reads the copy.
+        assertThat(fields("node.json")).containsEntry("format", "5").containsEntry("broker", "0");
+        assertThat(fields("node.json").get("generation")).startsWith("feature level 5");
+        assertThat(fields("node.copy.json")).containsEntry("broker", "1").containsEntry("generation", "9");
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"node.json", "node.copy.json"})
+    void shouldRestoreAGuardedIdentityFromEitherFile(String lost) throws IOException {
+        try (DataFolder folder = open(LATER)) {
+            folder.recordGeneration(9);
+            folder.beforeUsingLevel(5);
+        }
+        String content = Files.readString(directory.resolve(lost));
+        Files.delete(directory.resolve(lost));
+
+        try (DataFolder folder = open(LATER)) {
+            folder.beforeUsingLevel(5);
+            assertThat(folder.generation()).isEqualTo(9);
+        }
+
+        assertThat(directory.resolve(lost)).hasContent(content);
+    }
+
+    @Test
+    void shouldMarkAnOlderDirectoryBeforeALevelCanBeFinalizedWithoutItsBroker() throws IOException {
+        OldDirectory.create(directory, new UUID(1, 1), DirectoryFormats.RUN_TABLES);
+
+        try (DataFolder folder = open(DirectoryFormats.SUPPORTED)) {
+            folder.registered(1);
+        }
+
+        assertFormat(DirectoryFormats.BASE);
+    }
+
+    private Map<String, String> fields(String file) throws IOException {
+        return FlatJson.readSealed(Files.readString(directory.resolve(file)));
     }
 
     private DataFolder open(DirectoryFormats formats) {
         return DataFolder.open(directory, new UUID(1, 1), 1, "boot", () -> STORAGE, formats);
     }
 
-    private void assertFormat(int format) {
-        assertThat(directory.resolve("node.json"))
-                .hasSameTextualContentAs(directory.resolve("node.copy.json"))
-                .content()
-                .contains("\"format\": " + format);
+    private void assertFormat(int format) throws IOException {
+        FolderIdentity identity = FolderIdentity.ofJson(Files.readString(directory.resolve("node.json")));
+        assertThat(identity).isNotNull();
+        assertThat(identity.format()).isEqualTo(format);
+        assertThat(directory.resolve("node.copy.json"))
+                .hasContent(identity.withFormat(format, false).toJson());
     }
 }

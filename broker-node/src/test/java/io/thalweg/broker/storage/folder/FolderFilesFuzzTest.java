@@ -22,7 +22,8 @@ final class FolderFilesFuzzTest implements FuzzRules {
         FolderIdentity identity = new FolderIdentity(FolderIdentity.FORMAT, new UUID(1, 2), 3, STORAGE);
         return List.of(
                 MarkerJson.write(marker).getBytes(StandardCharsets.UTF_8),
-                identity.toJson().getBytes(StandardCharsets.UTF_8));
+                identity.toJson().getBytes(StandardCharsets.UTF_8),
+                identity.withFormat(identity.format(), true).toJson().getBytes(StandardCharsets.UTF_8));
     }
 
     @Override
