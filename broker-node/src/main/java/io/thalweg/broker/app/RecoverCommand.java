@@ -111,7 +111,8 @@ final class RecoverCommand {
 
     private void recover(NodeStorage storage, StoppedVoter voter) throws StartRefusal, IOException {
         Map<PartitionUid, PartitionId> logs = SurvivorPlan.partitionsOf(storage.recovered());
-        StoredMetadata stored = voter.read(each -> each.id().equals(logs.getOrDefault(each.uid(), each.id())));
+        StoredMetadata stored =
+                voter.read(self.value(), each -> each.id().equals(logs.getOrDefault(each.uid(), each.id())));
         Voter address = VoterStart.ownVoter(settings);
         if (address == null || stored.image().broker(self) == null) {
             throw new StartRefusal(

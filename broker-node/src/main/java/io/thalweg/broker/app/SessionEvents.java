@@ -117,6 +117,11 @@ final class SessionEvents implements MembershipListener {
     }
 
     @Override
+    public void onImageUnusable(IllegalStateException cause) {
+        onFatal.accept(cause);
+    }
+
+    @Override
     public void onRefused(VoterRefusal cause) {
         StartRefusal refusal = new StartRefusal(
                 "The cluster rejected this broker (" + cause.reason().name().replace("ERROR_REASON_", "") + ")",

@@ -60,6 +60,7 @@ final class VoterStart {
             voter = MetadataNode.start(
                     metadataSettings(),
                     network,
+                    storage::beforeUsingLevel,
                     (what, cause) -> onFatal.accept(new IllegalStateException(what, cause)));
         } catch (RuntimeException e) {
             throw refusal(e);

@@ -6,6 +6,7 @@ import io.thalweg.metadata.codec.CommandCodec;
 import io.thalweg.metadata.codec.ImageDecoder;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
+import io.thalweg.proto.v1.Digest;
 import io.thalweg.proto.v1.FeedEntry;
 import io.thalweg.proto.v1.ImageChunk;
 import java.io.IOException;
@@ -64,7 +65,17 @@ final class ImageFeedReader {
         return ImageChanges.all(next.index());
     }
 
-    /** Applies entries in order; returns what all of them changed, or null when there was nothing new. */
+    /** Whether the image had another digest at that index. An index that it does not remember proves nothing. */
+    boolean differsFrom(Digest confirmed) {
+        Long own = image.digestAt(confirmed.getIndex());
+        return own != null && own != confirmed.getHash();
+    }
+
+    /**
+     * Applies entries in order; returns what all of them changed, or null when there was nothing new.
+     *
+     * @throws IllegalStateException if a command cannot be decoded
+     */
     @Nullable
     ImageChanges onEntries(List<FeedEntry> entries) {
         ImageChanges all = null;
@@ -72,7 +83,8 @@ final class ImageFeedReader {
             if (entry.getIndex() <= image.index()) {
                 continue;
             }
-            Applied applied = CommandApply.apply(image, CommandCodec.decode(entry.getCommand()), entry.getIndex());
+            Applied applied =
+                    CommandApply.apply(image, CommandCodec.decodeCommitted(entry.getCommand()), entry.getIndex());
             image = applied.image();
             all = all == null ? applied.changes() : all.then(applied.changes());
         }

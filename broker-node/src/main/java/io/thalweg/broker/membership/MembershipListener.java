@@ -28,6 +28,9 @@ public interface MembershipListener {
      */
     void onVoters(VoterSet voters);
 
+    /** The image is wrong, or cannot follow the feed. The session has ended, and the process must halt. */
+    void onImageUnusable(IllegalStateException cause);
+
     /** The cluster will not have this process; there is no way on. Called at most once. */
     void onRefused(VoterRefusal cause);
 }

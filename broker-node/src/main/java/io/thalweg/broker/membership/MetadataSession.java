@@ -17,6 +17,7 @@ import io.thalweg.proto.v1.BeatAnswer;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.EvidenceQuestion;
 import io.thalweg.proto.v1.EvidenceReport;
+import io.thalweg.proto.v1.FeedEntry;
 import io.thalweg.proto.v1.OpenSession;
 import io.thalweg.proto.v1.SessionEvent;
 import io.thalweg.proto.v1.SessionOpened;
@@ -59,6 +60,7 @@ public final class MetadataSession implements AutoCloseable {
     private final ProcessClock clock;
     private final SessionSearch search;
     private final ImageFeedReader feedReader;
+    private final SessionRefusals refusals;
 
     private volatile Lease lease = Lease.NONE;
     private volatile ClusterImage image;
@@ -68,8 +70,6 @@ public final class MetadataSession implements AutoCloseable {
     // Of the executor:
     private @Nullable Attempt current;
     private BrokerEpoch registered = BrokerEpoch.NONE;
-    private long firstIdInUseNanos;
-    private boolean idWasInUse;
     private int failures;
     private long leaderSlackMillis;
     private boolean closed;
@@ -111,6 +111,7 @@ public final class MetadataSession implements AutoCloseable {
                 this::slackMillis);
         this.image = ClusterImage.empty(settings.clusterId());
         this.feedReader = new ImageFeedReader(image);
+        this.refusals = new SessionRefusals(settings.idInUseGraceMillis(), clock.nanos());
     }
 
     /** Begins to look for the metadata leader. */
@@ -203,7 +204,7 @@ public final class MetadataSession implements AutoCloseable {
             left.complete(null);
             return;
         }
-        if (isHopeless(cause)) {
+        if (refusals.isFinal(cause)) {
             giveUp(cause);
             return;
         }
@@ -227,28 +228,6 @@ public final class MetadataSession implements AutoCloseable {
         return registered.value() > 0
                 && image.index() >= registered.value()
                 && image.broker(settings.registration().id()) == null;
-    }
-
-    private boolean isHopeless(VoterRefusal cause) {
-        return switch (cause.reason()) {
-            case ERROR_REASON_WRONG_CLUSTER,
-                    ERROR_REASON_STALE_BROKER_EPOCH,
-                    ERROR_REASON_BROKER_REMOVED,
-                    ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    ERROR_REASON_BROKER_NOT_SECURED,
-                    ERROR_REASON_INVALID_REQUEST -> true;
-            case ERROR_REASON_BROKER_ID_IN_USE -> idInUseForLong();
-            default -> false;
-        };
-    }
-
-    private boolean idInUseForLong() {
-        long now = clock.nanos().getAsLong();
-        if (!idWasInUse) {
-            idWasInUse = true;
-            firstIdInUseNanos = now;
-        }
-        return TimeUnit.NANOSECONDS.toMillis(now - firstIdInUseNanos) >= settings.idInUseGraceMillis();
     }
 
     private void publish(@Nullable ImageChanges changes) {
@@ -332,7 +311,7 @@ public final class MetadataSession implements AutoCloseable {
             switch (event.getEventCase()) {
                 case OPENED -> onOpened(event.getOpened());
                 case IMAGE -> publish(feedReader.onChunk(event.getImage()));
-                case ENTRIES -> publish(feedReader.onEntries(event.getEntries().getEntriesList()));
+                case ENTRIES -> onEntries(event.getEntries().getEntriesList());
                 case BEAT -> onHeartbeatAnswer(event.getBeat());
                 case QUESTION -> onQuestion(event.getQuestion());
                 case EVENT_NOT_SET -> LOG.debug("the metadata leader sent an event of a newer version");
@@ -351,7 +330,7 @@ public final class MetadataSession implements AutoCloseable {
             feedReader.onStream();
             failures = 0;
             proposer.onLeader(voter);
-            idWasInUse = false;
+            refusals.onSession();
             epoch = opened.getBrokerEpoch();
             registered = new BrokerEpoch(epoch);
             sessionTimeoutMillis = opened.getSessionTimeoutMillis();
@@ -366,7 +345,30 @@ public final class MetadataSession implements AutoCloseable {
             heartbeatTask = executor.scheduleWithFixedDelay(this::tryHeartbeat, 0, interval, TimeUnit.MILLISECONDS);
         }
 
+        private void onEntries(List<FeedEntry> entries) {
+            ImageChanges changes;
+            try {
+                changes = feedReader.onEntries(entries);
+            } catch (IllegalStateException e) {
+                abandonImage(e);
+                return;
+            }
+            publish(changes);
+        }
+
+        private void abandonImage(IllegalStateException cause) {
+            stop();
+            current = null;
+            channel.cancel();
+            listener.onImageUnusable(cause);
+        }
+
         private void onHeartbeatAnswer(BeatAnswer answer) {
+            if (answer.hasConfirmed() && feedReader.differsFrom(answer.getConfirmed())) {
+                abandonImage(new IllegalStateException("this broker's metadata differs from that of the majority of"
+                        + " the voters. Start this broker again: it then copies their metadata"));
+                return;
+            }
             metadataLeader = answer.getMetadataLeader();
             leaderSlackMillis = answer.getStarved() ? Starvation.SLACK_MILLIS : 0;
             if (answer.getStarved()) {

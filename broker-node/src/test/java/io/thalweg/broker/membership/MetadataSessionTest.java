@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.metadata.codec.CommandCodec;
+import io.thalweg.metadata.codec.VoterCodec;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
@@ -70,6 +71,7 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
 
     private final List<Stream> streams = new CopyOnWriteArrayList<>();
     private final List<VoterRefusal> refusals = new CopyOnWriteArrayList<>();
+    private final List<IllegalStateException> unusable = new CopyOnWriteArrayList<>();
     private final AtomicLong nanos = new AtomicLong();
     private MetadataSession session = session(1);
 
@@ -152,10 +154,10 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
         }
 
         void feed(long index, Command command) {
-            FeedEntry entry = FeedEntry.newBuilder()
-                    .setIndex(index)
-                    .setCommand(CommandCodec.toProto(command))
-                    .build();
+            feed(FeedEntry.newBuilder().setIndex(index).setCommand(CommandCodec.toProto(command)));
+        }
+
+        void feed(FeedEntry.Builder entry) {
             SessionEvent event = SessionEvent.newBuilder()
                     .setEntries(FeedEntries.newBuilder().addEntries(entry))
                     .build();
@@ -240,6 +242,40 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
     }
 
     @Test
+    void shouldHaltOnlyAtAConfirmedDigestThatDiffersFromItsImage() {
+        Stream stream = registered();
+        long digest = session.image().digest();
+        stream.respond(confirming(7, digest));
+        stream.respond(confirming(8, digest + 1));
+        stream.feed(8, new Command.Barrier());
+        await().until(() -> session.image().index() == 8);
+        assertThat(unusable).isEmpty();
+
+        stream.respond(confirming(7, digest + 1));
+
+        await().until(() -> !unusable.isEmpty());
+        assertThat(unusable).singleElement().asString().contains("differs from that of the majority");
+        assertThat(openStreams()).isEmpty();
+    }
+
+    @Test
+    void shouldHaltAtACommandThatItCannotDecode() {
+        Stream stream = registered();
+        FeedEntry.Builder entry = FeedEntry.newBuilder().setIndex(8);
+        entry.getCommandBuilder().getDeleteTopicBuilder();
+
+        stream.feed(entry);
+
+        await().until(() -> !unusable.isEmpty());
+        assertThat(unusable).singleElement().asString().contains("cannot be decoded");
+        assertThat(session.image().index()).isEqualTo(7);
+    }
+
+    private static BeatAnswer.Builder confirming(long index, long hash) {
+        return BeatAnswer.newBuilder().setConfirmed(VoterCodec.toProto(new Command.Digest(index, hash)));
+    }
+
+    @Test
     void shouldGiveUpWhenTheFeedSaysThatItWasRemoved() {
         Stream stream = registered();
         stream.feed(8, new Command.DrainBroker(SELF, true));
@@ -297,6 +333,11 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
 
     @Override
     public void onVoters(VoterSet voters) {}
+
+    @Override
+    public void onImageUnusable(IllegalStateException cause) {
+        unusable.add(cause);
+    }
 
     @Override
     public void onRefused(VoterRefusal cause) {

@@ -314,6 +314,7 @@ final class SimMetadata {
         if (mine == null) {
             return;
         }
+        mine.setConfirmedDigest(new Command.Digest(image.index(), image.digest()));
         List<Command> due = new ArrayList<>(mine.due(image, clock.now(), WALL_START + clock.now() + wallOffset));
         if (plan.recovering()) {
             RecoveryDuty.Due wanted = recovery.due(image, clock.now());

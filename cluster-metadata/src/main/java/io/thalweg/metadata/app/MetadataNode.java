@@ -21,6 +21,7 @@ import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.IntConsumer;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -38,6 +39,8 @@ public final class MetadataNode implements AutoCloseable {
     private final RaftVoter voter;
     private final VoterLifecycle lifecycle;
     private final VoterChanges changes;
+    private final ImageWatch imageWatch;
+    private final IntConsumer beforeUsingLevel;
     private final TcpPortProbe probe = new TcpPortProbe(System::nanoTime);
     private final LeaderLoop loop;
     private final MetadataService service;
@@ -46,7 +49,9 @@ public final class MetadataNode implements AutoCloseable {
     private final CompletableFuture<Void> running = new CompletableFuture<>();
     private final AtomicBoolean closed = new AtomicBoolean();
 
-    private MetadataNode(MetadataSettings settings, VoterNetwork network, FatalListener fatal) {
+    private MetadataNode(
+            MetadataSettings settings, VoterNetwork network, IntConsumer beforeUsingLevel, FatalListener fatal) {
+        this.beforeUsingLevel = beforeUsingLevel;
         VoterClient client = new VoterClient(settings.clusterId(), settings.self(), network.channels());
         this.voter = new RaftVoter(
                 settings.consensus(network.tls()),
@@ -66,6 +71,7 @@ public final class MetadataNode implements AutoCloseable {
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 System::currentTimeMillis);
         this.lifecycle = new VoterLifecycle(settings, voter, client, running);
+        this.imageWatch = new ImageWatch(voter, client::digestOf, fatal);
         this.loop = new LeaderLoop(leader, voter, voter, probe, meters);
         this.changes = new VoterChanges(leader, voter, voter, probe, client);
         this.service = new MetadataService(leader, voter, loop, changes, lifecycle);
@@ -74,10 +80,13 @@ public final class MetadataNode implements AutoCloseable {
     /**
      * Begins to find out whether this broker votes, and to start its voter.
      *
+     * @param beforeUsingLevel marks the data directory durably, before the voter uses an image of that feature level
      * @param fatal told, from any thread, that the process must halt
      */
-    public static MetadataNode start(MetadataSettings settings, VoterNetwork network, FatalListener fatal) {
-        MetadataNode node = new MetadataNode(settings, network, fatal);
+    public static MetadataNode start(
+            MetadataSettings settings, VoterNetwork network, IntConsumer beforeUsingLevel, FatalListener fatal) {
+        MetadataNode node = new MetadataNode(settings, network, beforeUsingLevel, fatal);
+        node.running.thenRun(node.imageWatch::start);
         node.lifecycle.begin();
         return node;
     }
@@ -180,6 +189,7 @@ public final class MetadataNode implements AutoCloseable {
             return;
         }
         lifecycle.close();
+        imageWatch.close();
         changes.close();
         if (graceful) {
             voter.close();
@@ -210,6 +220,16 @@ public final class MetadataNode implements AutoCloseable {
         @Override
         public void onSnapshot(long nanos) {
             meters.onSnapshot(nanos);
+        }
+
+        @Override
+        public void beforeUsingLevel(int featureLevel) {
+            beforeUsingLevel.accept(featureLevel);
+        }
+
+        @Override
+        public void onLeaderDiffers(long imageIndex) {
+            imageWatch.onLeaderDiffers(imageIndex);
         }
     }
 }

@@ -18,8 +18,8 @@ public final class StoppedVoter {
         this.files = new OfflineVoter(clusterId, directory);
     }
 
-    public StoredMetadata read(Predicate<Partition> plausible) throws IOException {
-        return files.read(plausible);
+    public StoredMetadata read(int self, Predicate<Partition> plausible) throws IOException {
+        return files.read(self, plausible);
     }
 
     public void restartFrom(ClusterImage image, Voter self) throws IOException {

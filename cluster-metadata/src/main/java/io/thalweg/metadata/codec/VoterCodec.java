@@ -1,6 +1,8 @@
 package io.thalweg.metadata.codec;
 
+import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.Voter;
+import io.thalweg.proto.v1.Digest;
 import io.thalweg.proto.v1.VoterPeer;
 import io.thalweg.proto.v1.VoterSet;
 
@@ -42,5 +44,18 @@ public final class VoterCodec {
                 voters.getPeersList().stream()
                         .map((VoterPeer peer) -> ofProto(peer))
                         .toList());
+    }
+
+    /** A digest as voters exchange it. */
+    public static Digest toProto(Command.Digest digest) {
+        return Digest.newBuilder()
+                .setIndex(digest.imageIndex())
+                .setHash(digest.hash())
+                .build();
+    }
+
+    /** Reads a digest. */
+    public static Command.Digest ofProto(Digest message) {
+        return new Command.Digest(message.getIndex(), message.getHash());
     }
 }

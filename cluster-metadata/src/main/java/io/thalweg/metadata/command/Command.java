@@ -483,7 +483,7 @@ public sealed interface Command {
         }
     }
 
-    /** Bytes of the log that this version cannot read; always rejected, so every replica goes on alike. */
+    /** Bytes that this version cannot read. A leader never logs them, and a broker that finds them committed halts. */
     record Undecodable(String problem) implements Command {
         @Override
         public <R> R dispatch(Handler<R> handler) {

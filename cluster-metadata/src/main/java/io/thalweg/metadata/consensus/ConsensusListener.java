@@ -16,4 +16,10 @@ public interface ConsensusListener {
 
     /** A snapshot became durable; applying stood still for {@code nanos}. */
     void onSnapshot(long nanos);
+
+    /** Called before this voter uses an image of another feature level. The only method that may wait for the disk. */
+    void beforeUsingLevel(int featureLevel);
+
+    /** The digest that a leader has logged for the image at that index differs from this voter's. */
+    void onLeaderDiffers(long imageIndex);
 }

@@ -38,7 +38,8 @@ import org.jspecify.annotations.Nullable;
  * Applies committed commands to the image, one after the other, on the updater thread of Ratis.
  *
  * <p>A rejection is a reply like any other. Whatever is unexpected is fatal before the position moves: the process
- * halts, and after a restart the same entry is applied again.
+ * halts, and after a restart the same entry is applied again. That includes an undecodable command, and a feature level
+ * that this version does not support.
  */
 final class MetadataStateMachine extends BaseStateMachine {
 
@@ -89,6 +90,7 @@ final class MetadataStateMachine extends BaseStateMachine {
             throw new ConsensusRefusal("the metadata snapshot belongs to cluster "
                     + loaded.image().clusterId() + ", but the settings specify cluster " + clusterId);
         }
+        listener.beforeUsingLevel(loaded.image().counters().featureLevel());
         setLastAppliedTermIndex(loaded.position());
         applied.restart(loaded.image());
         return loaded.position().getIndex();
@@ -113,6 +115,9 @@ final class MetadataStateMachine extends BaseStateMachine {
         if (content.size() > RaftTuning.MAX_COMMAND_BYTES) {
             transaction.setException(new IllegalArgumentException(
                     "a command of " + content.size() + " bytes exceeds the limit of " + RaftTuning.MAX_COMMAND_BYTES));
+        } else if (CommandCodec.decode(content.toByteArray()) instanceof Command.Undecodable undecodable) {
+            // In the log, it would halt every voter.
+            transaction.setException(new IllegalArgumentException("undecodable command: " + undecodable.problem()));
         }
         return transaction;
     }
@@ -133,10 +138,15 @@ final class MetadataStateMachine extends BaseStateMachine {
     private ProposalOutcome.Applied apply(LogEntryProto entry) {
         long index = entry.getIndex();
         byte[] bytes = entry.getStateMachineLogEntry().getLogData().toByteArray();
-        Command command = CommandCodec.decode(bytes);
+        Command command = CommandCodec.decodeCommitted(bytes);
         Applied next = CommandApply.apply(applied.image(), command, index);
+        int level = next.image().counters().featureLevel();
+        if (level != applied.image().counters().featureLevel()) {
+            ConsensusRefusal.requireSupported(level);
+            listener.beforeUsingLevel(level);
+        }
         if (next.reply() instanceof CommandReply.Diverged diverged) {
-            throw new IllegalStateException("this voter's metadata differs from the leader's: " + diverged);
+            listener.onLeaderDiffers(diverged.imageIndex());
         }
         applied.add(new AppliedEntry(index, command, bytes.length), next.image());
         return new ProposalOutcome.Applied(index, next.reply(), next.changes());

@@ -46,11 +46,13 @@ public final class OfflineVoter {
     /**
      * Applies the whole log to the newest snapshot. Changes nothing. Without Raft data, the image is empty.
      *
+     * @param self the id of the broker that owns the directory
      * @param plausible tests each new partition; the replay ends before a command that fails this test
      */
-    public StoredMetadata read(Predicate<Partition> plausible) throws IOException {
+    public StoredMetadata read(int self, Predicate<Partition> plausible) throws IOException {
         Path group = (isBetweenRenames() ? staged : directory).resolve(clusterId.toString());
-        SnapshotFolder.Loaded snapshot = SnapshotFolder.newest(group.resolve("sm"));
+        SnapshotAudit.Finding finding = new SnapshotAudit(clusterId, self, group).examine();
+        SnapshotFolder.Loaded snapshot = finding == null ? SnapshotFolder.newest(group.resolve("sm")) : finding.right();
         ClusterImage image = snapshot == null ? ClusterImage.empty(clusterId) : snapshot.image();
         long next = snapshot == null ? 0 : snapshot.position().getIndex() + 1;
         List<VoterPeer> voters = appliedVoters(group.resolve("current").resolve("raft-meta.conf"));
@@ -79,10 +81,11 @@ public final class OfflineVoter {
         if (!entry.hasStateMachineLogEntry()) {
             return image;
         }
-        Command command =
-                CommandCodec.decode(entry.getStateMachineLogEntry().getLogData().toByteArray());
+        Command command = CommandCodec.decodeCommitted(
+                entry.getStateMachineLogEntry().getLogData().toByteArray());
         ClusterImage after =
                 CommandApply.apply(image, command, entry.getIndex()).image();
+        ConsensusRefusal.requireSupported(after.counters().featureLevel());
         boolean accepted = IntStream.range(
                         image.counters().nextPartitionUid(), after.counters().nextPartitionUid())
                 .mapToObj(uid -> Objects.requireNonNull(after.partition(new PartitionUid(uid))))

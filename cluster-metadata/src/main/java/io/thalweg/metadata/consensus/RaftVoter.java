@@ -30,6 +30,7 @@ import org.apache.ratis.protocol.RaftGroupId;
 import org.apache.ratis.protocol.RaftPeerId;
 import org.apache.ratis.server.RaftServer;
 import org.apache.ratis.server.storage.RaftStorage;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -57,6 +58,8 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
     private final SegmentNames.Forcing forcing;
     private final AtomicBoolean closing = new AtomicBoolean();
     private volatile boolean leaving;
+    private volatile boolean disputed;
+    private volatile Command.@Nullable Digest confirmed;
     private volatile VoterState state = VoterState.IDLE;
 
     /**
@@ -171,6 +174,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         RaftFolderCheck.requireIntact(
                 settings.groupDirectory().resolve("current"),
                 settings.groupDirectory().resolve("sm"));
+        new SnapshotAudit(settings.clusterId(), settings.self(), settings.groupDirectory()).repair();
         Elections elections = new Elections(votes, settings.timing(), slack, nanoTime);
         RaftServer server = build(content, elections);
         try {
@@ -219,6 +223,26 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         LOG.info("Voter {} has left", content.peerId());
     }
 
+    /** Keeps the next start from using the Raft directory. The process must halt when this returns. */
+    public void abandonDirectory() throws IOException {
+        voterFile.write(voterFile.read().in(VoterFile.State.LEFT));
+    }
+
+    /** Sets whether this voter's image may be wrong. While it may, this voter refuses all proposals. */
+    public void setDisputed(boolean now) {
+        disputed = now;
+    }
+
+    /** A majority of the voters share this digest of this voter's image. */
+    public void onConfirmed(Command.Digest digest) {
+        confirmed = digest;
+    }
+
+    @Override
+    public Command.@Nullable Digest confirmedDigest() {
+        return confirmed;
+    }
+
     private void setAside() throws IOException {
         if (Files.isDirectory(settings.directory())) {
             Path aside =
@@ -262,7 +286,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
 
     @Override
     public CompletableFuture<ProposalOutcome> submit(Command command) {
-        return state.submit(command);
+        return (disputed ? VoterState.IDLE : state).submit(command);
     }
 
     /** As {@link #submit}, with bytes that may be no command. */
@@ -382,6 +406,16 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         @Override
         public void onNotLeader() {
             listener.onNotLeading();
+        }
+
+        @Override
+        public void beforeUsingLevel(int featureLevel) {
+            listener.beforeUsingLevel(featureLevel);
+        }
+
+        @Override
+        public void onLeaderDiffers(long imageIndex) {
+            listener.onLeaderDiffers(imageIndex);
         }
 
         @Override

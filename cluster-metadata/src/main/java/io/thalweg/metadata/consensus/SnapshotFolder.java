@@ -1,8 +1,10 @@
 package io.thalweg.metadata.consensus;
 
 import io.thalweg.metadata.codec.ImageCodec;
+import io.thalweg.metadata.codec.ImageOutline;
 import io.thalweg.metadata.codec.MalformedImageException;
 import io.thalweg.metadata.image.ClusterImage;
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
@@ -35,6 +37,9 @@ import org.slf4j.LoggerFactory;
 final class SnapshotFolder implements StateMachineStorage {
 
     private static final Logger LOG = LoggerFactory.getLogger(SnapshotFolder.class);
+
+    /** Ends the name of a snapshot that this or another release could not verify. */
+    private static final String SET_ASIDE = ".corrupt";
 
     private @Nullable Path directory;
     private volatile @Nullable SingleFileSnapshotInfo latest;
@@ -72,9 +77,7 @@ final class SnapshotFolder implements StateMachineStorage {
             } catch (SnapshotFile.CorruptSnapshot e) {
                 LOG.error("Moving a damaged metadata snapshot aside", e);
                 Files.move(
-                        file,
-                        file.resolveSibling(file.getFileName() + ".corrupt"),
-                        StandardCopyOption.REPLACE_EXISTING);
+                        file, file.resolveSibling(file.getFileName() + SET_ASIDE), StandardCopyOption.REPLACE_EXISTING);
             }
         }
         return null;
@@ -128,15 +131,25 @@ final class SnapshotFolder implements StateMachineStorage {
     public void cleanupOldSnapshots(SnapshotRetentionPolicy policy) throws IOException {
         List<Path> files = files();
         for (Path old : files.subList(Math.min(policy.getNumSnapshotsRetained(), files.size()), files.size())) {
-            Files.deleteIfExists(old);
-            Files.deleteIfExists(old.resolveSibling(old.getFileName() + MD5FileUtil.MD5_SUFFIX));
+            delete(old);
         }
     }
 
-    private static Loaded verified(Path file) throws IOException {
+    /** Deletes a snapshot with its checksum file. */
+    static void delete(Path file) throws IOException {
+        Files.deleteIfExists(file);
+        Files.deleteIfExists(file.resolveSibling(file.getFileName() + MD5FileUtil.MD5_SUFFIX));
+    }
+
+    /**
+     * Reads a snapshot, also one that was set aside.
+     *
+     * @throws ConsensusRefusal if it has an unsupported feature level, which is no damage
+     */
+    static Loaded verified(Path file) throws IOException {
         SnapshotFile content = SnapshotFile.read(file);
         TermIndex position = TermIndex.valueOf(content.term(), content.index());
-        if (!position.equals(SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile()))) {
+        if (!position.equals(position(file))) {
             throw new SnapshotFile.CorruptSnapshot(file + " holds the snapshot " + position);
         }
         ClusterImage image = decoded(file, content.image());
@@ -148,6 +161,7 @@ final class SnapshotFolder implements StateMachineStorage {
 
     private static ClusterImage decoded(Path file, byte[] image) throws SnapshotFile.CorruptSnapshot {
         try {
+            ConsensusRefusal.requireSupported(ImageOutline.of(image).featureLevel());
             return ImageCodec.decode(image);
         } catch (MalformedImageException e) {
             throw new SnapshotFile.CorruptSnapshot(file + " holds no image", e);
@@ -160,20 +174,39 @@ final class SnapshotFolder implements StateMachineStorage {
 
     /** Newest first. */
     private static List<Path> files(Path directory) throws IOException {
+        return allFiles(directory).stream().filter(file -> !isSetAside(file)).toList();
+    }
+
+    /** Newest first, including the snapshots that were set aside. */
+    static List<Path> allFiles(Path directory) throws IOException {
         try (Stream<Path> found = Files.list(directory)) {
             return found.filter(path -> SimpleStateMachineStorage.SNAPSHOT_REGEX
-                            .matcher(path.getFileName().toString())
+                            .matcher(originalName(path))
                             .matches())
-                    .sorted(Comparator.comparingLong(SnapshotFolder::index).reversed())
+                    .sorted(Comparator.comparingLong(SnapshotFolder::index)
+                            .reversed()
+                            .thenComparing(SnapshotFolder::isSetAside))
                     .toList();
         } catch (NoSuchFileException e) {
             return List.of();
         }
     }
 
-    private static long index(Path file) {
-        return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(file.toFile())
-                .getIndex();
+    static boolean isSetAside(Path file) {
+        return file.toString().endsWith(SET_ASIDE);
+    }
+
+    static long index(Path file) {
+        return position(file).getIndex();
+    }
+
+    private static TermIndex position(Path file) {
+        return SimpleStateMachineStorage.getTermIndexFromSnapshotFile(new File(originalName(file)));
+    }
+
+    private static String originalName(Path file) {
+        String name = file.getFileName().toString();
+        return isSetAside(file) ? name.substring(0, name.length() - SET_ASIDE.length()) : name;
     }
 
     /** An install renames the folder itself, so its name must be durable too. */

@@ -17,4 +17,10 @@ interface StateMachineListener {
 
     /** Ratis shuts this voter down, whoever asked for it. */
     void onShutdown();
+
+    /** Called before this voter uses an image of another feature level. The only method that may wait for the disk. */
+    void beforeUsingLevel(int featureLevel);
+
+    /** The digest that a leader has logged for the image at that index differs from this voter's. */
+    void onLeaderDiffers(long imageIndex);
 }

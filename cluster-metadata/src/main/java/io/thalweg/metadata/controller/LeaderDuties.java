@@ -41,6 +41,7 @@ public final class LeaderDuties {
     private long lastRunMillis;
     private long nextTickMillis;
     private long lastDigestIndex;
+    private Command.@Nullable Digest confirmed;
 
     public LeaderDuties(Supervision settings, TermStart start) {
         this.sessionMillis = settings.sessionMillis();
@@ -83,6 +84,11 @@ public final class LeaderDuties {
         starved = now;
     }
 
+    /** Sets the newest digest that a majority shares. An unconfirmed one could halt the voters that are right. */
+    public void setConfirmedDigest(Command.@Nullable Digest digest) {
+        confirmed = digest;
+    }
+
     /**
      * Commands that are due now; to be called many times per second.
      *
@@ -96,9 +102,9 @@ public final class LeaderDuties {
         demotions.due(image, timedOut, starved, nowMillis, due);
         activate(image, nowMillis, due);
         forget(image, due);
-        if (image.index() - lastDigestIndex >= DIGEST_GAP) {
-            lastDigestIndex = image.index();
-            due.add(new Command.Digest(image.index(), image.digest()));
+        if (confirmed != null && confirmed.imageIndex() - lastDigestIndex >= DIGEST_GAP) {
+            lastDigestIndex = confirmed.imageIndex();
+            due.add(confirmed);
         }
         if (nowMillis >= nextTickMillis) {
             nextTickMillis = nowMillis + tickMillis;

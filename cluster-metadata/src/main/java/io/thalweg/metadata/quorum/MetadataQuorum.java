@@ -3,6 +3,7 @@ package io.thalweg.metadata.quorum;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.VoterSet;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The replicated command log as seen by this voter. Thread-safe.
@@ -26,4 +27,7 @@ public interface MetadataQuorum {
 
     /** What this voter has applied. */
     AppliedLog applied();
+
+    /** The newest digest of this voter's image that a majority of the voters share, or null if there is none yet. */
+    Command.@Nullable Digest confirmedDigest();
 }

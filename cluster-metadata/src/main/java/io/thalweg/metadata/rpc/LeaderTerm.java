@@ -136,6 +136,10 @@ final class LeaderTerm {
     /** Registers the broker through the log, then welcomes it. A registered process does not wait for a commit. */
     void open(SessionStream stream, OpenSession request) {
         Command registration = CommandCodec.registration(request.getRegistration());
+        if (registration instanceof Command.Undecodable undecodable) {
+            stream.fail(StatusMapper.invalid(undecodable.problem()));
+            return;
+        }
         if (registration instanceof Command.RegisterBroker register) {
             Broker known = image().broker(register.registration().id());
             if (known != null
@@ -234,6 +238,10 @@ final class LeaderTerm {
         if (stream.mustTellVoters(voters.index())) {
             answer.setVoters(VoterCodec.toProto(voters));
         }
+        Command.Digest confirmed = quorum.confirmedDigest();
+        if (confirmed != null) {
+            answer.setConfirmed(VoterCodec.toProto(confirmed));
+        }
         stream.answer(answer.build());
         stream.request();
         run();
@@ -293,6 +301,7 @@ final class LeaderTerm {
         ClusterImage image = image();
         long now = now();
         duties.setStarved(settings.starved().getAsBoolean());
+        duties.setConfirmedDigest(quorum.confirmedDigest());
         duties.due(image, now, settings.wallMillis().getAsLong()).forEach(command -> propose(command, now));
         recover(image, now);
         probes.due(duties.unheard(image), now()).forEach(this::probe);

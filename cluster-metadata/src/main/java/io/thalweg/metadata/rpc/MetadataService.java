@@ -203,6 +203,12 @@ public final class MetadataService extends MetadataServiceImplBase {
         if (!own.voters().isUnknown()) {
             answer.setVoters(VoterCodec.toProto(own.voters()));
         }
+        ClusterImage image = quorum.applied().image();
+        long index = Math.min(request.getDigestIndex(), image.index());
+        Long digest = index > 0 ? image.digestAt(index) : null;
+        if (digest != null) {
+            answer.setDigest(VoterCodec.toProto(new Command.Digest(index, digest)));
+        }
         response.onNext(answer.build());
         response.onCompleted();
     }

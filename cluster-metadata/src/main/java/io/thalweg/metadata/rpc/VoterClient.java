@@ -4,6 +4,7 @@ import io.grpc.ManagedChannel;
 import io.grpc.StatusRuntimeException;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.metadata.codec.VoterCodec;
+import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.model.VoterPeer;
@@ -55,6 +56,21 @@ public final class VoterClient implements AutoCloseable {
         try {
             return described(call(peer, CALL_MILLIS, stub -> stub.describeVoter(question())));
         } catch (StatusRuntimeException | IllegalArgumentException e) {
+            return null;
+        }
+    }
+
+    /** The voter's digest at the index, or at its newest index if that is lower; null if it gives none in time. */
+    public Command.@Nullable Digest digestOf(VoterPeer voter, long index) {
+        DescribeVoterRequest request =
+                question().toBuilder().setDigestIndex(index).build();
+        Endpoint place = new Endpoint(voter.voter().host(), voter.voter().peerPort());
+        try {
+            DescribeVoterResponse answer = call(place, CALL_MILLIS, stub -> stub.describeVoter(request));
+            return answer.hasDigest() && votesAs(voter.peerId(), answer)
+                    ? VoterCodec.ofProto(answer.getDigest())
+                    : null;
+        } catch (StatusRuntimeException e) {
             return null;
         }
     }

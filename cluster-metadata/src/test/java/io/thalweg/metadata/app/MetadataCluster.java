@@ -5,7 +5,11 @@ import static org.awaitility.Awaitility.await;
 
 import io.grpc.BindableService;
 import io.grpc.ManagedChannelBuilder;
+import io.grpc.Metadata;
 import io.grpc.Server;
+import io.grpc.ServerCall;
+import io.grpc.ServerCallHandler;
+import io.grpc.Status;
 import io.grpc.netty.NettyServerBuilder;
 import io.thalweg.harness.Ports;
 import io.thalweg.metadata.Concurrently;
@@ -40,6 +44,9 @@ final class MetadataCluster implements AutoCloseable {
 
     final UUID clusterId = new UUID(7, 7);
     final ConcurrentLinkedQueue<String> fatal = new ConcurrentLinkedQueue<>();
+
+    /** Whether voters fail to describe themselves, so that they get as few digests as from older releases. */
+    volatile boolean withholdDigests;
 
     private final Path directory;
     /** Where each voter is. */
@@ -131,15 +138,26 @@ final class MetadataCluster implements AutoCloseable {
                         .usePlaintext()
                         .build(),
                 null);
-        MetadataNode node = MetadataNode.start(settings, network, (what, cause) -> fatal.add(what + ": " + cause));
+        MetadataNode node = MetadataNode.start(
+                settings, network, level -> {}, (what, cause) -> fatal.add("voter " + id + ": " + what + ": " + cause));
         Server peers = NettyServerBuilder.forAddress(new InetSocketAddress("127.0.0.1", voter.peerPort()))
                 .addServices(node.peerServices().stream()
                         .map(BindableService::bindService)
                         .toList())
+                .intercept(this::intercept)
                 .build()
                 .start();
         running.put(id, new Running(node, peers));
         return node;
+    }
+
+    private <Q, R> ServerCall.Listener<Q> intercept(
+            ServerCall<Q, R> call, Metadata headers, ServerCallHandler<Q, R> next) {
+        if (withholdDigests && call.getMethodDescriptor().getFullMethodName().endsWith("/DescribeVoter")) {
+            call.close(Status.UNIMPLEMENTED, new Metadata());
+            return new ServerCall.Listener<>() {};
+        }
+        return next.startCall(call, headers);
     }
 
     private List<Voter> settingsOf(int id) {
@@ -194,6 +212,11 @@ final class MetadataCluster implements AutoCloseable {
             throw new IllegalArgumentException("voter " + id + " is not running");
         }
         return found.node();
+    }
+
+    /** The directory with the Raft log and the snapshots of a voter that {@link #start} has started. */
+    Path groupDirectory(int id) {
+        return directory.resolve("voter-" + id).resolve("raft").resolve(clusterId.toString());
     }
 
     int peerPort(int id) {

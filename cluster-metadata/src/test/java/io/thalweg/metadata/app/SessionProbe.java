@@ -44,6 +44,7 @@ import java.net.InetAddress;
 import java.net.ServerSocket;
 import java.util.UUID;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -155,13 +156,20 @@ final class SessionProbe implements AutoCloseable {
 
     /** As {@link #awaitActive}, with whoever leads: on a busy machine the leader changes now and then. */
     void awaitActiveAnywhere() {
+        awaitAnywhere(() -> {
+            ClusterImage current = image;
+            return current != null && active(current, brokerId);
+        });
+    }
+
+    /** Sends heartbeats to whoever leads, until the condition holds. */
+    void awaitAnywhere(BooleanSupplier condition) {
         await().atMost(LIMIT).pollInterval(20, TimeUnit.MILLISECONDS).until(() -> {
             if (ended != null) {
                 open(cluster.leader());
             }
             beat();
-            ClusterImage current = image;
-            return current != null && active(current, brokerId);
+            return condition.getAsBoolean();
         });
     }
 
@@ -189,6 +197,12 @@ final class SessionProbe implements AutoCloseable {
 
     long epoch() {
         return epoch;
+    }
+
+    /** The index of the digest in the last response to a heartbeat; 0 if it had none. */
+    long confirmedIndex() {
+        BeatAnswer last = answer;
+        return last == null ? 0 : last.getConfirmed().getIndex();
     }
 
     boolean leased() {

@@ -303,5 +303,11 @@ final class RaftVoters implements AutoCloseable {
 
         @Override
         public void onSnapshot(long nanos) {}
+
+        @Override
+        public void beforeUsingLevel(int featureLevel) {}
+
+        @Override
+        public void onLeaderDiffers(long imageIndex) {}
     }
 }

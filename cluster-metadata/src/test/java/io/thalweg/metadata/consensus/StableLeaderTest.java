@@ -83,13 +83,11 @@ final class StableLeaderTest {
         ProposalOutcome large = voter.submit(TestCommands.ofSize(2 << 20)).join();
 
         assertThat(oversized).isInstanceOf(ProposalOutcome.Unknown.class);
-        assertThat(undecodable)
-                .isInstanceOfSatisfying(
-                        ProposalOutcome.Applied.class,
-                        applied -> assertThat(applied.reply().accepted()).isFalse());
+        assertThat(undecodable).isInstanceOf(ProposalOutcome.Unknown.class);
         assertThat(large).isInstanceOf(ProposalOutcome.TooLarge.class);
         assertThat(voter.leadership().leading()).isTrue();
         assertThat(voter.leadership().term()).isEqualTo(term);
         voters.awaitEqualImages(voters.apply(TICK).index());
+        assertThat(voters.fatal).isEmpty();
     }
 }

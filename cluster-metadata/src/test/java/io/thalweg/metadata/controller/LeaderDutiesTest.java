@@ -160,14 +160,17 @@ final class LeaderDutiesTest {
     }
 
     @Test
-    void shouldSubmitADigestAfterEnoughEntries() {
+    void shouldSubmitOnlyAConfirmedDigestAfterEnoughEntries() {
         LeaderDuties duties = leader();
         for (int i = 0; i < LeaderDuties.DIGEST_GAP; i++) {
             cluster.apply(new Command.Barrier());
         }
 
-        assertThat(duties.due(cluster.image, 1, 0))
-                .containsExactly(new Command.Digest(cluster.image.index(), cluster.image.digest()));
+        Command.Digest digest = new Command.Digest(cluster.image.index(), cluster.image.digest());
+
+        assertThat(duties.due(cluster.image, 1, 0)).isEmpty();
+        duties.setConfirmedDigest(digest);
+        assertThat(duties.due(cluster.image, 1, 0)).containsExactly(digest);
         assertThat(duties.due(cluster.image, 2, 0)).isEmpty();
     }
 
