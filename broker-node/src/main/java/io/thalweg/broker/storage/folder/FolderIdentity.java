@@ -8,9 +8,9 @@ import org.jspecify.annotations.Nullable;
 /**
  * Whose data a folder holds.
  *
- * <p>Release 0.4.0 supports format 5, but would damage the metadata of feature level 5. Release 0.5.0 supports no higher
- * format, and must open such a directory after a rollback. A <em>guarded</em> {@code node.json} tells them apart: 0.4.0
- * reads broker 0 in it, and rejects the directory before it opens anything else. 0.5.0 cannot parse its
+ * <p>Release 0.4.0 supports format 5, but would damage the metadata of feature level 5. Release 0.5.0 supports no
+ * higher format, and must open such a directory after a rollback. A <em>guarded</em> {@code node.json} tells them
+ * apart: 0.4.0 reads broker 0 in it, and rejects the directory before it opens anything else. 0.5.0 cannot parse its
  * {@code generation}, which 0.4.0 ignores, and uses the unguarded {@code node.copy.json} instead.
  *
  * @param format version of the layout of the folder
