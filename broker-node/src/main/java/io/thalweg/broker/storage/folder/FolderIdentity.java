@@ -24,19 +24,19 @@ record FolderIdentity(int format, UUID clusterId, int brokerId, UUID storageId, 
     /** The newest layout that this version reads. */
     static final int FORMAT = DirectoryFormats.SUPPORTED.newest();
 
-    private static final String GUARD = """
-            ,
-              "generation": "feature level 5 needs version 0.5.0 or later",
-              "actualBroker": %d,
-              "actualGeneration": %d""";
-
     FolderIdentity(int format, UUID clusterId, int brokerId, UUID storageId) {
         this(format, clusterId, brokerId, storageId, 0, false);
     }
 
     String toJson() {
-        String optional = generation == 0 ? "" : ",\n  \"generation\": " + generation;
-        return guarded ? json(0, String.format(Locale.ROOT, GUARD, brokerId, generation)) : json(brokerId, optional);
+        if (guarded) {
+            return json(0, String.format(Locale.ROOT, """
+                    ,
+                      "generation": "feature level 5 needs version 0.5.0 or later",
+                      "actualBroker": %d,
+                      "actualGeneration": %d""", brokerId, generation));
+        }
+        return json(brokerId, generation == 0 ? "" : ",\n  \"generation\": " + generation);
     }
 
     private String json(int broker, String moreFields) {
