@@ -7,18 +7,26 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.command.AccessChange;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.command.TrimProposal;
+import io.thalweg.metadata.model.BackupState;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRates;
 import io.thalweg.metadata.model.BrokerSecurity;
 import io.thalweg.metadata.model.CallAttempt;
+import io.thalweg.metadata.model.CallResponse;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TierSource;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.TopicNames;
+import io.thalweg.metadata.model.UserAttempt;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.AccessRule;
 import io.thalweg.metadata.model.access.Operation;
@@ -29,6 +37,7 @@ import io.thalweg.metadata.model.access.ResourceType;
 import io.thalweg.metadata.model.access.ScramMechanism;
 import io.thalweg.metadata.model.access.ScramVerifier;
 import io.thalweg.metadata.model.schema.CompressedText;
+import io.thalweg.metadata.model.schema.SchemaConfig;
 import io.thalweg.metadata.model.schema.SchemaType;
 import io.thalweg.metadata.model.schema.StoredSchema;
 import java.util.Arrays;
@@ -150,6 +159,47 @@ final class ReleasedImageTest {
         cluster.accept(new Command.DrainBroker(new BrokerId(3), true, true));
 
         assertThat(digestAndChecksum(cluster)).isEqualTo("cd5d8acc2d152906 c818c35e");
+    }
+
+    /** Release 0.5.0 introduced feature level 5. */
+    @Test
+    void shouldHashAndEncodeBackupsRolesAndCallResultsAsTheReleaseOfFeatureLevel5() {
+        ClusterFixture cluster = AccessFixture.withBrokers(1, 5);
+        cluster.accept(TierFixture.ENABLE);
+        var original = new TierLocation("s3://old/path", "http://127.0.0.1:9", "region", "OLD_");
+        var log = new TierSource.Log(0, new PartitionUid(7), TierFixture.uploaded(TierRoot.NONE, 10, 50), 15);
+        cluster.accept(
+                new TierChange.Attach(topic(7, "restored"), new TierSource(original, new UUID(8, 8), List.of(log)))
+                        .command());
+        cluster.accept(topic(9, TopicNames.MIRROR_FENCE));
+        cluster.accept(new TierChange.SetBackup(true).command());
+        cluster.accept(new TierChange.ClaimBackup(
+                        new BackupState.Writer(1, "term"), cluster.image().index())
+                .command());
+        cluster.accept(new TierChange.CommitCut("term", 0, new BackupState.Cut(1, "cut", 201, 202)).command());
+        cluster.accept(new TierChange.ReportBackup("term", "problem", false).command());
+        cluster.accept(new TierChange.Move(new TierLocation("s3://new", "endpoint", "region", "NEW_")).command());
+        cluster.accept(new SchemaChange.Configure("subject", 0, SchemaConfig.UNSET.withNormalize(true)).command());
+        var ofRole = new AccessRule(
+                "", ResourceType.TOPIC, PatternType.LITERAL, "shop", Operation.READ, Permission.ALLOW, "support");
+        cluster.accept(AccessFixture.command(cluster.image(), new AccessChange.AddRules(List.of(ofRole))));
+        cluster.accept(new Command.Once(
+                new UserAttempt(1, new UUID(10, 10), 2),
+                7,
+                1,
+                new CallResponse(new byte[] {1, 2}),
+                new Command.Barrier()));
+
+        assertThat(digestAndChecksum(cluster)).isEqualTo("41b8d97a77e6498b d094ce06");
+    }
+
+    private static Command.CreateTopic topic(int id, String name) {
+        return new Command.CreateTopic(
+                new TopicId(new UUID(id, id)),
+                name,
+                false,
+                Map.of("min.insync.replicas", "1"),
+                List.of(List.of(new BrokerId(1))));
     }
 
     private static AccessRule allow(ResourceType type, Operation operation) {
