@@ -24,11 +24,13 @@ home=${here%/*/*/*}
 . "$here/access.sh"
 
 default_plan=(
-  "kustomize-plain:upgrade-0.4.0,eviction,scale,second-cluster"
+  "kustomize-plain:upgrade-0.5.0,eviction,scale,second-cluster"
   "kustomize-tls:install,external,lost-volume"
   "helm-plain:install,restart"
   "helm-tls:upgrade-0.2.0,chart,external,scale"
+  "helm-tls:upgrade-0.5.0"
   "helm-tls:upgrade-0.4.0"
+  "kustomize-plain:upgrade-0.4.0"
   "helm-tls:upgrade-0.3.0"
   "kustomize-plain:upgrade-0.3.0"
   "kustomize-plain:upgrade-0.1.0"
@@ -43,7 +45,7 @@ zones_plan=(
 max_pause_seconds=20
 common=restart,eviction,lost-volume,scale
 full_plan=(
-  {kustomize,helm}-{plain,tls}:upgrade-{0.4.0,0.3.0,0.2.0} kustomize-plain:upgrade-0.1.0
+  {kustomize,helm}-{plain,tls}:upgrade-{0.5.0,0.4.0,0.3.0,0.2.0} kustomize-plain:upgrade-0.1.0
   "kustomize-plain:install,$common,second-cluster" "kustomize-tls:install,$common,external"
   "helm-plain:install,$common,chart" "helm-tls:install,$common,external,chart"
 )
@@ -59,7 +61,7 @@ usage() {
 }
 
 is_valid() { # VARIANT:SCENARIO,...
-  local first='install|upgrade-0\.[234]\.0' further='restart|scale|missing-image'
+  local first='install|upgrade-0\.[2345]\.0' further='restart|scale|missing-image'
   if [ "$nodes" = 1 ]; then
     further+='|eviction|lost-volume'
   else
