@@ -31,7 +31,7 @@ import tools.jackson.databind.node.ObjectNode;
  * and {@code THIRD-PARTY.txt}. It fails if a jar, a shaded class, a license or a copyright notice is unaccounted for.
  * The notices that the jars lack are in {@code notices.txt}, beside {@code bundled.txt}.
  *
- * <pre>java -cp 'JARS/*' BillOfMaterials.java MAVEN_BOM bundled.txt JARS TARGET</pre>
+ * <pre>java -cp 'JARS/*' BillOfMaterials.java MAVEN_BOM OFFLINE_BOM bundled.txt JARS TARGET</pre>
  */
 final class BillOfMaterials {
     private static final Pattern CLASSIFIER = Pattern.compile("classifier=([^&]+)");
@@ -70,17 +70,19 @@ final class BillOfMaterials {
     }
 
     public static void main(String[] args) throws IOException {
-        if (!Files.exists(Path.of(args[0]))) {
-            fail(args[0] + " is missing; build thalweg-cli with -Pdist, and without --offline");
+        // In offline mode, Maven's bill of materials is missing, or is that of an earlier build.
+        Path source = Path.of(args[Boolean.getBoolean("maven.offline") ? 1 : 0]);
+        if (!Files.exists(source)) {
+            fail(source + " is missing; build thalweg-cli with -Pdist");
         }
-        JsonNode bom = JsonMapper.shared().readTree(Path.of(args[0]));
-        var bill = new BillOfMaterials(Path.of(args[1]));
-        bill.complete(bom, Path.of(args[2]));
+        JsonNode bom = JsonMapper.shared().readTree(source);
+        var bill = new BillOfMaterials(Path.of(args[2]));
+        bill.complete(bom, Path.of(args[3]));
         if (!bill.problems.isEmpty()) {
             fail(String.join("\n", bill.problems));
         }
-        JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValue(Path.of(args[3], "bom.cdx.json"), bom);
-        Files.writeString(Path.of(args[3], "THIRD-PARTY.txt"), bill.thirdParty());
+        JsonMapper.shared().writerWithDefaultPrettyPrinter().writeValue(Path.of(args[4], "bom.cdx.json"), bom);
+        Files.writeString(Path.of(args[4], "THIRD-PARTY.txt"), bill.thirdParty());
     }
 
     private static void fail(String message) {

@@ -456,6 +456,29 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <!-- Also runs online, so that PackagesIT can compare its result with that of the CycloneDX plugin. -->
+                <id>distribution-offline-bom</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-cp</argument>
+                    <argument>${distribution.lib}/*</argument>
+                    <argument>${project.basedir}/OfflineBom.java</argument>
+                    <argument>${checkout}/pom.xml</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${settings.localRepository}</argument>
+                    <argument>${checkout}/client-sdk/cli/target/dependencies.txt</argument>
+                    <argument>${checkout}/client-sdk/cli/target/cyclonedx-core-java.jar</argument>
+                    <argument>${project.build.directory}/offline-bom.json</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <id>distribution-bill-of-materials</id>
                 <phase>prepare-package</phase>
                 <goals>
@@ -465,6 +488,7 @@
                   <executable>${java.home}/bin/java</executable>
                   <arguments>
                     <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>-Dmaven.offline=${settings.offline}</argument>
                     <argument>-Dkafka.version=${kafka.version}</argument>
                     <argument>-Dpreact.version=${preact.version}</argument>
                     <argument>-Duplot.version=${uplot.version}</argument>
@@ -472,6 +496,7 @@
                     <argument>${distribution.lib}/*</argument>
                     <argument>${project.basedir}/BillOfMaterials.java</argument>
                     <argument>${checkout}/client-sdk/cli/target/bom.json</argument>
+                    <argument>${project.build.directory}/offline-bom.json</argument>
                     <argument>${project.basedir}/bundled.txt</argument>
                     <argument>${distribution.lib}</argument>
                     <argument>${manual.directory}</argument>
@@ -522,6 +547,8 @@
             <configuration>
               <systemPropertyVariables>
                 <packages.built>true</packages.built>
+                <!-- Alone, the expression is a Boolean, which the plugin rejects. -->
+                <packages.network>offline=${settings.offline}</packages.network>
               </systemPropertyVariables>
             </configuration>
           </plugin>

@@ -1,6 +1,7 @@
 package io.thalweg.deploy;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.junit.jupiter.api.Assumptions.assumeFalse;
 import static org.junit.jupiter.api.Assumptions.assumeTrue;
 
 import io.thalweg.harness.ReleaseOnly;
@@ -16,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
 import org.junit.jupiter.api.BeforeAll;
@@ -75,6 +77,34 @@ final class PackagesIT {
         }
         assertThat(Files.readString(folder.resolve("some where/THIRD-PARTY.txt")))
                 .contains("Luben Karavelov", "The Go Authors", "The LevelDB Authors");
+    }
+
+    @Test
+    void shouldFindTheSameJarsAndLicensesOfflineAsTheCycloneDxPlugin() {
+        assumeFalse("offline=true".equals(System.getProperty("packages.network")), "Maven skips the plugin offline");
+
+        assertThat(licensesByJar("target/offline-bom.json"))
+                .isNotEmpty()
+                .containsExactlyInAnyOrderEntriesOf(licensesByJar("../../client-sdk/cli/target/bom.json"));
+    }
+
+    private static Map<String, List<String>> licensesByJar(String bom) {
+        return JsonMapper.shared()
+                .readTree(Path.of(bom))
+                .get("components")
+                .valueStream()
+                .collect(Collectors.toMap(
+                        jar -> jar.get("purl").asString(),
+                        jar -> jar.get("licenses")
+                                .valueStream()
+                                .map(PackagesIT::describeLicense)
+                                .toList()));
+    }
+
+    private static String describeLicense(JsonNode choice) {
+        return Stream.of("/expression", "/license/id", "/license/name", "/license/text/content")
+                .map(field -> choice.at(field).asString(""))
+                .collect(Collectors.joining(" "));
     }
 
     @Test
