@@ -80,6 +80,22 @@ final class ImageNameTest {
     }
 
     @Test
+    void shouldPullASidecarWithoutAPolicyButNotTheDefaultName() throws Exception {
+        Path overlay = new Overlays(folder).write("mine", """
+                resources: [../../base]
+                patches:
+                  - target: {kind: StatefulSet}
+                    patch: |-
+                      - {op: add, path: /spec/template/spec/containers/-, value: {name: sidecar, image: "other:1"}}
+                """);
+
+        List<JsonNode> objects = Kustomize.render(overlay);
+
+        assertThat(all(objects, "image")).hasSize(2).endsWith("other:1");
+        assertThat(all(objects, "imagePullPolicy")).containsExactly("Never");
+    }
+
+    @Test
     void shouldPullTheDefaultNameInNoPodOfTheChart() throws Exception {
         List<JsonNode> objects = Helm.render(
                 "thalweg",
