@@ -7,6 +7,7 @@ import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.metadata.quorum.DigestVote;
 import io.thalweg.metadata.quorum.FatalListener;
 import io.thalweg.metadata.quorum.ImageCheck;
+import io.thalweg.metadata.quorum.ImageStanding;
 import java.io.IOException;
 import java.util.List;
 import java.util.concurrent.Executors;
@@ -24,9 +25,7 @@ import org.slf4j.LoggerFactory;
  *   <li>A confirmed digest is passed on. A leader logs only such digests, because voters up to 0.5.0 halt at a logged
  *       digest that differs from theirs.
  *   <li>An outvoted voter abandons its Raft directory and halts. After a restart, it rejoins with the leader's image.
- *   <li>A disputed voter refuses proposals until a majority decides.
- *   <li>Voters up to 0.5.0 give no digests. A voter that differs from a logged digest therefore also halts if no
- *       majority confirms it soon, but keeps its directory.
+ *   <li>Without a majority, {@link ImageStanding} decides. A voter that halts then keeps its directory.
  * </ul>
  */
 final class ImageWatch implements AutoCloseable {
@@ -35,9 +34,6 @@ final class ImageWatch implements AutoCloseable {
     private static final long CONFIRMED_PAUSE_MILLIS = 5_000;
     private static final long PAUSE_MILLIS = 500;
     private static final long CLOSE_TIMEOUT_SECONDS = 10;
-
-    /** At least ten seconds. */
-    private static final int MAX_CHECKS_AGAINST_LEADER = 21;
 
     private final RaftVoter voter;
     private final ImageCheck.Peers peers;
@@ -52,7 +48,7 @@ final class ImageWatch implements AutoCloseable {
     private final AtomicLong leaderDiffersAt = new AtomicLong();
 
     // Confined to the thread:
-    private int checksAgainstLeader;
+    private final ImageStanding standing = new ImageStanding();
     private DigestVote lastVote = DigestVote.UNKNOWN;
 
     ImageWatch(RaftVoter voter, ImageCheck.Peers peers, FatalListener fatal) {
@@ -89,7 +85,8 @@ final class ImageWatch implements AutoCloseable {
         } catch (RuntimeException e) {
             LOG.error("Could not compare the metadata with the other voters; retrying", e);
         }
-        schedule(lastVote == DigestVote.CONFIRMED && checksAgainstLeader == 0 ? CONFIRMED_PAUSE_MILLIS : PAUSE_MILLIS);
+        boolean settled = lastVote == DigestVote.CONFIRMED && leaderDiffersAt.get() == 0;
+        schedule(settled ? CONFIRMED_PAUSE_MILLIS : PAUSE_MILLIS);
     }
 
     /** Returns false if the process must halt. */
@@ -120,28 +117,35 @@ final class ImageWatch implements AutoCloseable {
                 LOG.error("The metadata leader of entry {} had wrong metadata: upgrade or stop that broker", differsAt);
             }
         }
-        return continuesAfter(check.vote(), index);
+        return continuesAfter(check);
     }
 
-    private boolean continuesAfter(DigestVote vote, long index) {
-        boolean againstLeader = leaderDiffersAt.get() > 0;
-        checksAgainstLeader = againstLeader ? checksAgainstLeader + 1 : 0;
-        voter.setDisputed(againstLeader || vote == DigestVote.DISPUTED);
-        if (vote == DigestVote.DISPUTED && lastVote != vote) {
+    private boolean continuesAfter(ImageCheck check) {
+        if (check.vote() == DigestVote.DISPUTED && lastVote != DigestVote.DISPUTED) {
             LOG.error(
-                    "The metadata of two voters differs at entry {}, and this voter accepts no changes until a majority"
-                            + " agrees: start or upgrade the other voters",
-                    index);
+                    "The metadata of two voters differs at entry {}, and no majority decides which is right: start or"
+                            + " upgrade the other voters. See docs/operations/damage.md#voters-that-differ",
+                    check.own().imageIndex());
         }
-        lastVote = vote;
-        if (checksAgainstLeader < MAX_CHECKS_AGAINST_LEADER) {
-            return true;
+        lastVote = check.vote();
+        ImageStanding.Action action = standing.after(check, leaderDiffersAt.get() > 0);
+        voter.setDisputed(action != ImageStanding.Action.CONTINUE);
+        if (action == ImageStanding.Action.STAND_BACK) {
+            handOverIfLeading();
+        } else if (action == ImageStanding.Action.HALT) {
+            fatal.onFatal(
+                    "this voter's metadata at entry " + leaderDiffersAt.get() + " differs from the leader's, and no"
+                            + " majority confirms it. Start or upgrade the other voters, and then this broker",
+                    null);
         }
-        fatal.onFatal(
-                "this voter's metadata at entry " + leaderDiffersAt.get() + " differs from the leader's, and no"
-                        + " majority confirms it. Start or upgrade the other voters, and then this broker",
-                null);
-        return false;
+        return action != ImageStanding.Action.HALT;
+    }
+
+    private void handOverIfLeading() {
+        voter.positions().stream()
+                .filter(position -> position.live() && !position.peer().peerId().equals(voter.peerId()))
+                .findFirst()
+                .ifPresent(successor -> voter.transferLeadership(successor.peer()));
     }
 
     @Override

@@ -34,6 +34,7 @@ final class AuditedImage {
     private final int self;
     private ClusterImage image;
     private State state = State.AGREED;
+    private boolean warned;
 
     AuditedImage(int self, ClusterImage base) {
         this.self = self;
@@ -88,7 +89,11 @@ final class AuditedImage {
         return state == State.CONTRADICTED;
     }
 
-    private static void warnOfUse() {
+    private void warnOfUse() {
+        if (warned) {
+            return;
+        }
+        warned = true;
         LOG.error("The metadata snapshot lacks changes that version 0.4.0 skipped. It is kept, because this broker has"
                 + " served with it since. See docs/operations/upgrade.md#an-old-release-on-a-finalized-directory");
     }

@@ -2,7 +2,6 @@ package io.thalweg.metadata.app;
 
 import static io.thalweg.metadata.app.MetadataCluster.LIMIT;
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.grpc.StatusRuntimeException;
@@ -16,6 +15,7 @@ import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.proto.v1.ProposeRequest;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,13 +36,11 @@ final class WrongImageTest {
 
     @Test
     void shouldStopOnlyTheVoterThatDiffersEvenIfItLeads() throws IOException {
+        cluster.withholdDigests = true;
         electWrongVoter();
-        await().atMost(LIMIT)
-                .untilAsserted(() -> assertThatThrownBy(() -> propose(1, new Command.Barrier()))
-                        .isInstanceOf(StatusRuntimeException.class));
-        assertThat(cluster.fatal).as("without a majority").isEmpty();
-
         cluster.start(3);
+
+        cluster.withholdDigests = false;
 
         await().atMost(LIMIT).until(() -> !cluster.fatal.isEmpty());
         cluster.kill(1);
@@ -56,6 +54,27 @@ final class WrongImageTest {
                 .asString()
                 .startsWith("voter 1:")
                 .contains("of the majority");
+    }
+
+    @Test
+    void shouldKeepWorkingWhenAWrongVoterReturnsWhileAnotherIsDown() throws IOException {
+        try (SessionProbe broker = new SessionProbe(cluster, 11)) {
+            broker.open(cluster.leader()).awaitAnywhere(() -> broker.confirmedIndex() > 0);
+        }
+        int right = cluster.leader();
+        int wrong = right % 3 + 1;
+        cluster.kill(wrong);
+        cluster.kill(wrong % 3 + 1);
+        damageSnapshot(wrong);
+
+        cluster.start(wrong);
+
+        // Both voters check their images several times within these entries.
+        long first = awaitAccepted(new Command.Barrier());
+        await().atMost(LIMIT)
+                .pollInterval(200, TimeUnit.MILLISECONDS)
+                .until(() -> awaitAccepted(new Command.Barrier()) > first + 20 && cluster.leader() == right);
+        assertThat(cluster.fatal).isEmpty();
     }
 
     @Test
@@ -96,11 +115,15 @@ final class WrongImageTest {
         await().atMost(LIMIT).until(() -> cluster.node(1).image().index() >= behind);
         cluster.kill(1);
         cluster.kill(3);
-        new StoppedDirectory(cluster.groupDirectory(1))
-                .addToSnapshot(new Command.RegisterBroker(ClusterFixture.registration(9, 1, RestartKind.LOSSY, 0, 0)));
+        damageSnapshot(1);
         cluster.start(1);
         cluster.start(2);
         assertThat(cluster.leader()).isEqualTo(1);
+    }
+
+    private void damageSnapshot(int voter) throws IOException {
+        new StoppedDirectory(cluster.groupDirectory(voter))
+                .addToSnapshot(new Command.RegisterBroker(ClusterFixture.registration(9, 1, RestartKind.LOSSY, 0, 0)));
     }
 
     private long awaitWrongDigest() {
