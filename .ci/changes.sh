@@ -14,14 +14,16 @@ changed_files() { # PATHSPEC...
 
 # Ignores the lines that each release changes: the project's version and the time of its build.
 has_changed() { # PATHSPEC...
-  local versions
+  local versions patch
   versions=$({ git show "$released_commit:pom.xml" 2>/dev/null; cat pom.xml; } | sed -n 's|.*<revision>\(.*\)</revision>|\1|p' | paste -sd'|' -)
-  [ -n "$(git ls-files --others --exclude-standard -- "$@")" ] || git diff "$released_commit" -I 'build\.outputTimestamp>' \
-    -I "(<revision>|^  <version>|\"version\": \"|^version: |^appVersion: |newTag: |thalweg/thalweg:)($versions)" -- "$@" |
-    grep -E '^(@@|Binary|(new|deleted) file|new mode|rename)' >/dev/null
+  # If git fails, as before 2.30, the paths count as changed.
+  patch=$(git diff -U0 "$released_commit" -I 'build\.outputTimestamp>' \
+    -I "(<revision>|^  <version>|\"version\": \"|^version: |^appVersion: |newTag: |thalweg/thalweg:)($versions)" -- "$@") || return 0
+  grep -qE '^(@@|Binary|(new|deleted) file|new mode|rename)' <<<"$patch" || [ -n "$(git ls-files --others --exclude-standard -- "$@")" ]
 }
 
-has_new_library() { [ -n "$(git diff --name-only -G '\.version>' "$released_commit" -- pom.xml)" ]; }
+# Whether a line of the root pom that matches has changed.
+has_changed_setting() { [ -n "$(git diff --name-only -G "$1" "$released_commit" -- pom.xml)" ]; } # REGEX
 
 # Reads paths, and prints a regular expression for the Java files of those names. A command line cannot hold all names.
 java_files_regex() {
