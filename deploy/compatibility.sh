@@ -1,11 +1,13 @@
 #!/usr/bin/env bash
 # Checks on real processes that what works with a release also works with this build. See docs/compatibility.md.
 #
-#   compatibility.sh [--build | --prepare | --directory | --without-api] [RELEASE...]
+#   compatibility.sh [--build | --prepare | --directory | --fixture] [--quick] [--without-api] [RELEASE...]
 #
 # RELEASE is a version in compatibility/releases.txt, or a commit. Without one, all releases are checked.
 # Each release is built from git once, into ${XDG_CACHE_HOME:-~/.cache}/thalweg; --build does only that. --prepare also
 # makes its class archive and downloads japicmp. --directory only prints where the build is kept. Runs may overlap.
+# --fixture only lets the release write compatibility/fixtures/RELEASE.zip, which ReleasedDataIT reads.
+# --quick omits the standby, and further checks of guarantees that the other checks cover.
 # --without-api omits the checks of programs that replace the released Java libraries with those of this build.
 # The exit code is 0 only if every check passes. With CI=true, a check that cannot run is a failure.
 # shellcheck source-path=SCRIPTDIR
@@ -33,6 +35,10 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/deploy/compatibility/tiering.sh"
 . "$home/deploy/compatibility/schemas.sh"
 . "$home/deploy/compatibility/rollback.sh"
+. "$home/deploy/compatibility/continuous-backup.sh"
+. "$home/deploy/compatibility/standby.sh"
+. "$home/deploy/compatibility/finalized.sh"
+. "$home/deploy/compatibility/fixture.sh"
 
 check_release() {
   local started=$SECONDS
@@ -46,12 +52,27 @@ check_release() {
   say "compatible with $release, checked in $((SECONDS - started)) s"
 }
 
+prepare_release() { # RELEASE
+  select_release "$1"
+  locked "$commit" build_release
+  [ "$prepare" = --build ] || locked "$commit" archive_release_classes
+}
+
 prepare=
+fixture=
+quick=
 with_api=yes
-case ${1:-} in
-  --build | --prepare | --directory) prepare=$1 && shift ;;
-  --without-api) with_api= && shift ;;
-esac
+while [[ ${1:-} = -* ]]; do
+  case $1 in
+    --build | --prepare | --directory) prepare=$1 ;;
+    --fixture) fixture=yes with_api= ;;
+    --quick) quick=yes ;;
+    --without-api) with_api= ;;
+    *) fail "unknown option $1" "the options are listed at the top of $0" ;;
+  esac
+  shift
+done
+[[ -z $fixture || $# -gt 0 ]] || fail "--fixture needs a release"
 # shellcheck disable=SC2046  # Versions contain no spaces.
 [ $# -gt 0 ] || set -- $(released_versions)
 
@@ -70,7 +91,7 @@ cleanup() {
   trap - EXIT INT TERM
   stop_command_servers
   stop_everything "$status"
-  rm -rf "$scratch"
+  rm -rf "$scratch" ${fixture_bucket:+"$fixture_bucket"}
   exit "$status"
 }
 trap cleanup EXIT
@@ -79,14 +100,20 @@ trap 'exit 143' TERM
 
 [ -n "$prepare" ] || find_kcat
 for name in "$@"; do
-  select_release "$name"
-  locked "$commit" build_release
-  [ "$prepare" = --build ] || locked "$commit" archive_release_classes
+  prepare_release "$name"
+  if [ -z "$fixture" ] && misreads_level_5; then prepare_release 0.5.0; fi
 done
 [ "$prepare" = --build ] || [ -z "$with_api" ] || locked japicmp fetch_japicmp
 [ -z "$prepare" ] || exit 0
+if [ -n "$fixture" ]; then
+  for name in "$@"; do
+    select_release "$name"
+    write_fixture
+  done
+  exit
+fi
 locked checkout build_checkout
-compile_tools
+compile_tools "$home" "$home"/deploy/compatibility/*.java
 for name in "$@"; do
   select_release "$name"
   check_release

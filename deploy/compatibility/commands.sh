@@ -8,9 +8,8 @@ own_process=
 # If set, the name of the JVM that runs the commands, in place of their build's.
 server=
 
-compile_tools() {
-  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$home/$lib/*" \
-    -d "$scratch/tools" "$home"/deploy/compatibility/*.java
+compile_tools() { # HOME FILE...
+  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$1/$lib/*" -d "$scratch/tools" "${@:2}"
 }
 
 # The brokers do not run long enough to benefit from the optimizing compiler.

@@ -1,5 +1,21 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
-# Checks the ACLs of roles with the brokers and the command line of a release that has ACLs, but no roles.
+# Checks that the ACLs of roles are kept, and that a release with ACLs but without roles is not confused by them.
+
+# The role sso:staff may read history and trimmed.
+write_roles() {
+  since 0.5.0 || return 0
+  quietly old acl allow --role sso:staff --operation read --topic history
+  quietly old acl allow --role sso:staff --operation read --topic trim --prefix
+}
+
+# The dumps compare the list of ACLs. This checks how the broker applies them.
+check_roles() {
+  since 0.5.0 || return 0
+  quietly new acl test --role sso:staff read topic:history
+  quietly new acl test --role sso:staff read topic:trimmed
+  rejected refused acl test --role sso:staff read topic:accounts
+  rejected refused acl test --role sso:other read topic:history
+}
 
 lacks_roles() { since 0.2.0 && ! old acl allow --help | grep -e --role >/dev/null; }
 

@@ -47,6 +47,7 @@ write_new_history() {
   quietly new user create bob --new-password-file "$work/ann.password"
   quietly new acl allow bob --operation read --topic history
   quietly new quota set bob --produce 1MiB
+  if since 0.5.0; then quietly new acl allow --role sso:guests --operation describe --topic history; fi
 }
 
 # A single broker has no other replica to copy from, and a kill leaves this build's journal to the release.
@@ -55,6 +56,7 @@ check_single_rollback() {
   together write_new_tier write_new_history
   quietly new backup create "$work/new-backups"
   dump new "$work/before-rollback"
+  store_cut new
   quietly new local kill 1
   keep_bucket new
   quietly old local start 1
@@ -63,6 +65,7 @@ check_single_rollback() {
   check_tiered old new
   check_tier_restore old new
   quietly old backup verify "$work/new-backups"
+  check_roles
   check_no_damage
   passed "the release reads the directory, the bucket and a backup of a killed broker of this build"
 }
@@ -78,7 +81,7 @@ check_both_tiers() {
   quietly old backup verify "$cluster-bucket"
 }
 
-# The load continues from the upgrade. Ends with the cluster on this build again.
+# The load continues from the upgrade.
 check_rolling_rollback() {
   local checker=old round=-again
   together write_second_round write_new_tier
@@ -92,6 +95,9 @@ check_rolling_rollback() {
   together check_ended_transactions check_upgraded_queues check_both_tiers
   check_no_damage
   passed "after the rollback, the release has the records, offsets, queues, transactions, schemas and tier of both builds"
+}
+
+check_second_upgrade() {
   quietly old local down
   quietly new local up --kafka
   await "the cluster is healthy after the second upgrade" is_healthy

@@ -194,7 +194,15 @@ check_rolling_upgrade() {
   else
     check_transactions_are_refused
   fi
-  if can_roll_back; then check_rolling_rollback; fi
+  if can_roll_back; then
+    check_rolling_rollback
+    # The rest upgrades the same brokers again, and runs further commands of the release against them.
+    if [ -n "$quick" ]; then
+      down
+      return
+    fi
+    check_second_upgrade
+  fi
   level=$(new cluster features | awk 'NR == 1 { print $3 }')
   check_demotion_is_refused
   check_tiering_is_refused

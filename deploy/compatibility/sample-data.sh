@@ -3,9 +3,12 @@
 
 codecs=(none lz4 zstd gzip snappy)
 
-# Prints 20000 lines KEY=VALUE with 97 keys.
+# A fixture has fewer records.
+sample_size=20000
+
+# Prints sample_size lines KEY=VALUE with 97 keys.
 sample_records() { # LABEL
-  awk -v label="$1" 'BEGIN { for (i = 0; i < 20000; i++) print "k" i % 97 "=" label " " i " " i * 7919 }'
+  awk -v label="$1" -v size="$sample_size" 'BEGIN { for (i = 0; i < size; i++) print "k" i % 97 "=" label " " i " " i * 7919 }'
 }
 
 # Prints all records of a topic, in an order that does not depend on which partition responded first.
@@ -16,7 +19,7 @@ records() { # BUILD TOPIC
 # Prints the values of a topic on one line.
 values() { "$1" consume "$2" --until-end | paste -sd' ' -; } # BUILD TOPIC
 
-# Topic history: 100000 records in every codec, of which the group readers has read 70000.
+# Topic history: the sample records in every codec, of which the group readers has read 70%.
 write_history() {
   local codec archive=()
   since 0.2.0 || archive=(archiving "$released/$lib/../classes.jsa")
@@ -24,7 +27,7 @@ write_history() {
   for codec in "${codecs[@]}"; do
     sample_records "$codec" | quietly old produce history --key-separator = --compression "$codec"
   done
-  quietly old consume history --group readers --max 70000
+  quietly old consume history --group readers --max $((sample_size * 7 / 2))
 }
 
 # Topic accounts: compacted, with a tombstone. The broker cleans it while the other data are written.
@@ -92,8 +95,8 @@ write_access_and_kafka_group() {
   if has_kcat; then write_kafka_group; fi
 }
 
-# Sets topics and groups to the names of what was written.
-write_sample_data() {
+# Sets topics and groups to the names of what was written. The further steps run if the release has tiering.
+write_sample_data() { # [FUNCTION...]
   topics=(history)
   groups=(readers)
   since 0.2.0 || { write_history; return; }
@@ -112,5 +115,5 @@ write_sample_data() {
   together write_level_3 write_queues
   since 0.4.0 || return 0
   quietly old quota set --client-id importer --produce 5MiB
-  together write_released_tier write_schemas
+  together "$@" write_schemas write_roles
 }

@@ -32,10 +32,12 @@ dump_groups_and_access() {
 
 # Without this, two empty dumps would be equal.
 check_sample_data() { # DUMP
-  equal "number of records in history" 100000 "$(grep -c '' "$1/records-of-history")"
+  equal "number of records in history" $((sample_size * 5)) "$(grep -c '' "$1/records-of-history")"
   since 0.2.0 || return 0
   equal "number of records in accounts" 107 "$(grep -c '' "$1/records-of-accounts")"
   equal "first offset of trimmed" 600 "$(head -n 1 "$1/records-of-trimmed" | cut -d' ' -f2)"
+  since 0.5.0 || return 0
+  equal "number of role ACLs" 2 "$(grep -o sso:staff "$1/acls" | grep -c '')"
 }
 
 as_user() { # USER COMMAND...
@@ -85,12 +87,12 @@ check_data_directory() {
   listed=$(released_format)
   equal "data directory format" "${listed:-$format}" "$format"
   if can_roll_back; then keep_bucket old; fi
-  if since 0.3.0; then check_failed_start; fi
+  if [ -z "$quick" ] && since 0.3.0; then check_failed_start; fi
   quietly new local start 1
   dump new "$work/after"
   same "content of the data directory" "$work/before" "$work/after"
   check_roles_are_rejected
-  if since 0.2.0; then together check_ann check_shop check_kafka_group check_compaction_continues; fi
+  if since 0.2.0; then together check_ann check_shop check_kafka_group check_roles check_compaction_continues; fi
   passed "a data directory of format $format, left by a killed broker, is intact: ${topics[*]}"
   since 0.3.0 || return 0
   check_open_transactions
@@ -103,17 +105,19 @@ check_backup() {
   quietly new backup restore "$work/backups"
   dump new "$work/after-restore"
   same "content of the restored cluster" "$work/before" "$work/after-restore"
-  together check_ann check_shop check_kafka_group
+  together check_ann check_shop check_kafka_group check_roles
   if since 0.3.0; then check_restored_queues; fi
   if since 0.4.0; then check_tier_restore new old; fi
+  check_restored_cuts
   check_release_ignores_roles
   down
   passed "a full and an incremental backup are restored, with offsets, users and ACLs"
 }
 
 check_stored_data() {
+  local finalized_level newest_level
   if since 0.2.0; then up old stored 1 --secure --kafka; else up old stored 1; fi
-  write_sample_data
+  write_sample_data write_released_tier
   if since 0.2.0; then
     quietly old backup create "$work/backups"
     seq 1001 1100 | quietly old produce trimmed
@@ -122,11 +126,17 @@ check_stored_data() {
   dump old "$work/before"
   check_sample_data "$work/before"
   check_roles_are_rejected
+  store_cut old
   # A backup would wait for these transactions.
   if since 0.3.0; then open_transactions; fi
   check_data_directory
+  read_feature_levels
   if can_roll_back; then check_single_rollback; else check_directory_is_marked; fi
+  check_standby
+  check_cuts_after_rollback
+  check_finalized_directory
   down
   if since 0.2.0; then check_backup; fi
   check_restore_without_roles
+  check_recovery_from_cut
 }

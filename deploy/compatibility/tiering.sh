@@ -29,15 +29,23 @@ tiered_records() { awk -v build="$1" 'BEGIN { for (i = 0; i < 500; i++) printf "
 
 prints() { [[ $("${@:2}" --output json 2>&1) = *"$1"* ]]; } # TEXT COMMAND...
 
+tier_id() { ls "$1/catalogs" 2>/dev/null; } # BUCKET
+
+# Runs a backup command on the catalog of a bucket, although it may have cuts.
+with_catalog() { # BUILD verify|restore BUCKET [OPTION...]
+  if since 0.5.0; then set -- "$@" --id "tier-$(tier_id "$3")"; fi
+  "$1" backup "${@:2}"
+}
+
 # Topic tiered-BUILD: its records have a schema of their own, and are only in the bucket. The catalog covers both.
-write_tiered() { # BUILD
+write_tiered() { # BUILD [BUCKET [TOPIC_OPTION...]]
   local topic=tiered-$1
   quietly "$1" schema register "$topic-value" - --type avro <<<'{"type":"record","name":"R","fields":[{"name":"'"$1"'","type":"string"}]}'
-  quietly "$1" topic create "$topic" --partitions 1 --config local.retention.ms=0 --config value.schema.validation=id
+  quietly "$1" topic create "$topic" --partitions 1 --config local.retention.ms=0 --config value.schema.validation=id "${@:3}"
   tiered_records "$1" | quietly "$1" produce "$topic" --value-format schema --compression none
   await "all records of $topic have left the disks" prints '"localStart":500' "$1" topic describe "$topic"
   quietly "$1" topic create "after-$topic" --partitions 1
-  await "a catalog has the segments of $topic" prints "\"after-$topic\"" "$1" backup verify "$cluster-bucket"
+  await "a catalog has the segments of $topic" prints "\"after-$topic\"" with_catalog "$1" verify "${2:-$cluster-bucket}"
 }
 
 write_released_tier() {
@@ -57,7 +65,8 @@ keep_bucket() { cp -R "$cluster-bucket" "$work/bucket-of-$1"; } # WRITER
 
 check_tier_restore() { # READER WRITER
   quietly "$1" backup verify "$work/bucket-of-$2"
-  quietly "$1" backup restore "$work/bucket-of-$2" --topic "tiered-$2" --prefix from- --without-access
+  if since 0.5.0; then quietly with_catalog "$1" verify "$work/bucket-of-$2"; fi
+  quietly with_catalog "$1" restore "$work/bucket-of-$2" --topic "tiered-$2" --prefix from- --without-access
   quietly "$1" schema get "from-tiered-$2-value"
   check_tiered "$1" "$2" from-
   passed "the $1 build restores records and schemas from a tier and a catalog of the $2 build"
