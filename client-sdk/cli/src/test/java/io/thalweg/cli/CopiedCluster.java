@@ -92,6 +92,10 @@ final class CopiedCluster implements AutoCloseable {
         return client;
     }
 
+    String bootstrap() {
+        return bootstrap;
+    }
+
     /** As the mirror takes it. */
     String name() {
         return secure ? folder.resolve("security/admin.properties").toString() : bootstrap;

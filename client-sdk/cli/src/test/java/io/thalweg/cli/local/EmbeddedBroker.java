@@ -33,7 +33,7 @@ public final class EmbeddedBroker implements AutoCloseable {
         List<Integer> ports = FreePorts.find(3);
         bootstrap = "127.0.0.1:" + ports.get(0);
         Map<String, String> settings = new HashMap<>(more);
-        settings.put("cluster.id", UUID.randomUUID().toString());
+        settings.putIfAbsent("cluster.id", UUID.randomUUID().toString());
         settings.put("broker.id", "1");
         settings.put("data.dir", layout.dataFolder(1).toString());
         settings.put("metadata.voters", "1@127.0.0.1:" + ports.get(1) + ":" + ports.get(2));
