@@ -3,7 +3,7 @@
 
 check_tools() {
   local tool absent=()
-  for tool in cosign curl flock git gpg gpgv helm jar jq micromamba mvn node npm openssl rclone skopeo syft unzip; do
+  for tool in cosign curl flock git gpg gpgv helm jar jq kcat micromamba mvn node npm openssl rclone skopeo syft unzip; do
     has $tool || absent+=("$tool")
   done
   [ "${#absent[@]}" = 0 ] ||

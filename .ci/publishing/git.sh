@@ -22,7 +22,7 @@ commit_edit() { # PARENT REF MESSAGE FUNCTION
     cd "$copy" || exit
     "$4"
   )
-  GIT_INDEX_FILE=$copy/.git/index git --work-tree "$copy" add --update
+  GIT_INDEX_FILE=$copy/.git/index git --work-tree "$copy" add --all
   tree=$(GIT_INDEX_FILE=$copy/.git/index git write-tree)
   commit=$(git commit-tree -p "$(git -C "$copy" rev-parse HEAD)" -m "$3" "$tree")
   git update-ref "$2" "$commit"
@@ -57,6 +57,7 @@ edit_next() {
   level=$(grep -oP 'int SUPPORTED = \K[0-9]+' cluster-metadata/src/main/java/io/thalweg/metadata/model/FeatureLevel.java)
   .ci/set-version "$(next_version)-SNAPSHOT"
   echo "$version $commit $format $level" >>deploy/compatibility/releases.txt
+  logged fixture deploy/compatibility.sh --fixture "$version"
   sed -i "/^| $previous | \`/a | $version | \`$commit\` | $format | $level |" docs/compatibility.md
   sed -i "/| the latest release |/s/$previous/$version/; s/ | upgrade: they receive no fixes/, $previous&/" docs/SECURITY.md
   sed -i "s/^## $version$/## Unreleased ($(next_version))\n\n&/" CHANGELOG.md

@@ -89,6 +89,7 @@ check_history() {
     fail "main should end with the tagged release commit and one further commit"
   [ "$(git grep -lE "^(\| |## )?$version( |$)" -- CHANGELOG.md docs/{SECURITY,compatibility}.md '*/releases.txt' | wc -l)" = 4 ] ||
     fail "the last commit should add the release to the lists of releases"
+  git cat-file -e "HEAD:deploy/compatibility/fixtures/$version.zip" || fail "the last commit should add the fixture of the release"
   passed "main has the signed tag, and continues with $(source_version)"
 }
 
