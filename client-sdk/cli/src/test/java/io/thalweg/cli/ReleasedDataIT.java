@@ -56,7 +56,8 @@ final class ReleasedDataIT {
     @MethodSource("releases")
     void shouldOpenDataDirectoryOfKilledBroker(String release) throws IOException {
         extract(release);
-        Path data = Files.createDirectories(directory.resolve("cluster/broker-1")).resolve("data");
+        Path data =
+                Files.createDirectories(directory.resolve("cluster/broker-1")).resolve("data");
         Files.move(directory.resolve("data"), data);
         // The broker gets new ports, and would look for its original at the addresses in this file.
         Files.deleteIfExists(data.resolve("voters"));
@@ -103,7 +104,8 @@ final class ReleasedDataIT {
         extract(release);
 
         try (var cluster = new CopiedCluster(directory.resolve("cluster"))) {
-            cluster.run("cluster tiering enable", directory.resolve("new-bucket")).ended(0);
+            cluster.run("cluster tiering enable", directory.resolve("new-bucket"))
+                    .ended(0);
             cluster.run("backup restore --attach", directory.resolve("bucket")).ended(0);
 
             assertContent(cluster, "continuous-backup");
