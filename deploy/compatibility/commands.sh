@@ -29,7 +29,8 @@ stop_command_servers() {
   local file
   for file in "$scratch"/*.server; do
     [ -f "$file" ] || continue
-    kill "$(<"$file")" 2>/dev/null || true
+    # The wait adds the CPU time of this JVM and its brokers to that of the script.
+    { kill "$(<"$file")" && wait "$(<"$file")"; } 2>/dev/null || true
     rm "$file"
   done
 }
