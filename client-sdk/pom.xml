@@ -82,12 +82,14 @@
                 <pattern>io.perfmark.</pattern>
                 <shadedPattern>io.thalweg.shaded.io.perfmark.</shadedPattern>
               </relocation>
+              <!-- The first match applies, so re2j keeps its name. Shade would test an exclusion on every string. -->
+              <relocation>
+                <pattern>com.google.re2j.</pattern>
+                <shadedPattern>com.google.re2j.</shadedPattern>
+              </relocation>
               <relocation>
                 <pattern>com.google.</pattern>
                 <shadedPattern>io.thalweg.shaded.com.google.</shadedPattern>
-                <excludes>
-                  <exclude>com.google.re2j.**</exclude>
-                </excludes>
               </relocation>
             </relocations>
             <filters>
