@@ -106,7 +106,9 @@ public enum ErrorReason {
     SCHEMA_INCOMPATIBLE(Kind.REJECTED, "change the field that the message names, or the subject's compatibility level"),
     SCHEMA_CONFLICT(Kind.REJECTED, "check the subject's mode, versions and references, as the message says"),
     /** A serde could not get a schema or its id. The record is not at fault, and listeners wait. */
-    REGISTRY_UNAVAILABLE(Kind.RETRIABLE, "retry; check the metadata quorum, and that the user may read the subject");
+    REGISTRY_UNAVAILABLE(Kind.RETRIABLE, "retry; check the metadata quorum, and that the user may read the subject"),
+    /** The thread was interrupted, and still is. The client, producer or consumer remains usable. */
+    INTERRUPTED(Kind.FATAL, "end the task; to continue instead, clear the flag with Thread.interrupted()");
 
     /** The category of a failure. Each category has its own exception class. */
     public enum Kind {
