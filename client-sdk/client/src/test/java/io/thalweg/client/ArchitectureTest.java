@@ -16,7 +16,7 @@ final class ArchitectureTest implements ArchitectureRules {
     @Override
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.client")
-                .row("api")
+                .row("api", HASH)
                 .row("internal.batching", "api", COMPRESSION, HASH)
                 .row("internal.routing", "api")
                 .row("internal.retry", "api")

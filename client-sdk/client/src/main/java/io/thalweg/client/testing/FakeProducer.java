@@ -20,6 +20,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.atomic.AtomicInteger;
 import org.jspecify.annotations.Nullable;
@@ -37,7 +38,7 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     private final ProducerSettings<K, V> settings;
     private final RecordSerializer<K, V> serializer;
     private final Runnable unwatch;
-    private final AtomicInteger keyless;
+    private final Map<String, AtomicInteger> keyless;
     private final @Nullable FakeTransaction transaction;
     private final List<ProducerRecord<K, V>> sent = new ArrayList<>();
     private final List<Send<K, V>> waiting = new ArrayList<>();
@@ -55,14 +56,14 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     private record Fault(ErrorReason reason, boolean stored) {}
 
     FakeProducer(FakeTopics topics, ProducerSettings<K, V> settings) {
-        this(topics, settings, new AtomicInteger(), null);
+        this(topics, settings, new ConcurrentHashMap<>(), null);
     }
 
-    /** @param keyless counts the records without a key, which go to the partitions in turn */
+    /** @param keyless counts each topic's records without a key, which go to the partitions in turn */
     FakeProducer(
             FakeTopics topics,
             ProducerSettings<K, V> settings,
-            AtomicInteger keyless,
+            Map<String, AtomicInteger> keyless,
             @Nullable FakeTransaction transaction) {
         this.keyless = keyless;
         this.transaction = transaction;
@@ -150,7 +151,11 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
             throw ThalwegException.of(
                     ErrorReason.INVALID_REQUEST, "the partitioner failed: " + e, Map.of("topic", record.topic()), e);
         }
-        return topics.log(record.topic(), chosen == Partitioner.STICKY ? keyless.getAndIncrement() % count : chosen);
+        if (chosen == Partitioner.STICKY) {
+            AtomicInteger turns = keyless.computeIfAbsent(record.topic(), first -> new AtomicInteger());
+            chosen = turns.getAndIncrement() % count;
+        }
+        return topics.log(record.topic(), chosen);
     }
 
     /** Decides in order under the lock, and tells without it. */

@@ -25,7 +25,7 @@ import org.jspecify.annotations.Nullable;
 /** One transaction in memory. Thread-safe. */
 final class FakeTransaction {
     private final FakeTopics topics;
-    private final AtomicInteger keyless;
+    private final Map<String, AtomicInteger> keyless;
     private final Queue<ErrorReason> sendFaults;
     private final List<ProducerRecord<?, ?>> records = new ArrayList<>();
     private final Map<FakeConsumer<?, ?>, Map<TopicPartition, CommittedOffset>> offsets = new LinkedHashMap<>();
@@ -35,7 +35,7 @@ final class FakeTransaction {
     private boolean sealed;
     private boolean committed;
 
-    FakeTransaction(FakeTopics topics, AtomicInteger keyless, Queue<ErrorReason> sendFaults) {
+    FakeTransaction(FakeTopics topics, Map<String, AtomicInteger> keyless, Queue<ErrorReason> sendFaults) {
         this.topics = topics;
         this.keyless = keyless;
         this.sendFaults = sendFaults;

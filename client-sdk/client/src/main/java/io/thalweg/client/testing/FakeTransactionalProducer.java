@@ -15,6 +15,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicInteger;
@@ -35,7 +36,7 @@ public final class FakeTransactionalProducer<K, V> implements TransactionalProdu
     private final String transactionalId;
     private final Duration timeout;
     private final ReentrantLock turn = new ReentrantLock();
-    private final AtomicInteger keyless = new AtomicInteger();
+    private final Map<String, AtomicInteger> keyless = new ConcurrentHashMap<>();
     private final List<ProducerRecord<?, ?>> committed = new CopyOnWriteArrayList<>();
     private final Queue<ErrorReason> sendFaults = new ConcurrentLinkedQueue<>();
     private final Queue<Fault> commitFaults = new ConcurrentLinkedQueue<>();

@@ -1,5 +1,6 @@
 package io.thalweg.client.api.producer;
 
+import io.thalweg.codec.hash.Murmur2;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -8,8 +9,16 @@ import org.jspecify.annotations.Nullable;
  */
 @FunctionalInterface
 public interface Partitioner {
-    /** A result that leaves the choice to the producer, which fills a batch for one partition at a time. */
+    /** A result that leaves the choice to the producer, which follows its {@link Keyless} setting. */
     int STICKY = -1;
+
+    /**
+     * Returns the default partitioner, to which a custom one can delegate. It places a key by its murmur2 hash, like
+     * Kafka's clients, and returns {@link #STICKY} for a record without a key.
+     */
+    static Partitioner murmur2() {
+        return (topic, key, partitions) -> key == null ? STICKY : Murmur2.partition(key, partitions);
+    }
 
     /**
      * Returns the partition, from 0 to {@code partitions - 1}, or {@link #STICKY}.

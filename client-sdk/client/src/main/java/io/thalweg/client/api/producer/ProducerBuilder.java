@@ -21,6 +21,7 @@ public final class ProducerBuilder<K, V> {
     private Duration deliveryTimeout = Duration.ofMinutes(2);
     private @Nullable Boolean idempotent;
     private Partitioner partitioner;
+    private Keyless keyless = Keyless.ADAPTIVE;
 
     /** Creates transactional producers. For the library's own use. */
     @FunctionalInterface
@@ -122,9 +123,15 @@ public final class ProducerBuilder<K, V> {
         return this;
     }
 
+    /** Sets how records without a key are spread over the partitions. Default {@link Keyless#ADAPTIVE}. */
+    public ProducerBuilder<K, V> keyless(Keyless value) {
+        keyless = Objects.requireNonNull(value, "the keyless setting must not be null");
+        return this;
+    }
+
     /**
-     * Sets the partitioner. The default uses the murmur2 hash of the key, like Kafka's clients, and sticky partitioning
-     * for records without a key.
+     * Sets the partitioner. Default {@link Partitioner#murmur2()}. The {@link #keyless} setting applies to the records
+     * for which it returns {@link Partitioner#STICKY}.
      */
     public ProducerBuilder<K, V> partitioner(Partitioner value) {
         partitioner = value;
@@ -179,7 +186,7 @@ public final class ProducerBuilder<K, V> {
         return new ProducerSettings<>(
                 keySerializer,
                 valueSerializer,
-                partitioner,
+                keyless == Keyless.ADAPTIVE ? partitioner : new KeylessPartitioner(partitioner, keyless),
                 new BatchingSettings(linger, batchSize, bufferMemory, bufferFull, compression),
                 new DeliverySettings(acks, deliveryTimeout, exactlyOnce));
     }

@@ -23,4 +23,9 @@ public record ProducerSettings<K, V>(
         Objects.requireNonNull(valueSerializer, "the value serializer must not be null");
         Objects.requireNonNull(partitioner, "the partitioner must not be null");
     }
+
+    /** Returns how the producer places the records that the partitioner leaves to it. */
+    public Keyless keyless() {
+        return partitioner instanceof KeylessPartitioner chosen ? chosen.keyless() : Keyless.ADAPTIVE;
+    }
 }

@@ -139,11 +139,7 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
         enqueue(
                 record.topic(),
                 new TopicQueue.Waiting(
-                        record.raw(),
-                        record.partition(),
-                        future,
-                        core.clocks().nowNanos(),
-                        record.settings().partitioner()));
+                        record.raw(), record.partition(), future, core.clocks().nowNanos(), record.settings()));
         return future;
     }
 

@@ -21,6 +21,7 @@ final class PartitionQueue {
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private boolean closed;
     private volatile int waiting;
+    private volatile int fullBatches;
     private volatile int lastBatchBytes;
 
     /** @param compressed what compression makes of the topic's batches; told of those that are sealed */
@@ -80,6 +81,7 @@ final class PartitionQueue {
             if (last != null && !last.isFull()) {
                 last.markFull();
                 backlog.add(this, last);
+                countBatches();
             }
             if (!mayBegin) {
                 return Appended.NO_ROOM;
@@ -87,7 +89,7 @@ final class PartitionQueue {
             ProducerBatch fresh = new ProducerBatch(compressed.room(mostBytes), lastBatchBytes, entry.createdNanos());
             fresh.append(entry);
             batches.add(fresh);
-            waiting = batches.size();
+            countBatches();
             return Appended.BEGAN;
         } finally {
             lock.unlock();
@@ -126,8 +128,19 @@ final class PartitionQueue {
         if (oldest != null && oldest.isFull()) {
             backlog.remove(oldest);
         }
-        waiting = batches.size();
+        countBatches();
         return oldest;
+    }
+
+    private void countBatches() {
+        ProducerBatch last = batches.peekLast();
+        waiting = batches.size();
+        fullBatches = last == null || last.isFull() ? batches.size() : batches.size() - 1;
+    }
+
+    /** The number of waiting batches, without one that still fills. Takes no lock. */
+    int fullBatches() {
+        return fullBatches;
     }
 
     /** How many batches wait; takes no lock. */
@@ -205,7 +218,7 @@ final class PartitionQueue {
             for (int i = taken.size() - 1; i >= 0; i--) {
                 batches.addFirst(taken.get(i));
             }
-            waiting = batches.size();
+            countBatches();
         } finally {
             lock.unlock();
         }

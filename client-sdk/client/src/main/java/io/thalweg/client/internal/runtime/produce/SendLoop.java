@@ -107,8 +107,7 @@ final class SendLoop {
             return known;
         }
         TopicQueue topic = topics.computeIfAbsent(name, missing -> {
-            TopicQueue fresh = new TopicQueue(
-                    name, settings.partitioner(), settings.batching().batchSize(), mostRoom(), firstPartition);
+            TopicQueue fresh = new TopicQueue(name, settings, mostRoom(), firstPartition);
             core.watch().watch(name, core.knownIndex());
             loop.execute(() -> topicChanged(fresh));
             return fresh;

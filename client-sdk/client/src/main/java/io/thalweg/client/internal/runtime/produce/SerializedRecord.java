@@ -12,7 +12,7 @@ import org.jspecify.annotations.Nullable;
  * A record for a {@link TransactionWriter}.
  *
  * @param client the client of the producer that serialized it
- * @param settings the settings of that producer; the writer uses its partitioner and compression
+ * @param settings the settings of that producer; the writer uses its partitioning and compression
  * @param outcome what the interceptors wait for, or null if there are none
  */
 public record SerializedRecord(

@@ -5,11 +5,13 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.producer.Partitioner;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.batching.CompactedTopicRule;
 import io.thalweg.client.internal.batching.CompressionRatio;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.routing.ClusterView;
+import io.thalweg.client.internal.routing.PartitionRoute;
 import io.thalweg.client.internal.routing.TopicRoute;
 import java.util.ArrayList;
 import java.util.List;
@@ -28,9 +30,10 @@ final class TopicQueue {
     private static final int PARTITIONS_COMPARED = 16;
 
     private final String topic;
-    private final Partitioner partitioner;
+    private final ProducerSettings<?, ?> settings;
     private final int mostRoom;
     private final AtomicInteger roundRobin;
+    private final KeylessTurns turns;
     private final Object lock = new Object();
     private List<Waiting> waiting = new ArrayList<>();
     private @Nullable ThalwegException closedFor;
@@ -41,35 +44,37 @@ final class TopicQueue {
     private volatile int mostBytes;
     private volatile boolean compacted;
     private volatile int sticky;
+    private volatile List<PartitionRoute> routes = List.of();
 
     /** @param mostRoom most bytes of records in a batch before they are compressed, at least {@code batchSize} */
-    TopicQueue(String topic, Partitioner partitioner, int batchSize, int mostRoom, int firstPartition) {
+    TopicQueue(String topic, ProducerSettings<?, ?> settings, int mostRoom, int firstPartition) {
         this.topic = topic;
-        this.partitioner = partitioner;
+        this.settings = settings;
         this.mostRoom = mostRoom;
         this.mostBytes = mostRoom;
-        this.compressed = new CompressionRatio(batchSize);
+        this.compressed = new CompressionRatio(settings.batching().batchSize());
         this.roundRobin = new AtomicInteger(firstPartition);
+        this.turns = new KeylessTurns(firstPartition);
     }
 
     /**
      * A record whose topic is not known yet.
      *
-     * @param partitioner null for the producer's partitioner
+     * @param settings the settings that choose the partition, or null for the producer's
      */
     record Waiting(
             RawRecord record,
             int partition,
             CompletableFuture<RecordMetadata> future,
             long createdNanos,
-            @Nullable Partitioner partitioner) {
+            @Nullable ProducerSettings<?, ?> settings) {
         Waiting(RawRecord record, int partition, CompletableFuture<RecordMetadata> future, long createdNanos) {
             this(record, partition, future, createdNanos, null);
         }
 
         /** Independent of the arrays that the caller may fill anew. */
         private Waiting owned() {
-            return new Waiting(record.owned(), partition, future, createdNanos, partitioner);
+            return new Waiting(record.owned(), partition, future, createdNanos, settings);
         }
     }
 
@@ -119,16 +124,33 @@ final class TopicQueue {
         }
         int chosen = entry.partition;
         if (chosen == ProducerRecord.ANY_PARTITION) {
-            chosen = choose(
-                    entry.partitioner == null ? partitioner : entry.partitioner, entry.record.key(), known.length);
+            ProducerSettings<?, ?> sender = entry.settings == null ? settings : entry.settings;
+            chosen = choose(sender.partitioner(), entry.record.key(), known.length);
             if (chosen == Partitioner.STICKY) {
-                return appendSticky(entry, known);
+                return switch (sender.keyless()) {
+                    case ADAPTIVE -> appendAdaptive(entry, known);
+                    case ROUND_ROBIN ->
+                        appendTo(entry, known[Math.floorMod(roundRobin.incrementAndGet(), known.length)]);
+                    case STICKY -> appendSticky(entry, known);
+                };
             }
         }
         if (chosen < 0 || chosen >= known.length) {
             throw outOfRange("there is no partition " + chosen + " in topic " + topic, chosen, known.length);
         }
-        return append(entry, known[chosen], true) == PartitionQueue.Appended.BEGAN ? known[chosen] : null;
+        return appendTo(entry, known[chosen]);
+    }
+
+    private @Nullable PartitionQueue appendTo(Waiting entry, PartitionQueue queue) {
+        return append(entry, queue, true) == PartitionQueue.Appended.BEGAN ? queue : null;
+    }
+
+    private @Nullable PartitionQueue appendAdaptive(Waiting entry, PartitionQueue[] known) {
+        int current = turns.continueRun(entry.createdNanos, known.length);
+        if (current != KeylessTurns.NONE && append(entry, known[current], false) == PartitionQueue.Appended.JOINED) {
+            return null;
+        }
+        return appendTo(entry, known[turns.nextTurn(entry.createdNanos, known, routes)]);
     }
 
     /** An application's partitioner may do anything, also throw checked exceptions: not all languages declare them. */
@@ -161,8 +183,7 @@ final class TopicQueue {
         }
         int next = leastWaiting(known, roundRobin.incrementAndGet());
         sticky = next;
-        queue = known[next];
-        return append(entry, queue, true) == PartitionQueue.Appended.BEGAN ? queue : null;
+        return appendTo(entry, known[next]);
     }
 
     private static int leastWaiting(PartitionQueue[] known, int first) {
@@ -202,6 +223,7 @@ final class TopicQueue {
     List<PartitionQueue> known(TopicRoute route, Refusal refused) {
         mostBytes = Math.min(mostRoom, route.maxBatchBytes());
         compacted = route.compacted();
+        routes = route.partitions();
         List<PartitionQueue> fresh = new ArrayList<>();
         synchronized (lock) {
             PartitionQueue[] before = partitions;
