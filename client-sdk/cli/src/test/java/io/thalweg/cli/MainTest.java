@@ -134,6 +134,7 @@ final class MainTest {
                 "topic alter t --partitions 0",
                 "topic alter t --config retention.ms",
                 "produce t --acks most",
+                "produce t --keyless random",
                 "consume t --from yesterday",
                 "consume t --output xml",
                 "consume t --timeout 0s",

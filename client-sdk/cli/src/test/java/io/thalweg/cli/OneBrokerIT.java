@@ -15,11 +15,14 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import tools.jackson.databind.JsonNode;
 
 /** Commands for topics, records and groups against one real broker. Only the set-up writes to {@code orders}. */
@@ -55,6 +58,25 @@ final class OneBrokerIT extends ClusterCommands {
 
         assertRefused(produced, 1, "NOT_TEXT");
         assertThat(produced.err()).contains("UTF-16LE", "records were already sent");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"6, ''", "1200, --keyless round-robin"})
+    void shouldSendLinesWithoutAKeyToThePartitionsInTurn(int lines, String option) {
+        String topic = "spread-" + lines;
+        run("topic", "create", topic, "--partitions", "6").ended(0);
+
+        CommandRun.withInput("x\n".repeat(lines), ("produce " + topic + " -b " + bootstrap() + " " + option).split(" "))
+                .ended(0);
+
+        String partitions =
+                run("consume", topic, "--until-end", "--format", "%p%n").out();
+        assertThat(partitions
+                        .lines()
+                        .collect(Collectors.groupingBy(line -> line, Collectors.counting()))
+                        .values())
+                .containsOnly(lines / 6L)
+                .hasSize(6);
     }
 
     @Test

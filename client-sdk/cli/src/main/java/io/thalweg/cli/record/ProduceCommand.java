@@ -13,6 +13,7 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.producer.Acks;
 import io.thalweg.client.api.producer.BufferFull;
 import io.thalweg.client.api.producer.Compression;
+import io.thalweg.client.api.producer.Keyless;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
@@ -68,6 +69,15 @@ final class ProduceCommand implements Callable<Integer> {
             description = "none (default), lz4, zstd, snappy or gzip")
     private Compression compression = Compression.NONE;
 
+    @Option(
+            names = "--keyless",
+            paramLabel = "MODE",
+            defaultValue = "adaptive",
+            converter = KeylessConverter.class,
+            description = "how records without a key use the partitions: adaptive (default; in turn, with longer runs"
+                    + " under load), round-robin (strictly in turn) or sticky (a batch at a time)")
+    private Keyless keyless = Keyless.ADAPTIVE;
+
     ProduceCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -113,6 +123,7 @@ final class ProduceCommand implements Callable<Integer> {
                 Producer<byte[], byte[]> producer = client.<byte[], byte[]>producer(Serdes.bytes(), Serdes.bytes())
                         .acks(acks)
                         .compression(compression)
+                        .keyless(keyless)
                         .deliveryTimeout(cluster.deliveryTimeout())
                         .bufferFull(BufferFull.block(cluster.deliveryTimeout()))
                         .build()) {
