@@ -11,6 +11,7 @@ import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.producer.Acks;
 import io.thalweg.client.api.producer.BufferFull;
 import io.thalweg.client.api.producer.Compression;
+import io.thalweg.client.api.producer.Keyless;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerBuilder;
 import io.thalweg.client.api.producer.ProducerRecord;
@@ -441,9 +442,10 @@ final class ProducerTest {
     }
 
     @Test
-    void shouldSpreadRecordsWithoutKeyInWholeBatches() throws Exception {
+    void shouldSpreadRecordsWithoutKeyInWholeBatchesIfSticky() throws Exception {
         clock.stop();
-        try (Producer<String, String> producer = producer().batchSize(2_000).build()) {
+        try (Producer<String, String> producer =
+                producer().keyless(Keyless.STICKY).batchSize(2_000).build()) {
             List<CompletableFuture<RecordMetadata>> sends = IntStream.range(0, 3_000)
                     .mapToObj(i -> producer.send(ProducerRecord.of("orders", "value-" + i)))
                     .toList();

@@ -12,6 +12,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.producer.Acks;
+import io.thalweg.client.api.producer.Keyless;
 import io.thalweg.client.api.producer.ProducerBuilder;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.producer.Transaction;
@@ -30,6 +31,7 @@ import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** The outcome of a transaction, and the next one, after each kind of failure. */
@@ -87,6 +89,19 @@ final class TransactionalProducerTest {
         assertThat(coordinator.committed("orders")).containsExactly("7");
         assertContinues(producer, "a");
         assertThat(coordinator.calls(Call.INIT)).isOne();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"ADAPTIVE, 3", "STICKY, 1"})
+    void shouldSpreadRecordsWithoutAKeyAsConfigured(Keyless keyless, int partitionsUsed) {
+        rig.cluster.createTopic("wide", 3);
+        var producer = builder().linger(ListenerRig.NEVER).keyless(keyless).transactional("billing-1");
+
+        producer.inTransaction(tx -> Stream.of("a", "b", "c").forEach(value -> tx.send("wide", null, value)));
+
+        assertThat(Stream.of(0, 1, 2)
+                        .filter(index -> rig.cluster.partition("wide", index).logEnd() > 0))
+                .hasSize(partitionsUsed);
     }
 
     @Test
