@@ -14,10 +14,7 @@ import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.consumer.RebalanceListener;
-import io.thalweg.client.api.producer.Acks;
 import io.thalweg.client.api.producer.Compression;
-import io.thalweg.client.api.producer.Producer;
-import io.thalweg.client.api.producer.ProducerBuilder;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.schema.RegistrySerde;
@@ -26,7 +23,6 @@ import io.thalweg.client.api.schema.SchemaRegistry;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serdes;
-import io.thalweg.client.api.serde.Serializer;
 import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
@@ -36,42 +32,27 @@ import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.UnaryOperator;
 import java.util.regex.Pattern;
-import java.util.stream.Stream;
 import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /** What an application sees alike of the fakes and of the real client on a real broker. */
 @Timeout(120)
-abstract class ClientContract {
-    private static final AtomicInteger NAMES = new AtomicInteger();
+abstract class ClientContract extends ProducerContract {
     private static final Duration MOMENT = Duration.ofMillis(20);
 
-    private final String topic = "contract-" + NAMES.incrementAndGet();
     private final TopicPartition first = new TopicPartition(topic, 0);
     private final TopicPartition second = new TopicPartition(topic, 1);
-
-    abstract void create(String name, int partitions);
-
-    abstract void createCompacted(String name);
 
     /** Creates a topic that validates the schema ids of keys and values. */
     abstract void createValidated(String name);
 
     abstract SchemaRegistry schemas();
 
-    abstract Producer<String, String> producer(
-            Serializer<String> values, UnaryOperator<ProducerBuilder<String, String>> settings);
-
     abstract <V> Consumer<String, V> consumer(
             Deserializer<V> values, UnaryOperator<ConsumerBuilder<String, V>> settings);
-
-    private Producer<String, String> plainProducer() {
-        return producer(Serdes.string(), settings -> settings);
-    }
 
     private void createWith(String... values) {
         create(topic, 2);
@@ -110,12 +91,6 @@ abstract class ClientContract {
                 .toList();
     }
 
-    private static void assertFails(ErrorReason reason, Runnable call) {
-        assertThatThrownBy(call::run)
-                .satisfies(thrown ->
-                        assertThat(ThalwegException.from(thrown).reason()).isEqualTo(reason));
-    }
-
     @Test
     void shouldReturnARecordAsItWasSent() {
         createWith();
@@ -138,26 +113,6 @@ abstract class ClientContract {
                         .header("h", "1")
                         .header("h", "2")
                         .createdAt(time));
-    }
-
-    @Test
-    void shouldChoosePartitionsByTheHashOfTheKey() {
-        create(topic, 3);
-        var producer = plainProducer();
-
-        assertThat(Stream.of("a", "b", "c", "d", "e", "f")
-                        .map(key -> producer.send(topic, key, "v").join().partition()))
-                .containsExactly(1, 2, 1, 2, 2, 0);
-    }
-
-    @Test
-    void shouldTellAnOffsetAlsoWithoutAcks() {
-        createWith();
-
-        var stored =
-                producer(Serdes.string(), settings -> settings.acks(Acks.NONE)).send(topic, "k", "v");
-
-        assertThat(stored.join().offset()).isZero();
     }
 
     @Test
@@ -384,23 +339,6 @@ abstract class ClientContract {
         consumer.seek(first, Position.time(start.plusMillis(1)));
 
         assertThat(consumer.position(first)).isEqualTo(1);
-    }
-
-    @Test
-    void shouldFailOnlyTheRecordsThatACompactedTopicRejects() {
-        createCompacted(topic);
-        List<CompletableFuture<RecordMetadata>> sends;
-        try (var producer = producer(Serdes.string(), settings -> settings.linger(Duration.ofMinutes(1)))) {
-            sends = List.of(
-                    producer.send(topic, "ann", "a"),
-                    producer.send(topic, null, "keyless"),
-                    producer.send(ProducerRecord.of(topic, "ann", "old").header("thalweg.redelivery", topic + "/g")),
-                    producer.send(ProducerRecord.of(topic, "bob", "b").header("thalweg.redelivery", "other/g")));
-        }
-
-        assertFails(ErrorReason.INVALID_REQUEST, sends.get(1)::join);
-        assertFails(ErrorReason.INVALID_REQUEST, sends.get(2)::join);
-        assertThat(sends.get(3).join().offset()).isEqualTo(sends.get(0).join().offset() + 1);
     }
 
     @Test

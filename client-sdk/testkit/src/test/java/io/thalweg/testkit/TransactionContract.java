@@ -99,6 +99,26 @@ abstract class TransactionContract {
     }
 
     @Test
+    void shouldNotBeginOnAnInterruptedThread() {
+        createTopics();
+        var writer = writer();
+
+        Thread.currentThread().interrupt();
+        try {
+            assertThatThrownBy(() -> writer.inTransaction(tx -> tx.send(output, "k", "not sent")))
+                    .isInstanceOfSatisfying(ThalwegException.class, failure -> {
+                        assertThat(failure.reason()).isEqualTo(ErrorReason.INTERRUPTED);
+                        assertThat(failure.outcomeUnknown()).isFalse();
+                    });
+        } finally {
+            assertThat(Thread.interrupted()).isTrue();
+        }
+
+        writer.inTransaction(tx -> tx.send(output, "k", "next"));
+        assertThat(read(reader(output, Isolation.READ_UNCOMMITTED), 1)).containsExactly("next");
+    }
+
+    @Test
     void shouldHoldReadersAtAnOpenTransaction() {
         createTopics();
         var partition = new TopicPartition(output, 0);

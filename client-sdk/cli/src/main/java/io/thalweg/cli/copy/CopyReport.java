@@ -105,6 +105,7 @@ public final class CopyReport implements AutoCloseable {
     static void rethrowOutage(ThalwegException failure) {
         if (isFenced(failure)
                 || failure.reason() == ErrorReason.CLOSED
+                || failure.reason() == ErrorReason.INTERRUPTED
                 || failure.reason() == ErrorReason.UNAUTHENTICATED
                 || (failure instanceof RetriableException && failure.reason() != ErrorReason.OVERLOADED)) {
             throw failure;

@@ -9,6 +9,7 @@ import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serializer;
 import io.thalweg.client.internal.batching.CompactedTopicRule;
+import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.batching.RecordSerializer;
 import java.time.Duration;
@@ -218,11 +219,11 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
 
     @Override
     public RecordMetadata sendAndWait(ProducerRecord<K, V> record) {
+        Interrupts.check("the record was sent");
         try {
             return send(record).get();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, "interrupted while the send is held", Map.of(), e);
+            throw Interrupts.whileWaitingFor("the release of a held send", true);
         } catch (ExecutionException e) {
             throw ThalwegException.from(e);
         }

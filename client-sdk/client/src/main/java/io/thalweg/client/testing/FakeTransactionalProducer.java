@@ -9,6 +9,7 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.TransactionBody;
 import io.thalweg.client.api.producer.TransactionalProducer;
+import io.thalweg.client.internal.batching.Interrupts;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.List;
@@ -107,7 +108,7 @@ public final class FakeTransactionalProducer<K, V> implements TransactionalProdu
             TransactionBody<K, V, E> body, java.util.function.Consumer<FakeTransaction> addOffsets) throws E {
         FakeTransaction transaction = new FakeTransaction(topics, keyless, sendFaults);
         Runnable unwatch = () -> {};
-        turn.lock();
+        takeTurn();
         try {
             begin(transaction);
             unwatch = abortOnTimeout(transaction);
@@ -118,6 +119,15 @@ public final class FakeTransactionalProducer<K, V> implements TransactionalProdu
             transaction.close();
             unwatch.run();
             turn.unlock();
+        }
+    }
+
+    private void takeTurn() {
+        Interrupts.check("the transaction began");
+        try {
+            turn.lockInterruptibly();
+        } catch (InterruptedException e) {
+            throw Interrupts.whileWaitingFor("another thread's transaction", false);
         }
     }
 

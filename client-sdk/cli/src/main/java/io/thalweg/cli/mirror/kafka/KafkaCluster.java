@@ -355,7 +355,7 @@ public final class KafkaCluster implements AutoCloseable {
             throw KafkaFailures.of(action, cause);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ThalwegException.of(ErrorReason.CLOSED, "interrupted while waiting for Kafka");
+            throw ThalwegException.of(ErrorReason.INTERRUPTED, "interrupted while waiting for Kafka");
         }
     }
 

@@ -13,7 +13,8 @@ import org.jspecify.annotations.Nullable;
 public interface Producer<K, V> extends AutoCloseable {
     /**
      * Sends a record asynchronously. This method never waits for the cluster, and blocks for buffer space only as the
-     * {@link BufferFull} policy allows.
+     * {@link BufferFull} policy allows. An interrupt fails the send, with {@code INTERRUPTED}, only if it must wait for
+     * buffer space.
      *
      * <p>The future fails only with a {@link ThalwegException}, whose {@link ThalwegException#outcomeUnknown()}
      * indicates whether the record may nevertheless have been stored. Callbacks run on the library's callback thread
@@ -29,7 +30,8 @@ public interface Producer<K, V> extends AutoCloseable {
     /**
      * Sends a record and waits up to the delivery timeout for its acknowledgement.
      *
-     * @throws ThalwegException if the record could not be delivered
+     * @throws ThalwegException if the record could not be delivered, or with {@code INTERRUPTED} if the thread is
+     *     interrupted. A thread that is interrupted before the call sends nothing
      */
     RecordMetadata sendAndWait(ProducerRecord<K, V> record);
 

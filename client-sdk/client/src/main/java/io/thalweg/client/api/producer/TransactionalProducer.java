@@ -18,6 +18,9 @@ public interface TransactionalProducer<K, V> extends AutoCloseable {
      *
      * <p>The first call fences earlier producers with the same transactional id and aborts their open transaction.
      *
+     * <p>On a thread that is already interrupted, the call fails with {@code INTERRUPTED} and does not run the body.
+     * After a later interrupt, each step of the commit or abort has 5 s to complete.
+     *
      * @throws E if the body throws it; the transaction is aborted
      * @throws ThalwegException if the transaction failed. It had no effect unless
      *     {@link ThalwegException#outcomeUnknown()} is true, in which case it takes effect entirely or not at all.

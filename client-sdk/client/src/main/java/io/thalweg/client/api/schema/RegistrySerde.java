@@ -216,13 +216,14 @@ public final class RegistrySerde<T> implements Serde<T> {
             try {
                 return second.get();
             } catch (RuntimeException other) {
-                throw hasReason(other, ErrorReason.REGISTRY_UNAVAILABLE) ? other : e;
+                throw isOutage(other) || hasReason(other, ErrorReason.REGISTRY_UNAVAILABLE) ? other : e;
             }
         }
     }
 
     private static boolean isOutage(RuntimeException e) {
-        return hasReason(e, ErrorReason.REGISTRY_UNAVAILABLE) && !hasReason(e.getCause(), ErrorReason.FORBIDDEN);
+        return hasReason(e, ErrorReason.INTERRUPTED)
+                || (hasReason(e, ErrorReason.REGISTRY_UNAVAILABLE) && !hasReason(e.getCause(), ErrorReason.FORBIDDEN));
     }
 
     private static boolean hasReason(@Nullable Throwable e, ErrorReason reason) {
@@ -280,7 +281,7 @@ public final class RegistrySerde<T> implements Serde<T> {
 
     private Serializer<T> latestWriter(String subject) {
         String action = "write with the latest version of subject " + subject;
-        List<SchemaVersion> versions = forWriter(action, subject, registry.versions(subject, false));
+        List<SchemaVersion> versions = forWriter(action, subject, () -> registry.versions(subject, false));
         ResolvedSchema latest = resolve(versions.get(versions.size() - 1).id());
         try {
             return format.writer(header(latest.id()), ofOwnType(latest));
@@ -297,10 +298,12 @@ public final class RegistrySerde<T> implements Serde<T> {
         String action = (autoRegister ? "register" : "find") + " the schema in subject " + subject;
         SchemaRegistry matching = registry.matchingEqual();
         return forWriter(
-                action, subject, autoRegister ? matching.register(subject, schema) : matching.find(subject, schema));
+                action,
+                subject,
+                () -> autoRegister ? matching.register(subject, schema) : matching.find(subject, schema));
     }
 
-    private static <R> R forWriter(String action, String subject, CompletableFuture<R> call) {
+    private static <R> R forWriter(String action, String subject, Supplier<CompletableFuture<R>> call) {
         try {
             return await(call);
         } catch (RejectedException e) {
@@ -345,7 +348,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     /** Only an id that does not exist is the record's fault. A missing permission, for example, affects all records. */
     private static <R> R forReader(Object id, Supplier<CompletableFuture<R>> call) {
         try {
-            return await(call.get());
+            return await(call);
         } catch (ThalwegException e) {
             throw e.reason() == ErrorReason.SCHEMA_NOT_FOUND ? e : unavailable("fetch schema " + id, e);
         }
@@ -359,7 +362,7 @@ public final class RegistrySerde<T> implements Serde<T> {
     private List<ResolvedSchema> versions(String subject) {
         List<SchemaVersion> versions;
         try {
-            versions = await(registry.versions(subject, true));
+            versions = await(() -> registry.versions(subject, true));
         } catch (ThalwegException e) {
             if (e.reason() == ErrorReason.SCHEMA_NOT_FOUND) {
                 return List.of();
@@ -383,18 +386,25 @@ public final class RegistrySerde<T> implements Serde<T> {
         return value;
     }
 
-    private static <R> R await(CompletableFuture<R> call) {
+    private static <R> R await(Supplier<CompletableFuture<R>> call) {
         try {
-            return call.get();
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
+            return call.get().get();
         } catch (ExecutionException e) {
             throw ThalwegException.from(e);
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, "interrupted while waiting for the registry");
+            throw ThalwegException.of(ErrorReason.INTERRUPTED, "the thread was interrupted");
         }
     }
 
     private static ThalwegException unavailable(String action, ThalwegException cause) {
+        if (cause.reason() == ErrorReason.INTERRUPTED) {
+            return ThalwegException.of(
+                    cause.reason(), "cannot " + action + ": " + cause.getMessage(), Map.of("registry", action), null);
+        }
         return ThalwegException.of(
                 ErrorReason.REGISTRY_UNAVAILABLE,
                 "cannot " + action + ": " + cause.getMessage(),

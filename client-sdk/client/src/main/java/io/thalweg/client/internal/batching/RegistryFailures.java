@@ -11,9 +11,13 @@ public final class RegistryFailures {
 
     private RegistryFailures() {}
 
-    /** Returns the {@code REGISTRY_UNAVAILABLE} that caused this exception, or null. */
+    /** Returns the {@code REGISTRY_UNAVAILABLE} or the interrupted registry call that caused this exception, or null. */
     public static @Nullable ThalwegException outage(Throwable thrown) {
-        return find(thrown, failure -> failure.reason() == ErrorReason.REGISTRY_UNAVAILABLE);
+        return find(
+                thrown,
+                failure -> failure.reason() == ErrorReason.REGISTRY_UNAVAILABLE
+                        || (failure.reason() == ErrorReason.INTERRUPTED
+                                && failure.details().containsKey("registry")));
     }
 
     /** Throws the {@link #outage}, if there is one. */

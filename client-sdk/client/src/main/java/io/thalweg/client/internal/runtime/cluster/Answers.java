@@ -1,7 +1,7 @@
 package io.thalweg.client.internal.runtime.cluster;
 
-import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.internal.batching.Interrupts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -33,10 +33,8 @@ public final class Answers {
         try {
             return within(clocks, PATIENCE_MILLIS, answer);
         } catch (TimeoutException e) {
-            throw ThalwegException.of(
-                    ErrorReason.TIMED_OUT,
-                    "interrupted while waiting for the cluster, and no response arrived within " + PATIENCE_MILLIS
-                            + " ms");
+            throw Interrupts.whileWaitingFor(
+                    "the cluster, and no response arrived within " + PATIENCE_MILLIS + " ms", true);
         } catch (ExecutionException e) {
             throw ThalwegException.from(e);
         } finally {

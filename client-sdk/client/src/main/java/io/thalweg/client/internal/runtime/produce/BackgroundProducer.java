@@ -8,6 +8,7 @@ import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.batching.RecordSerializer;
 import io.thalweg.client.internal.runtime.cluster.Answers;
@@ -81,8 +82,8 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             raw = serializer.serialize(record);
             reserve(raw);
         } catch (ThalwegException e) {
-            if (e.reason() == ErrorReason.REGISTRY_UNAVAILABLE) {
-                // The caller must see this before its next send, which would block again.
+            if (e.reason() == ErrorReason.REGISTRY_UNAVAILABLE || e.reason() == ErrorReason.INTERRUPTED) {
+                // The caller must see this before its next send, which would block again, or before it waits.
                 meters.failed(1, e);
                 future.completeExceptionally(e);
             } else {
@@ -209,8 +210,8 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
         if (closed.get()) {
             throw closedProducer();
         }
-        if (Thread.currentThread().isInterrupted()) {
-            throw ThalwegException.of(ErrorReason.BUFFER_FULL, "interrupted while waiting for producer buffer memory");
+        if (maxWaitNanos > 0 && Thread.currentThread().isInterrupted()) {
+            throw Interrupts.whileWaitingFor("producer buffer memory", false);
         }
         throw ThalwegException.of(
                 ErrorReason.BUFFER_FULL,
@@ -226,13 +227,12 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
 
     @Override
     public RecordMetadata sendAndWait(ProducerRecord<K, V> record) {
+        Interrupts.check("the record was sent");
         core.callbacks().beforeWaiting();
         try {
             return send(record).get();
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ThalwegException.of(
-                    ErrorReason.TIMED_OUT, "interrupted while waiting for the acknowledgement", Map.of(), e);
+            throw Interrupts.whileWaitingFor("the acknowledgement; the record may still be stored", true);
         } catch (ExecutionException e) {
             throw ThalwegException.from(e);
         }

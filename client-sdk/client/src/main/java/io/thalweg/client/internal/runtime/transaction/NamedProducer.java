@@ -6,6 +6,7 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.TransactionBody;
 import io.thalweg.client.api.producer.TransactionalProducer;
+import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.batching.RecordSerializer;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
@@ -101,7 +102,7 @@ public final class NamedProducer<K, V> implements TransactionalProducer<K, V> {
     private <E extends Exception> void run(@Nullable TransactionSource source, TransactionBody<K, V, E> body) throws E {
         core.callbacks().beforeWaiting();
         CompletableFuture<Void> ended = new CompletableFuture<>();
-        turn.lock();
+        takeTurn();
         try {
             callEnded = ended;
             OpenTransaction transaction = begin();
@@ -120,6 +121,15 @@ public final class NamedProducer<K, V> implements TransactionalProducer<K, V> {
             running = null;
             turn.unlock();
             ended.complete(null);
+        }
+    }
+
+    private void takeTurn() {
+        Interrupts.check("the transaction began");
+        try {
+            turn.lockInterruptibly();
+        } catch (InterruptedException e) {
+            throw Interrupts.whileWaitingFor("another thread's transaction", false);
         }
     }
 
@@ -241,10 +251,13 @@ public final class NamedProducer<K, V> implements TransactionalProducer<K, V> {
         if (response.isDone()) {
             return Answers.await(core.clocks(), response);
         }
-        String why = interrupted ? "the thread was interrupted" : timeout + " passed";
+        if (interrupted) {
+            throw Interrupts.whileWaitingFor("the transaction coordinator", true);
+        }
         throw ThalwegException.of(
                 ErrorReason.TIMED_OUT,
-                "the transaction coordinator did not respond before " + (closed ? "the producer was closed" : why));
+                "the transaction coordinator did not respond before "
+                        + (closed ? "the producer was closed" : timeout + " passed"));
     }
 
     private static ThalwegException closedProducer() {
