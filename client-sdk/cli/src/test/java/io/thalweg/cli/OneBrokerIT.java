@@ -69,8 +69,9 @@ final class OneBrokerIT extends ClusterCommands {
         CommandRun.withInput("x\n".repeat(lines), ("produce " + topic + " -b " + bootstrap() + " " + option).split(" "))
                 .ended(0);
 
-        String partitions =
-                run("consume", topic, "--until-end", "--format", "%p%n").out();
+        String partitions = CommandRun.of("consume", topic, "--until-end", "--format", "%p%n", "-b", bootstrap())
+                .ended(0)
+                .out();
         assertThat(partitions
                         .lines()
                         .collect(Collectors.groupingBy(line -> line, Collectors.counting()))

@@ -11,7 +11,7 @@ public final class RegistryFailures {
 
     private RegistryFailures() {}
 
-    /** Returns the {@code REGISTRY_UNAVAILABLE} or the interrupted registry call that caused this exception, or null. */
+    /** Returns the {@code REGISTRY_UNAVAILABLE} or the interrupted lookup that caused this exception, or null. */
     public static @Nullable ThalwegException outage(Throwable thrown) {
         return find(
                 thrown,
