@@ -1,11 +1,13 @@
 package io.thalweg.serde.jackson2;
 
+import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
+import com.fasterxml.jackson.databind.exc.MismatchedInputException;
 import com.fasterxml.jackson.databind.json.JsonMapper;
 import io.thalweg.client.api.schema.RegistrySerde;
 import io.thalweg.client.api.schema.SchemaFormat;
@@ -26,47 +28,72 @@ import java.util.List;
 public final class Jackson2Serde<T> implements Serde<T> {
     private static final ObjectMapper DEFAULT = JsonMapper.builder()
             .findAndAddModules()
+            .addModule(EmptyObjectCheck.module())
+            .addModule(NumberCheck.module())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
-            .enable(DeserializationFeature.FAIL_ON_TRAILING_TOKENS)
+            .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)
+            .disable(DeserializationFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             .disable(SerializationFeature.WRITE_DATES_AS_TIMESTAMPS)
             .build();
+    private static final ObjectMapper DEFAULT_READER = restoring(DEFAULT);
 
     private final ObjectMapper mapper;
+    private final ObjectMapper reader;
     private final JavaType type;
     private final boolean generic;
 
-    private Jackson2Serde(ObjectMapper mapper, Type type) {
+    private Jackson2Serde(ObjectMapper mapper, ObjectMapper reader, Type type) {
+        this(mapper, reader, mapper.constructType(type), !(type instanceof Class));
+    }
+
+    private Jackson2Serde(ObjectMapper mapper, ObjectMapper reader, JavaType type, boolean generic) {
         this.mapper = mapper;
-        this.type = mapper.constructType(type);
-        this.generic = !(type instanceof Class);
+        this.reader = reader;
+        this.type = type;
+        this.generic = generic;
+    }
+
+    private static ObjectMapper restoring(ObjectMapper mapper) {
+        return mapper.copy().registerModule(FieldRestorer.module(mapper.getSerializationConfig()));
     }
 
     /**
      * Returns a serde that uses the Jackson modules on the class path. As in Jackson 3, times are written as text and
-     * unknown properties are ignored.
+     * unknown properties are ignored. It reads a property without a setter into its field. It rejects a
+     * fraction for an integer, null for a primitive, and an object that would be written without any of its fields.
      */
     public static <T> Jackson2Serde<T> of(Class<T> type) {
-        return new Jackson2Serde<>(DEFAULT, type);
+        return new Jackson2Serde<>(DEFAULT, DEFAULT_READER, type);
     }
 
-    /** Returns a serde that uses this mapper. */
+    /** Returns a serde that uses this mapper as it is, without further checks. See {@link #restoreFields}. */
     public static <T> Jackson2Serde<T> of(Class<T> type, ObjectMapper mapper) {
-        return new Jackson2Serde<>(mapper, type);
+        return new Jackson2Serde<>(mapper, mapper, type);
     }
 
     /** Returns a serde for a generic type: {@code Jackson2Serde.of(new TypeReference<List<Order>>() {})}. */
     public static <T> Jackson2Serde<T> of(TypeReference<T> type) {
-        return of(type, DEFAULT);
+        return new Jackson2Serde<>(DEFAULT, DEFAULT_READER, type.getType());
     }
 
     /** Returns a serde for a generic type that uses this mapper. */
     public static <T> Jackson2Serde<T> of(TypeReference<T> type, ObjectMapper mapper) {
-        return new Jackson2Serde<>(mapper, type.getType());
+        return new Jackson2Serde<>(mapper, mapper, type.getType());
     }
 
     /** Returns a serde for a type that is known only at run time. Intended for frameworks. */
     public static Jackson2Serde<Object> ofType(Type type, ObjectMapper mapper) {
-        return new Jackson2Serde<>(mapper, type);
+        return new Jackson2Serde<>(mapper, mapper, type);
+    }
+
+    /**
+     * Returns a serde that also reads the properties that its mapper writes but cannot set, or rejects their class. It
+     * reads with a copy of the mapper. A serde with the default mapper does this already.
+     *
+     * @throws IllegalStateException if the mapper's class does not support {@link ObjectMapper#copy}
+     */
+    public Jackson2Serde<T> restoreFields() {
+        return new Jackson2Serde<>(mapper, restoring(mapper), type, generic);
     }
 
     /**
@@ -102,13 +129,28 @@ public final class Jackson2Serde<T> implements Serde<T> {
     public T deserialize(String topic, ByteBuffer data) {
         try {
             if (data.hasArray()) {
-                return mapper.readValue(data.array(), data.arrayOffset() + data.position(), data.remaining(), type);
+                return read(data.array(), data.arrayOffset() + data.position(), data.remaining());
             }
             byte[] copy = new byte[data.remaining()];
             data.get(copy);
-            return mapper.readValue(copy, type);
+            return read(copy, 0, copy.length);
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
+        }
+    }
+
+    /** {@code FAIL_ON_TRAILING_TOKENS} would also apply to nested reads, and so reject Kotlin's value classes. */
+    private T read(byte[] bytes, int offset, int length) throws IOException {
+        if (!mapper.equals(DEFAULT)) {
+            return reader.readValue(bytes, offset, length, type);
+        }
+        try (JsonParser json = reader.createParser(bytes, offset, length)) {
+            T value = reader.readValue(json, type);
+            if (json.nextToken() != null) {
+                throw MismatchedInputException.from(
+                        json, type, "Trailing token after the value; write one JSON value per record");
+            }
+            return value;
         }
     }
 }

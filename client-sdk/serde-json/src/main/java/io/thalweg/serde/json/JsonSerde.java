@@ -8,10 +8,13 @@ import io.thalweg.client.api.serde.Serde;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.List;
+import java.util.ServiceLoader;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
 import tools.jackson.databind.ObjectWriter;
+import tools.jackson.databind.cfg.DateTimeFeature;
 import tools.jackson.databind.json.JsonMapper;
 
 /**
@@ -20,41 +23,78 @@ import tools.jackson.databind.json.JsonMapper;
  * @param <T> type of the values
  */
 public final class JsonSerde<T> implements Serde<T> {
-    private static final ObjectMapper DEFAULT = JsonMapper.builder().build();
+    private static final ObjectMapper DEFAULT =
+            JsonMapper.builder().addModule(EmptyObjectCheck.module()).build();
+
+    /** Only the reader has Kotlin's module, because modules change the names and formats that are written. */
+    private static final ObjectMapper DEFAULT_READER = JsonMapper.builder()
+            .addModules(kotlinModule())
+            .addModule(FieldRestorer.module(DEFAULT.serializationConfig()))
+            .addModule(NumberCheck.module())
+            .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
+            .build();
 
     private final ObjectMapper mapper;
+    private final ObjectMapper reader;
     private final JavaType type;
     private final boolean generic;
 
-    private JsonSerde(ObjectMapper mapper, Type type) {
+    private JsonSerde(ObjectMapper mapper, ObjectMapper reader, Type type) {
+        this(mapper, reader, mapper.constructType(type), !(type instanceof Class));
+    }
+
+    private JsonSerde(ObjectMapper mapper, ObjectMapper reader, JavaType type, boolean generic) {
         this.mapper = mapper;
-        this.type = mapper.constructType(type);
-        this.generic = !(type instanceof Class);
+        this.reader = reader;
+        this.type = type;
+        this.generic = generic;
     }
 
-    /** Returns a serde with Jackson's default settings. */
+    private static List<JacksonModule> kotlinModule() {
+        return ServiceLoader.load(JacksonModule.class, JsonSerde.class.getClassLoader()).stream()
+                .filter(module -> module.type().getPackageName().equals("tools.jackson.module.kotlin"))
+                .map(ServiceLoader.Provider::get)
+                .toList();
+    }
+
+    /**
+     * Returns a serde with the default mapper. It reads a property without a setter into its field. It rejects a
+     * fraction for an integer, null for a primitive, and an object that would be written without any of its fields.
+     * It uses {@code jackson-module-kotlin} for reading, if that is on the class path.
+     */
     public static <T> JsonSerde<T> of(Class<T> type) {
-        return new JsonSerde<>(DEFAULT, type);
+        return new JsonSerde<>(DEFAULT, DEFAULT_READER, type);
     }
 
-    /** Returns a serde that uses this mapper. */
+    /** Returns a serde that uses this mapper as it is, without further checks. See {@link #restoreFields}. */
     public static <T> JsonSerde<T> of(Class<T> type, ObjectMapper mapper) {
-        return new JsonSerde<>(mapper, type);
+        return new JsonSerde<>(mapper, mapper, type);
     }
 
     /** Returns a serde for a generic type: {@code JsonSerde.of(new TypeReference<List<Order>>() {})}. */
     public static <T> JsonSerde<T> of(TypeReference<T> type) {
-        return of(type, DEFAULT);
+        return new JsonSerde<>(DEFAULT, DEFAULT_READER, type.getType());
     }
 
     /** Returns a serde for a generic type that uses this mapper. */
     public static <T> JsonSerde<T> of(TypeReference<T> type, ObjectMapper mapper) {
-        return new JsonSerde<>(mapper, type.getType());
+        return new JsonSerde<>(mapper, mapper, type.getType());
     }
 
     /** Returns a serde for a type that is known only at run time. Intended for frameworks. */
     public static JsonSerde<Object> ofType(Type type, ObjectMapper mapper) {
-        return new JsonSerde<>(mapper, type);
+        return new JsonSerde<>(mapper, mapper, type);
+    }
+
+    /**
+     * Returns a serde that also reads the properties that its mapper writes but cannot set, or rejects their class. It
+     * reads with a copy of the mapper. A serde with the default mapper does this already.
+     */
+    public JsonSerde<T> restoreFields() {
+        ObjectMapper restoring = reader.rebuild()
+                .addModule(FieldRestorer.module(mapper.serializationConfig()))
+                .build();
+        return new JsonSerde<>(mapper, restoring, type, generic);
     }
 
     /**
@@ -85,10 +125,10 @@ public final class JsonSerde<T> implements Serde<T> {
     @Override
     public T deserialize(String topic, ByteBuffer data) {
         if (data.hasArray()) {
-            return mapper.readValue(data.array(), data.arrayOffset() + data.position(), data.remaining(), type);
+            return reader.readValue(data.array(), data.arrayOffset() + data.position(), data.remaining(), type);
         }
         byte[] copy = new byte[data.remaining()];
         data.get(copy);
-        return mapper.readValue(copy, type);
+        return reader.readValue(copy, type);
     }
 }
