@@ -96,7 +96,7 @@ final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
     public Serializer<T> writer(byte[] header) {
         var encoder = new RawMessageEncoder<T>(model, schema);
         return (topic, value) -> {
-            plain.requireOwnSchema(value);
+            plain.requireWritable(value);
             var bytes = new ByteArrayOutputStream(INITIAL_BYTES);
             bytes.writeBytes(header);
             try {

@@ -120,17 +120,18 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
         return RegistrySerde.of(registry, new AvroFormat<>(this, model, schema, List.of(references)));
     }
 
-    void requireOwnSchema(T value) {
+    void requireWritable(T value) {
         // Avro takes fields by position, and would write those of another schema under the wrong names.
         if (!schema.equals(value.getSchema())) {
             throw new IllegalArgumentException("the record's schema differs from that of this serde for "
                     + schema.getFullName() + "; use a serde of " + value.getSchema());
         }
+        IntegerCheck.require(model, schema, value, schema.getName());
     }
 
     @Override
     public byte[] serialize(String topic, T value) {
-        requireOwnSchema(value);
+        requireWritable(value);
         try {
             var bytes = new ByteArrayOutputStream();
             encoder.encode(value, bytes);

@@ -3,10 +3,12 @@ package io.thalweg.serde.avro;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
 import java.util.List;
 import java.util.Map;
+import java.util.function.Function;
 import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
@@ -33,6 +35,24 @@ final class AvroSerdeTest {
     void shouldReadWhatItWrote() {
         assertThat(AvroSerde.of(FIRST).deserialize("orders", written.asReadOnlyBuffer()))
                 .isEqualTo(ORDER);
+    }
+
+    @Test
+    void shouldRejectANumberThatDoesNotFitItsField() {
+        Schema schema = product("old", "['null',{'type':'array','items':{'type':'map','values':'int'}}]");
+        Function<Number, byte[]> write = number -> AvroSerde.of(schema)
+                .serialize(
+                        "t",
+                        new GenericRecordBuilder(schema)
+                                .set("old", List.of(Map.of("a", number)))
+                                .build());
+
+        for (Number number : List.<Number>of(19.99, 1L << 31, Double.NaN, new BigDecimal("19.99"))) {
+            assertThatThrownBy(() -> write.apply(number)).hasMessageContaining(number + " does not fit the int");
+        }
+        for (Number number : List.<Number>of(19.0, 19L, (short) 19, new BigDecimal("19.00"))) {
+            assertThat(write.apply(number)).isEqualTo(write.apply(19));
+        }
     }
 
     @Test
