@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serdes;
 import java.nio.ByteBuffer;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -35,6 +36,28 @@ final class SerdesTest {
         ByteBuffer data = ByteBuffer.wrap(new byte[] {'a', 'b'}).asReadOnlyBuffer();
 
         assertThat(Serdes.string().deserialize("t", data)).isEqualTo("ab");
+    }
+
+    @Test
+    void shouldRejectTextThatUtf8CannotRepresent() {
+        String pair = Character.toString(0x1F600);
+
+        assertThat(there(Serdes.string(), pair + "?" + pair)).isEqualTo(pair + "?" + pair);
+        for (String cut :
+                List.of(pair.substring(0, 1), pair.substring(1), pair + pair.charAt(1), pair.charAt(0) + pair)) {
+            assertThatThrownBy(() -> Serdes.string().serialize("t", cut)).hasMessageContaining("unpaired surrogate");
+        }
+    }
+
+    @Test
+    void shouldRejectMalformedUtf8OnlyIfStrict() {
+        byte[] malformed = {'a', (byte) 0xff};
+        String replaced = "a" + Character.toString(0xFFFD);
+
+        assertThat(Serdes.string().deserialize("t", ByteBuffer.wrap(malformed))).isEqualTo(replaced);
+        assertThat(there(Serdes.strictString(), replaced)).isEqualTo(replaced);
+        assertThatThrownBy(() -> Serdes.strictString().deserialize("t", ByteBuffer.wrap(malformed)))
+                .hasMessageContaining("not valid UTF-8");
     }
 
     @Test

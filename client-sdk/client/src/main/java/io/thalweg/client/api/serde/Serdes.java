@@ -1,6 +1,7 @@
 package io.thalweg.client.api.serde;
 
 import java.nio.ByteBuffer;
+import java.nio.charset.CharacterCodingException;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.UUID;
@@ -8,7 +9,8 @@ import java.util.UUID;
 /** Built-in serdes, which need no additional library. All are stateless and thread-safe. */
 public final class Serdes {
     private static final Serde<String> STRING =
-            Serde.of((topic, text) -> text.getBytes(StandardCharsets.UTF_8), (topic, data) -> readText(data));
+            Serde.of((topic, text) -> writeText(text), (topic, data) -> readText(data));
+    private static final Serde<String> STRICT_STRING = Serde.of(STRING, (topic, data) -> readValidText(data));
     private static final Serde<byte[]> BYTES = Serde.of((topic, bytes) -> bytes, (topic, data) -> readBytes(data));
     private static final Serde<ByteBuffer> BYTE_BUFFER = Serde.of(
             (topic, buffer) -> readBytes(buffer.duplicate()), (topic, data) -> ByteBuffer.wrap(readBytes(data)));
@@ -27,9 +29,17 @@ public final class Serdes {
 
     private Serdes() {}
 
-    /** UTF-8 text. Malformed bytes become the replacement character. */
+    /**
+     * UTF-8 text. Serialization rejects an unpaired surrogate, which UTF-8 cannot represent. In deserialization,
+     * malformed bytes become the replacement character; {@link #strictString} rejects them.
+     */
     public static Serde<String> string() {
         return STRING;
+    }
+
+    /** Like {@link #string}, but deserialization rejects bytes that are not valid UTF-8. */
+    public static Serde<String> strictString() {
+        return STRICT_STRING;
     }
 
     /** Byte arrays, passed through unchanged. */
@@ -55,6 +65,29 @@ public final class Serdes {
     /** 16 bytes, big-endian. */
     public static Serde<UUID> uuids() {
         return UUID_BYTES;
+    }
+
+    private static byte[] writeText(String text) {
+        for (int i = 0; i < text.length(); i++) {
+            if (Character.isSurrogate(text.charAt(i)) && !isInSurrogatePair(text, i)) {
+                throw new IllegalArgumentException("the text has an unpaired surrogate at index " + i
+                        + ", which UTF-8 cannot represent; cut text only between code points");
+            }
+        }
+        return text.getBytes(StandardCharsets.UTF_8);
+    }
+
+    private static boolean isInSurrogatePair(String text, int index) {
+        return Character.isSupplementaryCodePoint(text.codePointAt(index))
+                || Character.isSupplementaryCodePoint(text.codePointBefore(index + 1));
+    }
+
+    private static String readValidText(ByteBuffer data) {
+        try {
+            return StandardCharsets.UTF_8.newDecoder().decode(data).toString();
+        } catch (CharacterCodingException e) {
+            throw new IllegalArgumentException("the data is not valid UTF-8; read it with Serdes.bytes()", e);
+        }
     }
 
     private static String readText(ByteBuffer data) {
@@ -84,7 +117,8 @@ public final class Serdes {
 
     private static ByteBuffer exactly(int length, ByteBuffer data) {
         if (data.remaining() != length) {
-            throw new IllegalArgumentException("expected " + length + " bytes, but there are " + data.remaining());
+            throw new IllegalArgumentException("expected " + length + " bytes, but there are " + data.remaining()
+                    + "; use the serde that wrote the data");
         }
         return data;
     }
