@@ -143,8 +143,11 @@
     <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
     <kafka-spark.version>4.3.0</kafka-spark.version>
     <kotlin.version>2.1.21</kotlin.version>
+    <!-- This compiler and Lombok are only for deploy/tests/serde-languages. -->
+    <kotlin-compiler.version>2.2.21</kotlin-compiler.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
     <logback.version>1.6.8</logback.version>
+    <lombok.version>1.18.48</lombok.version>
     <lz4.version>1.15.0</lz4.version>
     <micrometer.version>1.18.0</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
