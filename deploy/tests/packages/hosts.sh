@@ -47,7 +47,7 @@ boot() { # NAME [LAYER]
 
 # The operator has a strict umask, and a home directory that the broker's user cannot enter.
 on() { # MACHINE COMMANDS
-  timeout 300 nsenter --net="/run/netns/$1" unshare --uts chroot "$1/fs" env -i HOME=/home/operator \
+  timeout 300 nsenter --net="/run/netns/$1" unshare --uts chroot "$1/fs" env -i HOME=/home/operator THALWEG_AUTO_ARCHIVE=false \
     PATH=/usr/local/sbin:/usr/sbin:/usr/bin:/sbin:/bin bash -eo pipefail -c "hostname $1; umask 077; cd; $2" </dev/null
 }
 

@@ -128,6 +128,8 @@ final class PackagesIT {
         bash("moved/bin/thalweg archive-classes");
 
         assertThat(bash(source)).contains("shared objects file");
+        bash("rm -f moved/classes.jsa; moved/bin/thalweg archive-classes --user");
+        assertThat(bash(source)).contains("shared objects file");
     }
 
     @Test
@@ -263,6 +265,7 @@ final class PackagesIT {
         Map<String, String> environment = builder.environment();
         environment.keySet().removeIf(name -> name.startsWith("THALWEG_") || name.startsWith("XDG_"));
         environment.put("HOME", folder.toString());
+        environment.put("THALWEG_AUTO_ARCHIVE", "false");
         environment.put("JAVA_HOME", System.getProperty("java.home"));
         environment.put("TARGET", Path.of("target").toAbsolutePath().toString());
         environment.put("PATH", folder.resolve("bin") + File.pathSeparator + System.getenv("PATH"));
