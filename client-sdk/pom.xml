@@ -197,6 +197,38 @@
   </build>
 
   <profiles>
+    <!-- The poms of sdk/maven in the archive, which are complete without their parents: deploy/package/sdk.sh. -->
+    <profile>
+      <id>dist</id>
+      <build>
+        <plugins>
+          <plugin>
+            <!-- Listed so that it runs first, and removes the shaded libraries from the pom. -->
+            <groupId>org.apache.maven.plugins</groupId>
+            <artifactId>maven-shade-plugin</artifactId>
+          </plugin>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sdk-pom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <flattenMode>ossrh</flattenMode>
+                  <updatePomFile>false</updatePomFile>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <flattenedPomFilename>sdk.pom</flattenedPomFilename>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
     <!-- The Spring Boot examples, which the system tests also run. -->
     <profile>
       <id>examples</id>

@@ -1,9 +1,9 @@
 #!/usr/bin/env bash
 # Runs the program of docs/tutorial.md: builds if needed, and starts three brokers on loopback for it.
-# The program's output goes to stdout, and everything else to stderr.
+# Works in a checkout and in an unpacked archive. The program's output goes to stdout, and everything else to stderr.
 #   tutorial.sh          in a temporary directory; stops the brokers and deletes their data at the end
 #   tutorial.sh --keep   leaves the brokers running
-# With SKIP_BUILD=1, it uses the previous build.
+# With SKIP_BUILD=1, a checkout uses its previous build.
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
@@ -24,7 +24,10 @@ is_current() { # JAR_PATTERN SOURCE...
   jar=$(compgen -G "$1" | head -n 1) && [ -z "$(find "${@:2}" "$home/pom.xml" -newer "$jar" -type f -print -quit)" ]
 }
 
-if ! is_current "$home/client-sdk/cli/target/thalweg/lib/thalweg-cli-*.jar" \
+if [ -d "$home/sdk/maven" ]; then
+  thalweg=$home/bin/thalweg
+  command -v mvn >/dev/null || { say "the tutorial needs Maven 3.8.7 or later, but mvn is not on the PATH"; exit 1; }
+elif ! is_current "$home/client-sdk/cli/target/thalweg/lib/thalweg-cli-*.jar" \
   "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node,client-sdk/client,client-sdk/cli}/src/main ||
   ! is_current "$examples/thalweg-examples-*.jar" "$home"/client-sdk/{client,serde-json,examples}/src/main; then
   say "building"
@@ -44,7 +47,7 @@ cleanup() {
   elif [ -f "$cluster/cluster.properties" ] && ! "$thalweg" local down --dir "$cluster" >/dev/null; then
     say "could not stop the brokers in $cluster"
     exit 1
-  elif [ "$status" -ne 0 ]; then
+  elif [ "$status" -ne 0 ] && [ -d "$cluster" ]; then
     say "the tutorial did not finish; the logs of the brokers are in $cluster"
   else
     rm -rf "$work"
@@ -54,6 +57,17 @@ cleanup() {
 trap cleanup EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
+
+# An unpacked archive may be read-only, so build a copy. Its pom expects the repository at ../../sdk/maven.
+if [ -d "$home/sdk/maven" ]; then
+  say "building"
+  examples=$work/client-sdk/examples/target
+  mkdir -p "$examples"
+  ln -s "$home/sdk" "$work/sdk"
+  ln -s "$home/client-sdk/examples/src" "$examples/../src"
+  cp "$home/client-sdk/examples/pom.xml" "$examples/.."
+  (cd "$examples/.." && mvn -B -q -Dstyle.color=never compile >&2)
+fi
 
 say "starting three brokers"
 "$thalweg" local up --brokers 3 --base-port 0 --dir "$cluster" >&2

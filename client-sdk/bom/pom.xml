@@ -67,9 +67,22 @@
         <!-- With its parent it would force our versions of Netty, Jackson and the rest on who imports it. -->
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>flatten-maven-plugin</artifactId>
+        <configuration>
+          <pomElements>
+            <!-- Those of the parents, which include paths of the build machine. -->
+            <properties>remove</properties>
+          </pomElements>
+        </configuration>
         <executions>
           <execution>
             <id>published-pom</id>
+            <configuration>
+              <flattenMode>bom</flattenMode>
+            </configuration>
+          </execution>
+          <execution>
+            <!-- Has a goal only with -Pdist. -->
+            <id>sdk-pom</id>
             <configuration>
               <flattenMode>bom</flattenMode>
             </configuration>

@@ -21,6 +21,10 @@
     <!-- The same jars with the native libraries for Linux on amd64 and arm64 only. -->
     <linux.lib>${project.build.directory}/linux-lib</linux.lib>
     <manual.directory>${project.build.directory}/manual</manual.directory>
+    <!-- The files that only the archive has. -->
+    <archive.directory>${project.build.directory}/archive</archive.directory>
+    <!-- If false, a build that cannot create the npm package prints a warning and continues. -->
+    <sdk.npm.required>false</sdk.npm.required>
     <deb.compression>none</deb.compression>
     <!-- Debian requires the field, and the project has no address. Whoever distributes the package sets their own. -->
     <deb.maintainer>Local build &lt;nobody@unmaintained.invalid&gt;</deb.maintainer>
@@ -242,6 +246,7 @@
               <ignoredUnusedDeclaredDependencies combine.children="append">
                 <!-- Declared so that Maven builds the distribution first. -->
                 <dependency>io.thalweg:thalweg-cli:*:*</dependency>
+                <dependency>io.thalweg:*:pom:*</dependency>
               </ignoredUnusedDeclaredDependencies>
             </configuration>
           </execution>
@@ -327,7 +332,42 @@
 
   <profiles>
     <profile>
+      <id>publish</id>
+      <properties>
+        <sdk.npm.required>true</sdk.npm.required>
+      </properties>
+    </profile>
+    <profile>
       <id>dist</id>
+      <!-- Declared so that Maven builds the SDK first. The starter depends on all of its other modules. -->
+      <dependencies>
+        <dependency>
+          <groupId>io.thalweg</groupId>
+          <artifactId>thalweg-bom</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.thalweg</groupId>
+          <artifactId>thalweg-spring-boot-starter</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+      </dependencies>
       <build>
         <plugins>
           <plugin>
@@ -500,6 +540,24 @@
                     <argument>${project.basedir}/bundled.txt</argument>
                     <argument>${distribution.lib}</argument>
                     <argument>${manual.directory}</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
+                <id>distribution-sdk</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>bash</executable>
+                  <arguments>
+                    <argument>${project.basedir}/sdk.sh</argument>
+                    <argument>${project.version}</argument>
+                    <argument>${project.build.outputTimestamp}</argument>
+                    <argument>--offline=${settings.offline}</argument>
+                    <argument>${sdk.npm.required}</argument>
+                    <argument>${archive.directory}</argument>
                   </arguments>
                 </configuration>
               </execution>

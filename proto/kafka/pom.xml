@@ -181,5 +181,32 @@
         </plugins>
       </build>
     </profile>
+    <!-- Its pom for sdk/maven in the archive: deploy/package/sdk.sh. -->
+    <profile>
+      <id>dist</id>
+      <build>
+        <plugins>
+          <plugin>
+            <groupId>org.codehaus.mojo</groupId>
+            <artifactId>flatten-maven-plugin</artifactId>
+            <executions>
+              <execution>
+                <id>sdk-pom</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>flatten</goal>
+                </goals>
+                <configuration>
+                  <flattenMode>ossrh</flattenMode>
+                  <updatePomFile>false</updatePomFile>
+                  <outputDirectory>${project.build.directory}</outputDirectory>
+                  <flattenedPomFilename>sdk.pom</flattenedPomFilename>
+                </configuration>
+              </execution>
+            </executions>
+          </plugin>
+        </plugins>
+      </build>
+    </profile>
   </profiles>
 </project>

@@ -33,12 +33,35 @@
       <outputDirectory/>
       <excludes>
         <exclude>**/*.sh</exclude>
+        <!-- The archive has its own. -->
+        <exclude>README.md</exclude>
+        <exclude>**/pom.xml</exclude>
+        <!-- Needs the checkout. -->
+        <exclude>client-sdk/examples/src/test/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
       <directory>${manual.directory}</directory>
+      <outputDirectory/>
+      <includes>
+        <include>**/*.sh</include>
+      </includes>
+      <fileMode>0755</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${archive.directory}</directory>
+      <outputDirectory/>
+      <excludes>
+        <exclude>**/*.sh</exclude>
+      </excludes>
+      <fileMode>0644</fileMode>
+      <directoryMode>0755</directoryMode>
+    </fileSet>
+    <fileSet>
+      <directory>${archive.directory}</directory>
       <outputDirectory/>
       <includes>
         <include>**/*.sh</include>

@@ -24,8 +24,8 @@ import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * Runs an installed copy of the launcher that reads the kernel's files from a directory. Its JVM prints the class archive
- * that it is given, and its background job waits for the file {@code go}.
+ * Runs an installed copy of the launcher that reads the kernel's files from a directory. Its JVM prints the class
+ * archive that it is given, and its background job waits for the file {@code go}.
  */
 @EnabledOnOs(OS.LINUX)
 final class LauncherArchiveTest {
