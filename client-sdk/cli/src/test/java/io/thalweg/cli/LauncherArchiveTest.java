@@ -46,11 +46,13 @@ final class LauncherArchiveTest {
                   case $option in
                     -XX:SharedArchiveFile=*) echo "${option#*=}" ;;
                     -XX:ArchiveClassesAtExit=*)
-                      echo "run$JAVA_TOOL_OPTIONS at $(nice)" >>"$HOME/runs"
+                      echo "run$JAVA_TOOL_OPTIONS at $NICENESS" >>"$HOME/runs"
                       echo classes >"${option#*=}"
                       [ ! -f "$HOME/broken" ] || exit 1 ;;
                   esac
                 done""");
+        // A job at the lowest priority could starve on a busy machine.
+        write("tools/nice", "#!/bin/sh\nexport NICENESS=$2; shift 2; exec \"$@\"");
         write("tools/df", "#!/bin/sh\nprintf 'header\\ndisk 9000000 0 9000000\\n'");
         write("tools/sleep", """
                 #!/bin/sh
