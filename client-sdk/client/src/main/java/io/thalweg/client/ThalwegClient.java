@@ -98,7 +98,7 @@ public final class ThalwegClient implements AutoCloseable {
             LongSupplier nanoTime) {
         name = "thalweg-" + CLIENTS.incrementAndGet();
         Clocks clocks = new Clocks(System::currentTimeMillis, nanoTime);
-        network = new GrpcNetwork(settings, tls, credentials, clocks, SecureRandom::new);
+        network = new GrpcNetwork(settings, tls, credentials, options.useProxy(), clocks, SecureRandom::new);
         core = new ClientCore(settings, options, network, UUID::randomUUID, clocks, name);
         admin = new ClusterAdmin(core);
     }

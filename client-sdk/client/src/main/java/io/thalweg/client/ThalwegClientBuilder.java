@@ -31,6 +31,7 @@ public final class ThalwegClientBuilder {
     private @Nullable Credentials credentials;
     private @Nullable Duration closeTimeout;
     private boolean connectInBackground;
+    private boolean useProxy = true;
     private InstantSource clock = InstantSource.system();
     private final List<Interceptor> interceptors = new ArrayList<>();
     private final List<StateListener> stateListeners = new ArrayList<>();
@@ -102,6 +103,15 @@ public final class ThalwegClientBuilder {
             throw new IllegalArgumentException("rack must have at most " + MAX_RACK_CHARS + " characters");
         }
         rack = name.strip();
+        return this;
+    }
+
+    /**
+     * Sets whether connections to brokers use the JVM's HTTP proxy, which {@code https.proxyHost} or the default
+     * {@link java.net.ProxySelector} selects. With false, the client connects directly. Default true.
+     */
+    public ThalwegClientBuilder useProxy(boolean value) {
+        useProxy = value;
         return this;
     }
 
@@ -193,6 +203,6 @@ public final class ThalwegClientBuilder {
     }
 
     ClientOptions options() {
-        return new ClientOptions(interceptors, closeTimeout, clock, rack);
+        return new ClientOptions(interceptors, closeTimeout, clock, rack, useProxy);
     }
 }

@@ -60,13 +60,15 @@ final class Channels {
     private final EventLoopGroup loops;
     private final String clientId;
     private final ChannelSecurity security;
+    private final boolean useProxy;
     private volatile boolean closed;
 
     /** @param credentials go around the channel, so that direct streams have them too */
     private record Link(ManagedChannel grpc, List<ClientInterceptor> credentials) {}
 
-    Channels(String clientId, ChannelSecurity security) {
+    Channels(String clientId, ChannelSecurity security, boolean useProxy) {
         this.security = security;
+        this.useProxy = useProxy;
         int threads = NetworkPools.loops(Runtime.getRuntime().availableProcessors());
         this.loops = new MultiThreadIoEventLoopGroup(
                 threads, new DefaultThreadFactory("thalweg-net", true), NioIoHandler.newFactory());
@@ -135,7 +137,11 @@ final class Channels {
     }
 
     private ManagedChannel open(BrokerAddress broker) {
-        return security.secure(NetworkPools.limitArenas(NettyChannelBuilder.forTarget(NameLookups.target(broker))))
+        NettyChannelBuilder builder = NettyChannelBuilder.forTarget(NameLookups.target(broker));
+        if (!useProxy) {
+            builder.proxyDetector(target -> null);
+        }
+        return security.secure(NetworkPools.limitArenas(builder))
                 .eventLoopGroup(loops)
                 .channelFactory(() -> newSocket(broker), InetSocketAddress.class)
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)

@@ -69,10 +69,13 @@ public final class GrpcNetwork implements Network {
             ClientSettings settings,
             @Nullable Tls tls,
             @Nullable Credentials credentials,
+            boolean useProxy,
             Clocks clocks,
             Supplier<RandomGenerator> random) {
         this.channels = new Channels(
-                settings.clientId(), new ChannelSecurity(tls, credentials, clocks, random, StatusMapper::toError));
+                settings.clientId(),
+                new ChannelSecurity(tls, credentials, clocks, random, StatusMapper::toError),
+                useProxy);
         this.clientId = settings.clientId();
         this.requestMillis = Clocks.millisOf(settings.requestTimeout());
         this.questionMillis = Math.min(requestMillis, QUESTION_MILLIS);

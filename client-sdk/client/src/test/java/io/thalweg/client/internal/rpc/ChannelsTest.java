@@ -40,7 +40,7 @@ final class ChannelsTest {
 
     private static Channels channels() {
         var clocks = new Clocks(System::currentTimeMillis, System::nanoTime);
-        return new Channels("test", new ChannelSecurity(null, null, clocks, Random::new, StatusMapper::toError));
+        return new Channels("test", new ChannelSecurity(null, null, clocks, Random::new, StatusMapper::toError), true);
     }
 
     private static CompletableFuture<Status> call(Channel channel) {

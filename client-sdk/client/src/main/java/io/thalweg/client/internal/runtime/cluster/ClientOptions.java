@@ -12,9 +12,14 @@ import org.jspecify.annotations.Nullable;
  * @param chosenCloseTimeout null if the application has set none
  * @param recordClock gives records their create time
  * @param rack where the client runs; empty if unknown
+ * @param useProxy whether connections may use the JVM's proxy
  */
 public record ClientOptions(
-        List<Interceptor> interceptors, @Nullable Duration chosenCloseTimeout, InstantSource recordClock, String rack) {
+        List<Interceptor> interceptors,
+        @Nullable Duration chosenCloseTimeout,
+        InstantSource recordClock,
+        String rack,
+        boolean useProxy) {
     public static final Duration DEFAULT_CLOSE_TIMEOUT = Duration.ofSeconds(10);
 
     public ClientOptions {
