@@ -90,7 +90,7 @@ final class ClientServices {
             int consumerSessionMillis) {
         ProduceParts produceParts(String listenerName, RequestListener listener, DueTimeCheck dueTimes) {
             var images = new FreshImages(new MetadataChanges(membership.proposer(), view, UUID::randomUUID));
-            var hints = new LeaderHints(view, listenerName);
+            var hints = new LeaderHints(view, listenerName, membership.self());
             return new ProduceParts(
                     view,
                     partitions,
@@ -268,7 +268,7 @@ final class ClientServices {
     }
 
     private BindableService fetch(String listenerName) {
-        LeaderHints hints = new LeaderHints(sources.view(), listenerName);
+        LeaderHints hints = new LeaderHints(sources.view(), listenerName, self());
         return new FetchEndpoint(new FetchParts(
                 sources.view(), sources.partitions(), hints, listener, readers, fileMoves, sources.memory(), timer));
     }

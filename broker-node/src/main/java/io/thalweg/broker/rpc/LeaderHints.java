@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc;
 
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -9,15 +10,23 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** Tells a client where to go instead, by addresses of the listener that it came in on. Thread-safe. */
 public final class LeaderHints {
 
     private final ImageView view;
     private final String listener;
+    private final @Nullable BrokerId self;
 
-    /** Creates the hints for one listener. */
+    /** Creates the hints for one listener, for a service that words its own failures from {@link #details}. */
     public LeaderHints(ImageView view, String listener) {
+        this(view, listener, null);
+    }
+
+    /** Creates the hints for one listener of the broker {@code self}. */
+    public LeaderHints(ImageView view, String listener, @Nullable BrokerId self) {
+        this.self = self;
         this.view = view;
         this.listener = listener;
     }
@@ -25,10 +34,11 @@ public final class LeaderHints {
     /** Returns the failure for a request that this broker does not lead. */
     public Failure notLeader(PartitionId partition) {
         Map<String, String> details = details(partition);
-        return new Failure(
-                ErrorReason.ERROR_REASON_NOT_LEADER,
-                "This broker does not lead " + display(partition) + "; " + leaderText(details),
-                details);
+        boolean elected = self != null && Integer.toString(self.value()).equals(details.get("leader"));
+        String message = elected
+                ? "This broker is still starting or ending its leadership of " + display(partition) + "; retry shortly."
+                : "This broker does not lead " + display(partition) + "; " + leaderText(details);
+        return new Failure(ErrorReason.ERROR_REASON_NOT_LEADER, message, details);
     }
 
     /** Returns the failure for a request that only a leader who surely leads may do. */

@@ -170,7 +170,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.signals = signals;
         this.metadataLeader = metadataLeader;
         ImageAnswers answers = new ImageAnswers(listener);
-        LeaderHints hints = new LeaderHints(view, listener);
+        LeaderHints hints = new LeaderHints(view, listener, self);
         this.proposals = proposals;
         this.tiering = peers.tiering();
         this.images = new FreshImages(proposals);

@@ -126,6 +126,20 @@ final class OffsetLookupTest {
                 .isEqualTo(3);
     }
 
+    @Test
+    void shouldNotDenyALeadershipAndNameItselfAsTheLeader() {
+        ImageView view = new ImageView(metadata.image());
+
+        assertThat(new LeaderHints(view, "client", new BrokerId(1))
+                        .notLeader(PARTITION)
+                        .message())
+                .startsWith("This broker is still starting or ending its leadership");
+        assertThat(new LeaderHints(view, "client", new BrokerId(2))
+                        .notLeader(PARTITION)
+                        .message())
+                .endsWith("the leader is broker 1.");
+    }
+
     private ListOffsetsResponse at(long timeMillis) throws RejectedException {
         return lookUp(ListOffsetsRequest.newBuilder().setTimeMillis(timeMillis));
     }
