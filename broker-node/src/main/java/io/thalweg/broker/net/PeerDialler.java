@@ -40,16 +40,18 @@ public final class PeerDialler {
 
     /** For sessions and single calls. Only with TLS are they on the peer loops: the sockets must then be our own. */
     public NettyChannelBuilder builder(Endpoint peer) {
-        NettyChannelBuilder builder = tls == null
-                ? NettyChannelBuilder.forAddress(peer.host(), peer.port()).usePlaintext()
-                : onPeerLoops(peer);
+        NettyChannelBuilder builder = tls == null ? withoutProxy(peer).usePlaintext() : onPeerLoops(peer);
         return builder.intercept(fence);
     }
 
+    /** The JVM's proxy is meant for buckets and identity providers. Direct streams and Raft ignore it, too. */
+    private static NettyChannelBuilder withoutProxy(Endpoint peer) {
+        return NettyChannelBuilder.forAddress(peer.host(), peer.port()).proxyDetector(address -> null);
+    }
+
     private NettyChannelBuilder onPeerLoops(Endpoint peer) {
-        NettyChannelBuilder builder = NettyChannelBuilder.forAddress(peer.host(), peer.port())
-                .eventLoopGroup(loops.group())
-                .withOption(ChannelOption.ALLOCATOR, loops.memory());
+        NettyChannelBuilder builder =
+                withoutProxy(peer).eventLoopGroup(loops.group()).withOption(ChannelOption.ALLOCATOR, loops.memory());
         return tls == null ? builder.channelType(NioSocketChannel.class).usePlaintext() : tls.secure(builder);
     }
 

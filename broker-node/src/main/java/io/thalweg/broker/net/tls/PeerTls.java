@@ -22,10 +22,9 @@ public final class PeerTls {
         this.tls = new ClientTls(identity::material, identity.rule(), library);
     }
 
-    /** Secures a channel of gRPC that has event loops of NIO. Like direct streams and Raft, it uses no proxy. */
+    /** Secures a channel of gRPC that has event loops of NIO. */
     public NettyChannelBuilder secure(NettyChannelBuilder builder) {
         return builder.sslContext(tls)
-                .proxyDetector(address -> null)
                 .channelFactory(
                         () -> {
                             Channel connection = new NioSocketChannel();

@@ -29,6 +29,7 @@ public final class HostedWriter implements BackupProvider {
                 .bootstrap(List.of(
                         new BrokerAddress(site.peer().host(), site.peer().port())))
                 .clientId(site.clientId().get())
+                .useProxy(false)
                 .requestTimeout(REQUEST_TIMEOUT);
         TlsPaths tls = site.tls();
         if (tls != null) {
