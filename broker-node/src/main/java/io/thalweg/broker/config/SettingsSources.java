@@ -30,7 +30,8 @@ final class SettingsSources {
             "THALWEG_PROFILE",
             "THALWEG_PROFILE_DIR",
             "THALWEG_TOKEN_FILE",
-            "THALWEG_CA_FILE");
+            "THALWEG_CA_FILE",
+            "THALWEG_USE_PROXY");
 
     /** Variables that Kubernetes sets in every pod beside a Service whose name starts with ours. */
     private static final Pattern SERVICE_LINK =

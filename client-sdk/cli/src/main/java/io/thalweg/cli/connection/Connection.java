@@ -110,9 +110,18 @@ public record Connection(
         return Profile.of(values);
     }
 
+    private static boolean usesProxy(Invocation invocation) {
+        String value = invocation.variable("THALWEG_USE_PROXY");
+        require(
+                value == null || value.equals("true") || value.equals("false"),
+                "THALWEG_USE_PROXY must be true or false, but is " + value);
+        return !"false".equals(value);
+    }
+
     /** Reads the secret, or asks for it. Call it once: a pipe has it only once. */
     public ThalwegClientBuilder builder(Invocation invocation) {
-        ThalwegClientBuilder builder = ThalwegClient.builder().profile(profile());
+        ThalwegClientBuilder builder =
+                ThalwegClient.builder().profile(profile()).useProxy(usesProxy(invocation));
         InputStream in = invocation.terminal().in();
         String tokenFile = values.get(Profile.TOKEN_FILE);
         // The library reads a file again and again, so that a long command follows a renewed token.

@@ -110,6 +110,14 @@ final class ConnectionOptionsTest {
                 .containsEntry("token.file", variables.get("HOME") + "/token");
     }
 
+    @Test
+    void shouldRejectAProxySettingThatIsNotABoolean() {
+        variables.put("THALWEG_USE_PROXY", "no");
+
+        assertThatThrownBy(() -> Connection.of(null).builder(invocation))
+                .hasMessage("THALWEG_USE_PROXY must be true or false, but is no");
+    }
+
     private void use(String name, Map<String, String> values) {
         invocation.profiles().named(name).write(Profile.of(values));
         invocation.profiles().use(name);
