@@ -71,6 +71,10 @@
                 <shadedPattern>io.thalweg.shaded.stream.</shadedPattern>
               </relocation>
               <relocation>
+                <pattern>io.airlift.</pattern>
+                <shadedPattern>io.thalweg.shaded.io.airlift.</shadedPattern>
+              </relocation>
+              <relocation>
                 <pattern>io.grpc.</pattern>
                 <shadedPattern>io.thalweg.shaded.io.grpc.</shadedPattern>
               </relocation>
@@ -105,6 +109,8 @@
                   <exclude>META-INF/MANIFEST.MF</exclude>
                   <exclude>META-INF/native-image/**</exclude>
                   <exclude>META-INF/proguard/**</exclude>
+                  <!-- In a fat jar, it would replace the file of the application's own Netty. -->
+                  <exclude>META-INF/services/reactor.blockhound.*</exclude>
                 </excludes>
               </filter>
             </filters>

@@ -92,6 +92,11 @@
       <groupId>org.xerial.snappy</groupId>
       <artifactId>snappy-java</artifactId>
     </dependency>
+    <!-- Replaces the two above where their native code cannot be loaded. Shaded. -->
+    <dependency>
+      <groupId>io.airlift</groupId>
+      <artifactId>aircompressor</artifactId>
+    </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
       <artifactId>slf4j-api</artifactId>
@@ -301,6 +306,7 @@
               <artifactSet>
                 <includes>
                   <include>io.thalweg:*</include>
+                  <include>io.airlift:*</include>
                   <include>io.grpc:*</include>
                   <include>io.netty:*</include>
                   <include>io.perfmark:*</include>
@@ -319,6 +325,18 @@
                   <includes>
                     <include>com/google/rpc/*</include>
                   </includes>
+                </filter>
+                <filter>
+                  <artifact>io.airlift:aircompressor</artifact>
+                  <includes>
+                    <include>io/airlift/compress/*</include>
+                    <include>io/airlift/compress/snappy/*</include>
+                    <include>io/airlift/compress/zstd/*</include>
+                  </includes>
+                  <excludes>
+                    <exclude>**/*Codec.class</exclude>
+                    <exclude>**/*Hadoop*</exclude>
+                  </excludes>
                 </filter>
               </filters>
             </configuration>

@@ -71,6 +71,17 @@ final class ShadedJarsIT {
         }
     }
 
+    /** A fat jar keeps only one file of each name, unless its build merges them. */
+    @Test
+    void shouldShareNoServiceFileWithTheLibrariesOfAnApplication() throws Exception {
+        try (ZipFile jar = new ZipFile(jarOf(ThalwegClient.class).toFile())) {
+            assertThat(files(jar))
+                    .filteredOn(name -> name.startsWith("META-INF/services/"))
+                    .isNotEmpty()
+                    .allMatch(name -> name.startsWith("META-INF/services/io.thalweg."));
+        }
+    }
+
     @Test
     void shouldResolveTogetherAsModules() throws Exception {
         ModuleFinder jars = ModuleFinder.of(jarOf(ThalwegClient.class), jarOf(ThalwegCluster.class));

@@ -4,7 +4,7 @@ import java.io.IOException;
 
 /** A record section decompresses to more bytes than the reader allows. */
 public final class SectionTooLargeException extends IOException {
-    SectionTooLargeException(int maxBytes) {
+    public SectionTooLargeException(int maxBytes) {
         super("more than " + maxBytes + " bytes after decompression");
     }
 }

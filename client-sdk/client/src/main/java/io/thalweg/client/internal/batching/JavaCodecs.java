@@ -1,0 +1,59 @@
+package io.thalweg.client.internal.batching;
+
+import io.airlift.compress.Compressor;
+import io.airlift.compress.snappy.SnappyCompressor;
+import io.airlift.compress.snappy.SnappyDecompressor;
+import io.airlift.compress.zstd.ZstdCompressor;
+import io.airlift.compress.zstd.ZstdInputStream;
+import io.thalweg.codec.compression.Codec;
+import io.thalweg.codec.compression.SectionTooLargeException;
+import java.io.ByteArrayInputStream;
+import java.io.IOException;
+import java.io.InputStream;
+import java.util.Arrays;
+
+/**
+ * Snappy and zstd without native code. The library uses {@code sun.misc.Unsafe}, about which Java 24 and later warn, so
+ * this class is loaded only after a native library has failed. Thread-safe.
+ */
+final class JavaCodecs {
+    private JavaCodecs() {}
+
+    static boolean supports(Codec codec) {
+        return codec == Codec.SNAPPY || codec == Codec.ZSTD;
+    }
+
+    /** As {@link Codec#compressRange}. */
+    static byte[] compress(Codec codec, byte[] data, int offset, int length) {
+        Compressor compressor = codec == Codec.SNAPPY ? new SnappyCompressor() : new ZstdCompressor();
+        byte[] compressed = new byte[compressor.maxCompressedLength(length)];
+        return Arrays.copyOf(compressed, compressor.compress(data, offset, length, compressed, 0, compressed.length));
+    }
+
+    /** As {@link Codec#decompress}. */
+    static byte[] decompress(Codec codec, byte[] data, int offset, int length, int maxBytes) throws IOException {
+        if (codec == Codec.SNAPPY) {
+            return decompressSnappy(data, offset, length, maxBytes);
+        }
+        try (InputStream in = new ZstdInputStream(new ByteArrayInputStream(data, offset, length))) {
+            byte[] section = in.readNBytes(maxBytes);
+            if (section.length == maxBytes && in.read() >= 0) {
+                throw new SectionTooLargeException(maxBytes);
+            }
+            return section;
+        }
+    }
+
+    private static byte[] decompressSnappy(byte[] data, int offset, int length, int maxBytes) throws IOException {
+        long size = Integer.toUnsignedLong(SnappyDecompressor.getUncompressedLength(data, offset));
+        if (size > maxBytes) {
+            throw new SectionTooLargeException(maxBytes);
+        }
+        if (size > Codec.MAX_SNAPPY_EXPANSION * length) {
+            throw new IOException(length + " bytes cannot hold " + size);
+        }
+        byte[] section = new byte[(int) size];
+        new SnappyDecompressor().decompress(data, offset, length, section, 0, section.length);
+        return section;
+    }
+}
