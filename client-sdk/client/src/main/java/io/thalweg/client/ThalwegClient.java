@@ -27,6 +27,7 @@ import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
 import io.thalweg.client.internal.batching.Murmur2Partitioner;
 import io.thalweg.client.internal.rpc.GrpcNetwork;
+import io.thalweg.client.internal.rpc.Undeployment;
 import io.thalweg.client.internal.runtime.admin.ClusterAccess;
 import io.thalweg.client.internal.runtime.admin.ClusterAdmin;
 import io.thalweg.client.internal.runtime.admin.ClusterCopying;
@@ -332,10 +333,23 @@ public final class ThalwegClient implements AutoCloseable {
                 finish(deadline);
             } finally {
                 core.close();
+                releaseClassLoader();
                 ended.complete(null);
             }
         } else if (!core.callbacks().isWithin()) { // whoever closes may be waiting for this callback
             deadline.await(ended);
+        }
+    }
+
+    /** A server closes the class loader next. Threads that are still stopping would then fail, and stay forever. */
+    private void releaseClassLoader() {
+        if (Undeployment.POSSIBLE) {
+            try {
+                network.awaitTermination();
+            } catch (InterruptedException e) {
+                Thread.currentThread().interrupt();
+            }
+            Undeployment.clearRecordCaches();
         }
     }
 

@@ -9,8 +9,8 @@ import io.netty.channel.ChannelOption;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.thalweg.stream.tls.Encryption;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.nio.channels.ClosedChannelException;
 import java.util.List;
 import java.util.concurrent.Executor;
@@ -27,7 +27,7 @@ public final class Dialler {
     @FunctionalInterface
     public interface Addresses {
         /** The addresses to try, one after the other, at least one; may take long. */
-        List<InetSocketAddress> lookUp() throws UnknownHostException;
+        List<InetSocketAddress> lookUp() throws IOException;
     }
 
     /**
@@ -62,7 +62,7 @@ public final class Dialler {
         Runnable lookup = () -> {
             try {
                 new Attempt(addresses.lookUp(), encryption, handler, connecting, failed).connect(0);
-            } catch (UnknownHostException | RuntimeException e) {
+            } catch (IOException | RuntimeException e) {
                 failed.accept(e);
             }
         };

@@ -24,7 +24,9 @@ final class InlineWriter {
     private static final int WRITES_PER_PERIOD = 4;
 
     private static final long PERIOD_NANOS = 200_000;
-    private static final ThreadLocal<Allowance> ALLOWANCE = ThreadLocal.withInitial(Allowance::new);
+
+    /** The period and its writes. An object of our own would let an application's thread retain our class loader. */
+    private static final ThreadLocal<long[]> ALLOWANCE = ThreadLocal.withInitial(() -> new long[2]);
 
     private final AtomicReference<Owner> owner = new AtomicReference<>(Owner.EVENT_LOOP);
     private final Runnable wakeEventLoop;
@@ -51,7 +53,7 @@ final class InlineWriter {
         SocketChannel open = socket;
         if (open == null
                 || length > MAX_BYTES
-                || !ALLOWANCE.get().take(nowNanos)
+                || !takeAllowance(nowNanos)
                 || !owner.compareAndSet(Owner.NOBODY, Owner.SENDER)) {
             return false;
         }
@@ -119,15 +121,11 @@ final class InlineWriter {
         }
     }
 
-    private static final class Allowance {
-        private long period;
-        private int writes;
-
-        boolean take(long nowNanos) {
-            long now = nowNanos / PERIOD_NANOS;
-            writes = now == period ? writes + 1 : 1;
-            period = now;
-            return writes <= WRITES_PER_PERIOD;
-        }
+    private static boolean takeAllowance(long nowNanos) {
+        long[] allowance = ALLOWANCE.get();
+        long period = nowNanos / PERIOD_NANOS;
+        allowance[1] = period == allowance[0] ? allowance[1] + 1 : 1;
+        allowance[0] = period;
+        return allowance[1] <= WRITES_PER_PERIOD;
     }
 }

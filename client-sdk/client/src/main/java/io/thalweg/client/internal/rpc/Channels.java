@@ -16,12 +16,13 @@ import io.netty.channel.nio.NioIoHandler;
 import io.netty.channel.socket.nio.NioSocketChannel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.rpc.security.ChannelSecurity;
 import io.thalweg.client.internal.runtime.port.Attempts;
 import io.thalweg.stream.Dialler;
 import io.thalweg.stream.DirectChannel;
+import java.io.IOException;
 import java.net.InetSocketAddress;
-import java.net.UnknownHostException;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
@@ -64,7 +65,7 @@ final class Channels {
     private volatile boolean closed;
 
     /** @param credentials go around the channel, so that direct streams have them too */
-    private record Link(ManagedChannel grpc, List<ClientInterceptor> credentials) {}
+    private record Link(ManagedChannel grpc, List<ClientInterceptor> credentials, ProxyRoute route) {}
 
     Channels(String clientId, ChannelSecurity security, boolean useProxy) {
         this.security = security;
@@ -100,8 +101,9 @@ final class Channels {
 
     private Link link(BrokerAddress broker) {
         Link link = channels.computeIfAbsent(broker, address -> {
-            ManagedChannel grpc = open(address);
-            return new Link(grpc, security.interceptors(address, grpc));
+            ProxyRoute route = new ProxyRoute();
+            ManagedChannel grpc = open(address, route);
+            return new Link(grpc, security.interceptors(address, grpc), route);
         });
         shutDownIfClosed(link.grpc);
         return link;
@@ -123,21 +125,28 @@ final class Channels {
 
     private ManagedChannel openDirect(BrokerAddress broker) {
         AtomicInteger lookups = new AtomicInteger();
+        Link link = link(broker);
         return new DirectChannel(
                 dialler,
-                () -> addresses(broker, lookups.getAndIncrement()),
-                link(broker).grpc,
+                () -> addresses(broker, link.route, lookups.getAndIncrement()),
+                link.grpc,
                 security.encryption(broker));
     }
 
-    private static List<InetSocketAddress> addresses(BrokerAddress broker, int lookup) throws UnknownHostException {
+    /** Fails if a proxy applies, so that the stream falls back to gRPC, which uses the proxy. */
+    private static List<InetSocketAddress> addresses(BrokerAddress broker, ProxyRoute route, int lookup)
+            throws IOException {
+        if (route.proxyFor(InetSocketAddress.createUnresolved(broker.host(), broker.port())) != null) {
+            throw new IOException("direct streams cannot use a proxy");
+        }
         return Stream.of(NameLookup.lookUp(broker.host(), lookup))
                 .map(address -> new InetSocketAddress(address, broker.port()))
                 .toList();
     }
 
-    private ManagedChannel open(BrokerAddress broker) {
-        NettyChannelBuilder builder = NettyChannelBuilder.forTarget(NameLookups.target(broker));
+    private ManagedChannel open(BrokerAddress broker, ProxyRoute route) {
+        NettyChannelBuilder builder =
+                NettyChannelBuilder.forTarget(NameLookups.target(broker)).setNameResolverArg(ProxyRoute.KEY, route);
         if (!useProxy) {
             builder.proxyDetector(target -> null);
         }
@@ -147,6 +156,7 @@ final class Channels {
                 .withOption(ChannelOption.CONNECT_TIMEOUT_MILLIS, CONNECT_MILLIS)
                 .userAgent(clientId)
                 .directExecutor()
+                .offloadExecutor(Channels::lookUp)
                 .maxInboundMessageSize(MAX_MESSAGE_BYTES)
                 .flowControlWindow(WINDOW_BYTES)
                 .keepAliveTime(10, TimeUnit.SECONDS)
@@ -167,6 +177,12 @@ final class Channels {
         return socket != null && socket.isActive();
     }
 
+    /** Adds the proxy, if there is one, to a failure of the connection to this broker. */
+    BrokerError explain(BrokerAddress broker, BrokerError error) {
+        Link link = channels.get(broker);
+        return link == null ? error : link.route.explain(error);
+    }
+
     void connectNow(BrokerAddress broker) {
         ManagedChannel channel = link(broker).grpc;
         ConnectivityState state = channel.getState(false);
@@ -184,6 +200,11 @@ final class Channels {
         channels.values().forEach(link -> link.grpc.shutdownNow());
         sockets.clear();
         stopLoops(TimeUnit.SECONDS.toMillis(CLOSE_SECONDS) / CLOSE_CHECK_MILLIS);
+    }
+
+    /** The wait is bounded, because the caller may be a thread that the shutdown needs. */
+    void awaitTermination() throws InterruptedException {
+        loops.terminationFuture().await(2 * CLOSE_SECONDS + 1, TimeUnit.SECONDS);
     }
 
     /**

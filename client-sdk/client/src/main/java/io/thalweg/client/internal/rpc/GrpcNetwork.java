@@ -11,6 +11,7 @@ import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
+import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.rpc.security.ChannelSecurity;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
@@ -72,10 +73,15 @@ public final class GrpcNetwork implements Network {
             boolean useProxy,
             Clocks clocks,
             Supplier<RandomGenerator> random) {
-        this.channels = new Channels(
-                settings.clientId(),
-                new ChannelSecurity(tls, credentials, clocks, random, StatusMapper::toError),
-                useProxy);
+        Undeployment.prepare();
+        try {
+            this.channels = new Channels(
+                    settings.clientId(),
+                    new ChannelSecurity(tls, credentials, clocks, random, StatusMapper::toError),
+                    useProxy);
+        } finally {
+            Undeployment.clearThreadLocals();
+        }
         this.clientId = settings.clientId();
         this.requestMillis = Clocks.millisOf(settings.requestTimeout());
         this.questionMillis = Math.min(requestMillis, QUESTION_MILLIS);
@@ -86,7 +92,9 @@ public final class GrpcNetwork implements Network {
     @Override
     public MetadataStream watch(BrokerAddress broker, MetadataStream.Listener listener) {
         OutStream<MetadataRequest, MetadataUpdate> stream = new OutStream<>(
-                update -> listener.onUpdate(ClusterMapping.toUpdate(update)), () -> {}, listener::onClosed);
+                update -> listener.onUpdate(ClusterMapping.toUpdate(update)),
+                () -> {},
+                error -> listener.onClosed(explain(broker, error)));
         ClusterServiceGrpc.newStub(channels.to(broker)).watchMetadata(stream);
         WatchRequests requests = new WatchRequests();
         return new MetadataStream() {
@@ -249,6 +257,11 @@ public final class GrpcNetwork implements Network {
     }
 
     @Override
+    public BrokerError explain(BrokerAddress broker, BrokerError error) {
+        return channels.explain(broker, error);
+    }
+
+    @Override
     public void connectNow(BrokerAddress broker) {
         channels.connectNow(broker);
     }
@@ -256,6 +269,11 @@ public final class GrpcNetwork implements Network {
     @Override
     public void close() {
         channels.close();
+    }
+
+    /** Waits until the threads of the network have ended, which follows {@link #close}. */
+    public void awaitTermination() throws InterruptedException {
+        channels.awaitTermination();
     }
 
     /** Returns the schema registry, with the retries of this client. */

@@ -7,6 +7,7 @@ import io.thalweg.client.api.BrokerAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
+import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
@@ -38,7 +39,7 @@ final class NameLookups extends NameResolverProvider {
         return new NameLookup(
                 InetSocketAddress.createUnresolved(broker.host(), broker.port()),
                 authority,
-                args.getProxyDetector(),
+                Objects.requireNonNull(args.getArg(ProxyRoute.KEY)).detectedBy(args.getProxyDetector()),
                 executor == null ? task -> new Thread(task, "thalweg-names").start() : executor);
     }
 

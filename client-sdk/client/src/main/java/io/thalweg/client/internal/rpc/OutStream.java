@@ -59,6 +59,7 @@ final class OutStream<Q, A> implements ClientResponseObserver<Q, A> {
                 out.onNext(message);
             }
         }
+        Undeployment.clearThreadLocals(); // An application's thread may send a small batch itself.
     }
 
     /** Breaks the stream. */

@@ -20,6 +20,10 @@ final class TransportFailure {
 
     /** Returns a more specific error than {@code general} if the status allows it, and otherwise {@code general}. */
     static BrokerError explain(Status status, BrokerError general) {
+        BrokerError ofProxy = ProxyRoute.rejection(status.getCause());
+        if (ofProxy != null) {
+            return ofProxy;
+        }
         String text = textOf(status);
         if (mentions(text, "header size exceeded", "header list size", "http status code 431")) {
             return ConnectionFault.HEADERS_TOO_LARGE.error(

@@ -2,6 +2,7 @@ package io.thalweg.client.internal.rpc.security;
 
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
+import io.thalweg.client.internal.runtime.cluster.Timeouts;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicReference;
@@ -39,8 +40,11 @@ final class CachedBearer {
         if (!known.isDue(clocks.nowNanos())) {
             return CompletableFuture.completedFuture(known);
         }
-        return fetch().exceptionally(failure -> keep(known, failure))
-                .completeOnTimeout(known, RENEWAL_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+        return Timeouts.completeOnTimeout(
+                fetch().exceptionally(failure -> keep(known, failure)),
+                known,
+                RENEWAL_WAIT_MILLIS,
+                TimeUnit.MILLISECONDS);
     }
 
     private Bearer keep(Bearer known, Throwable failure) {

@@ -13,6 +13,7 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.internal.credential.Refusals;
 import io.thalweg.client.internal.retry.BrokerError;
+import io.thalweg.client.internal.runtime.cluster.Timeouts;
 import io.thalweg.stream.DeferredCall;
 import java.util.HashMap;
 import java.util.Map;
@@ -92,7 +93,7 @@ final class CredentialInterceptor implements ClientInterceptor {
         protected void prepare(Listener<A> listener, Metadata headers) {
             long started = now();
             long patience = deadline == null ? LONGEST_FETCH_NANOS : deadline.timeRemaining(TimeUnit.NANOSECONDS);
-            bearers.get().orTimeout(patience, TimeUnit.NANOSECONDS).whenComplete((bearer, failure) -> {
+            Timeouts.orTimeout(bearers.get(), patience, TimeUnit.NANOSECONDS).whenComplete((bearer, failure) -> {
                 if (failure == null) {
                     bearer.addTo(headers);
                     var attempt = new Refusals.Attempt(broker, name, started, bearer.version(), bearer.fetchedNanos());

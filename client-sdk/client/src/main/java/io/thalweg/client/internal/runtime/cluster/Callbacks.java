@@ -185,6 +185,7 @@ public final class Callbacks {
     /** Nobody will look any more; what is left completes all the same. */
     public void stop() {
         stopped = true;
+        threads.setKeepAliveTime(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         Worker now = worker.get();
         if (now != null) {
             now.wake();

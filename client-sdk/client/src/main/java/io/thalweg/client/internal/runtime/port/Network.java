@@ -1,6 +1,7 @@
 package io.thalweg.client.internal.runtime.port;
 
 import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.internal.retry.BrokerError;
 import java.util.concurrent.CompletableFuture;
 
 /**
@@ -14,6 +15,9 @@ public interface Network extends ProduceConnections {
 
     /** Whether the TCP connection for metadata is established. It says nothing about TLS or the server. */
     boolean isConnected(BrokerAddress broker);
+
+    /** Adds the proxy, if there is one, to a failure of the connection to this broker. */
+    BrokerError explain(BrokerAddress broker, BrokerError error);
 
     /** Opens a stream of records. */
     FetchStream fetch(BrokerAddress broker, FetchStream.Listener listener);
