@@ -63,6 +63,32 @@ final class QueueListenerSettingsTest {
     }
 
     @Test
+    void shouldCreateAQueueWhoseAttemptsOutlastAMinute() {
+        rig.queue().deadLetters("dead").start(rig::note);
+
+        until(() -> !queue.settings().isEmpty());
+
+        assertThat(queue.settings()).containsEntry("share.delivery.count.limit", "11");
+    }
+
+    @Test
+    void shouldAcceptAQueueWithTheFormerDefaultOfFiveAttempts() {
+        queue.settings(Map.of(
+                "order", "key",
+                "share.delivery.count.limit", "5",
+                "errors.deadletterqueue.topic.name", "dead",
+                "retry.backoff.ms", "100",
+                "retry.backoff.max.ms", "30000"));
+        Retry partial = Retry.backoff(Duration.ofMillis(100)).unless(IllegalStateException.class);
+
+        Listener plain = rig.queue().deadLetters("dead").start(rig::note);
+        Listener withRetry = rig.queue().deadLetters("dead").retry(partial).start(rig::note);
+
+        until(() ->
+                plain.health().state() == State.RUNNING && withRetry.health().state() == State.RUNNING);
+    }
+
+    @Test
     void shouldNeverSetALimitAtWhichRecordsAreDropped() {
         rig.queue().retry(Retry.none()).start(rig::note);
 

@@ -7,6 +7,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.listener.ListenerBuilder;
+import io.thalweg.client.api.listener.Retry;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
@@ -63,6 +64,36 @@ final class FakeQueuesTest extends QueueContract {
 
         topics.runListeners();
         assertThat(output.sent()).extracting(ProducerRecord::value).containsExactly("a1", "a2");
+    }
+
+    @Test
+    void shouldOutlastAnOutageOfAMinuteByDefault() {
+        fill("a1");
+        Instant recovery = now().plusSeconds(60);
+        var listener = queue().deadLetters(dead).start((record, out) -> {
+            if (now().isBefore(recovery)) {
+                throw new IllegalStateException("the database is down");
+            }
+        });
+
+        while (now().isBefore(recovery.plusSeconds(30))) {
+            step();
+        }
+
+        assertThat(listener.health().handled()).isOne();
+    }
+
+    @Test
+    void shouldFailAnAttemptThatTakesTooLongOnTheManualClock() {
+        fill("a1");
+        var listener = queue().retry(Retry.none())
+                .deadLetters(dead)
+                .handlerTimeout(Duration.ofSeconds(1))
+                .start((record, out) -> topics.clock().advance(Duration.ofSeconds(2)));
+
+        step();
+
+        assertThat(listener.health().deadLetters()).isOne();
     }
 
     @Test

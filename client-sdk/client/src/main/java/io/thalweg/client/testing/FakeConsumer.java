@@ -11,10 +11,13 @@ import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.GroupSettings;
 import io.thalweg.client.api.consumer.Isolation;
+import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.runtime.cluster.ClientOptions;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.SingleThreadGuard;
+import io.thalweg.client.internal.runtime.consume.PollInterrupts;
+import io.thalweg.client.internal.runtime.consume.PollLiveness;
 import io.thalweg.client.internal.runtime.consume.TransactionSource;
 import io.thalweg.client.internal.runtime.group.TopicPatterns;
 import java.time.Duration;
@@ -58,6 +61,8 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
     private final FakeTopics topics;
     private final ConsumerSettings<K, V> settings;
     private final Isolation isolation;
+    private final PollLiveness liveness;
+    private final PollInterrupts interrupts = new PollInterrupts();
     private final SingleThreadGuard threadGuard = new SingleThreadGuard();
     private final Map<TopicPartition, FakeCursor<K, V>> cursors = new ConcurrentSkipListMap<>();
     private final Queue<ErrorReason> pollFaults = new ConcurrentLinkedQueue<>();
@@ -72,7 +77,8 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     private record Subscription(Predicate<String> topics, RebalanceListener listener) {}
 
-    FakeConsumer(FakeTopics topics, ConsumerSettings<K, V> settings, Isolation isolation) {
+    FakeConsumer(FakeTopics topics, ConsumerSettings<K, V> settings, Isolation isolation, PollLimits limits) {
+        this.liveness = new PollLiveness(settings.group(), limits);
         this.isolation = isolation;
         this.topics = topics;
         this.settings = settings;
@@ -139,6 +145,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
             FakeGroup group = group("subscribe");
             unsubscribe();
             subscription = next;
+            liveness.subscribed(nowNanos());
             group.join(this, next.topics());
         });
     }
@@ -179,6 +186,11 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
     @Override
     public ConsumerRecords<K, V> poll(Duration timeout) {
         return call(() -> {
+            interrupts.beforePoll();
+            if (subscription != null) {
+                group("poll").removeStopped();
+            }
+            liveness.polled(nowNanos());
             poller = Thread.currentThread();
             polls++;
             cursors.values().forEach(FakeCursor::pollBegins);
@@ -193,8 +205,17 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
                 Optional.ofNullable(drainedTasks.poll()).ifPresent(Runnable::run);
                 LockSupport.parkNanos(Math.min(EMPTY_POLL_NANOS, Clocks.nanosOf(timeout)));
             }
+            interrupts.afterPoll();
             return ConsumerRecords.of(records);
         });
+    }
+
+    boolean hasStoppedPolling() {
+        return liveness.reasonToLeave(nowNanos()) != null;
+    }
+
+    private long nowNanos() {
+        return topics.clock().millis() * 1_000_000;
     }
 
     private void rebalance() {
@@ -290,6 +311,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
             group.commitFromOutside(offsets);
         } else {
             group.commit(this, offsets);
+            liveness.committed(offsets, nowNanos());
         }
         offsets.forEach((partition, offset) ->
                 Optional.ofNullable(cursors.get(partition)).ifPresent(cursor -> cursor.committed(offset.offset())));

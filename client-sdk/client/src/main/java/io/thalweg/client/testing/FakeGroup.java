@@ -4,7 +4,6 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
-import io.thalweg.client.api.consumer.Consumer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.LinkedHashMap;
@@ -17,25 +16,32 @@ import java.util.function.Predicate;
 /** A group in memory. Partitions go to the members in turn, each only after its owner has let it go. Thread-safe. */
 final class FakeGroup {
     private final Map<String, List<FakeLog>> topics;
-    private final Map<Consumer<?, ?>, Predicate<String>> members = new LinkedHashMap<>();
-    private final Map<TopicPartition, Consumer<?, ?>> owners = new HashMap<>();
+    private final Map<FakeConsumer<?, ?>, Predicate<String>> members = new LinkedHashMap<>();
+    private final Map<TopicPartition, FakeConsumer<?, ?>> owners = new HashMap<>();
     private final Map<TopicPartition, CommittedOffset> committed = new HashMap<>();
 
     FakeGroup(Map<String, List<FakeLog>> topics) {
         this.topics = topics;
     }
 
-    synchronized void join(Consumer<?, ?> member, Predicate<String> subscription) {
+    synchronized void join(FakeConsumer<?, ?> member, Predicate<String> subscription) {
         members.put(member, subscription);
     }
 
-    synchronized boolean has(Consumer<?, ?> member) {
+    synchronized boolean has(FakeConsumer<?, ?> member) {
         return members.containsKey(member);
     }
 
-    synchronized void leave(Consumer<?, ?> member) {
+    synchronized void leave(FakeConsumer<?, ?> member) {
         members.remove(member);
         owners.values().removeIf(member::equals);
+    }
+
+    /** Removes the members that have exceeded their poll limits on the manual clock. */
+    synchronized void removeStopped() {
+        List.copyOf(members.keySet()).stream()
+                .filter(FakeConsumer::hasStoppedPolling)
+                .forEach(this::leave);
     }
 
     /** As on a broker, the group reads a topic from its start if it is created while a member subscribes to it. */
@@ -46,10 +52,10 @@ final class FakeGroup {
     }
 
     /** What the member is to own. Equal partition numbers of several topics meet at one member. */
-    synchronized Set<TopicPartition> share(Consumer<?, ?> member) {
+    synchronized Set<TopicPartition> share(FakeConsumer<?, ?> member) {
         Set<TopicPartition> share = new TreeSet<>();
         topics.forEach((topic, logs) -> {
-            List<Consumer<?, ?>> readers = new ArrayList<>();
+            List<FakeConsumer<?, ?>> readers = new ArrayList<>();
             members.forEach((candidate, subscription) -> {
                 if (subscription.test(topic)) {
                     readers.add(candidate);
@@ -62,19 +68,19 @@ final class FakeGroup {
         return share;
     }
 
-    synchronized void release(Consumer<?, ?> member, Set<TopicPartition> partitions) {
+    synchronized void release(FakeConsumer<?, ?> member, Set<TopicPartition> partitions) {
         partitions.forEach(partition -> owners.remove(partition, member));
     }
 
     /** Gives the member those of its share that nobody owns, and returns them. */
-    synchronized Set<TopicPartition> claim(Consumer<?, ?> member) {
+    synchronized Set<TopicPartition> claim(FakeConsumer<?, ?> member) {
         Set<TopicPartition> free = share(member);
         free.removeAll(owners.keySet());
         free.forEach(partition -> owners.put(partition, member));
         return free;
     }
 
-    synchronized void commit(Consumer<?, ?> member, Map<TopicPartition, CommittedOffset> offsets) {
+    synchronized void commit(FakeConsumer<?, ?> member, Map<TopicPartition, CommittedOffset> offsets) {
         requireOwner(member, offsets);
         store(offsets);
     }
@@ -83,7 +89,8 @@ final class FakeGroup {
         committed.putAll(offsets);
     }
 
-    synchronized void requireOwner(Consumer<?, ?> member, Map<TopicPartition, CommittedOffset> offsets) {
+    synchronized void requireOwner(FakeConsumer<?, ?> member, Map<TopicPartition, CommittedOffset> offsets) {
+        removeStopped();
         if (!has(member)) {
             throw ThalwegException.of(ErrorReason.UNKNOWN_MEMBER, "the consumer is not a member of its group");
         }
@@ -96,6 +103,7 @@ final class FakeGroup {
 
     /** The commit of a consumer that has not subscribed. */
     synchronized void commitFromOutside(Map<TopicPartition, CommittedOffset> offsets) {
+        removeStopped();
         if (!members.isEmpty()) {
             throw ThalwegException.of(ErrorReason.GROUP_NOT_EMPTY, "only members can commit for a non-empty group");
         }

@@ -6,6 +6,7 @@ import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerHealth;
 import io.thalweg.client.api.listener.ListenerHealth.State;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
+import io.thalweg.client.internal.runtime.listen.HandlerWatchdog;
 import io.thalweg.client.internal.runtime.listen.HealthSnapshot;
 import io.thalweg.client.internal.runtime.listen.ListenerSettings;
 import io.thalweg.client.internal.runtime.listen.QueueOutcomes;
@@ -31,6 +32,7 @@ final class FakeListener implements Listener {
     private final ListenerSettings<?, ?> settings;
     private final FakeQueue queue;
     private final ManualClock clock;
+    private final HandlerWatchdog watchdog;
     private final QueueProcessor<?, ?> processor;
     private final Queue<QueueTask> ready = new ConcurrentLinkedQueue<>();
     private final Queue<QueueTask> resends = new ConcurrentLinkedQueue<>();
@@ -47,12 +49,14 @@ final class FakeListener implements Listener {
         this.queue = queue;
         this.clock = clock;
         this.since = clock.instant();
+        this.watchdog = new HandlerWatchdog(settings, new Clocks(clock::millis, () -> clock.millis() * 1_000_000));
         this.processor = new QueueProcessor<>(
                 settings,
                 new Interceptors(List.of()),
                 new Clocks(clock::millis, () -> 0),
                 queue::rules,
-                new Outcomes());
+                new Outcomes(),
+                watchdog);
     }
 
     /** Makes output that was not acknowledged due again. */
@@ -90,7 +94,15 @@ final class FakeListener implements Listener {
         ThalwegException problem = state == State.RUNNING || state == State.PAUSED ? missingTopic() : failure;
         State shown = state == State.RUNNING && problem != null ? State.WAITING_FOR_TOPIC : state;
         return new HealthSnapshot(
-                shown, since, problem, Set.of(), inFlight.get(), resends.size(), handled.get(), deadLetters.get());
+                shown,
+                since,
+                problem,
+                Set.of(),
+                inFlight.get(),
+                resends.size(),
+                handled.get(),
+                deadLetters.get(),
+                watchdog.stalled());
     }
 
     private @Nullable ThalwegException missingTopic() {

@@ -8,6 +8,7 @@ import io.grpc.stub.StreamObserver;
 import io.thalweg.harness.Ports;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.MemberCommand;
+import io.thalweg.proto.v1.MemberStall;
 import io.thalweg.proto.v1.OpenPartition;
 import io.thalweg.proto.v1.ProduceRequest;
 import io.thalweg.proto.v1.ProduceResponse;
@@ -36,6 +37,7 @@ public final class FakeBroker {
 
     private final AtomicInteger producerStreams = new AtomicInteger();
     private final FakeCluster cluster;
+    private volatile MemberStall lastStall = MemberStall.getDefaultInstance();
     private final int id;
     private final int port;
     private final List<StreamObserver<?>> streams = new CopyOnWriteArrayList<>();
@@ -250,10 +252,18 @@ public final class FakeBroker {
         return memberCommands.contains(kind);
     }
 
+    /** Returns the stall in the last heartbeat, or the default instance. */
+    public MemberStall lastStall() {
+        return lastStall;
+    }
+
     /** Returns whether the command is answered. */
     boolean receive(MemberCommand command) {
         boolean answered = command.getCommandCase() != ignoredCommand;
         memberCommands.add(command.getCommandCase());
+        if (command.hasHeartbeat()) {
+            lastStall = command.getHeartbeat().getStall();
+        }
         return answered;
     }
 

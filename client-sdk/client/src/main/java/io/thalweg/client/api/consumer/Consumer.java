@@ -14,7 +14,8 @@ import java.util.regex.Pattern;
 
 /**
  * Reads committed records from partitions that are assigned manually or by a consumer group. A background thread keeps
- * the group session alive, regardless of how long processing takes.
+ * the group session alive, regardless of how long processing takes, unless the polling thread has
+ * {@linkplain ConsumerBuilder#leaveOnThreadExit ended} or a {@linkplain ConsumerBuilder#maxPollInterval limit} is set.
  *
  * <p>The consumer is not thread-safe: concurrent access throws {@code IllegalStateException}. The exceptions are
  * {@link #wakeup()}, {@link #assignment()}, {@link #paused()}, {@link #committed}, {@link #lag()}, commits of explicit
@@ -59,6 +60,9 @@ public interface Consumer<K, V> extends AutoCloseable {
     /**
      * Returns the next records as soon as any are available, up to {@code maxPollRecords}. Returns an empty result if
      * the timeout expires. This method also runs the rebalance listener and the automatic commit.
+     *
+     * <p>If the thread is interrupted, the poll returns immediately with the records that it has. Further polls of that
+     * thread fail with {@code INTERRUPTED} while the flag is set. No poll clears the flag.
      *
      * @throws RecordDeserializationException if the next record cannot be deserialized; the records before it are
      *     returned first. See {@link #skip}

@@ -5,12 +5,13 @@ import java.time.Duration;
 import java.util.Objects;
 import java.util.function.BiFunction;
 import java.util.function.Function;
+import org.jspecify.annotations.Nullable;
 
 /** Builds a consumer. Not thread-safe. */
 public final class ConsumerBuilder<K, V> {
     private final Deserializer<? extends K> keyDeserializer;
     private final Deserializer<? extends V> valueDeserializer;
-    private final BiFunction<ConsumerSettings<K, V>, Isolation, Consumer<K, V>> factory;
+    private final Factory<K, V> factory;
     private Isolation isolation;
     private int maxPollRecords = 1_000;
     private long bufferMemory = 32L << 20;
@@ -20,6 +21,14 @@ public final class ConsumerBuilder<K, V> {
     private Duration sessionTimeout = Duration.ofSeconds(10);
     private Assignor assignor = Assignor.UNIFORM_STICKY;
     private Duration autoCommitInterval = Duration.ZERO;
+    private @Nullable Duration maxPollInterval;
+    private boolean leaveOnThreadExit = true;
+
+    /** Creates the consumer of a builder. Implemented by the client and by its fakes. */
+    @FunctionalInterface
+    public interface Factory<K, V> {
+        Consumer<K, V> create(ConsumerSettings<K, V> settings, Isolation isolation, PollLimits limits);
+    }
 
     /** Creates a builder that only reads committed records; get a builder from {@code ThalwegClient.consumer}. */
     public ConsumerBuilder(
@@ -34,12 +43,26 @@ public final class ConsumerBuilder<K, V> {
         });
     }
 
-    /** Called by the client; get a builder from {@code ThalwegClient.consumer}. */
+    /** Creates a builder that only supports the default poll limits; get a builder from {@code ThalwegClient.consumer}. */
     public ConsumerBuilder(
             Deserializer<? extends K> keyDeserializer,
             Deserializer<? extends V> valueDeserializer,
             Isolation isolation,
             BiFunction<ConsumerSettings<K, V>, Isolation, Consumer<K, V>> factory) {
+        this(keyDeserializer, valueDeserializer, isolation, (settings, chosen, limits) -> {
+            if (!limits.equals(PollLimits.DEFAULT)) {
+                throw new UnsupportedOperationException("this builder does not support " + limits);
+            }
+            return factory.apply(settings, chosen);
+        });
+    }
+
+    /** Called by the client; get a builder from {@code ThalwegClient.consumer}. */
+    public ConsumerBuilder(
+            Deserializer<? extends K> keyDeserializer,
+            Deserializer<? extends V> valueDeserializer,
+            Isolation isolation,
+            Factory<K, V> factory) {
         this.isolation = isolation;
         this.keyDeserializer = keyDeserializer;
         this.valueDeserializer = valueDeserializer;
@@ -97,6 +120,28 @@ public final class ConsumerBuilder<K, V> {
         return this;
     }
 
+    /**
+     * Sets how long a subscribed consumer may go without polling, at least 1 s. After that, it leaves its group and its
+     * commits fail with {@code PartitionsLostException}. The next poll calls {@link RebalanceListener#onLost} and joins
+     * again. Time in a rebalance listener or a deserializer counts; waiting for records does not. Default none: a slow
+     * consumer keeps its partitions.
+     */
+    public ConsumerBuilder<K, V> maxPollInterval(Duration value) {
+        maxPollInterval = Objects.requireNonNull(value, "maxPollInterval must not be null; leave it out for none");
+        return this;
+    }
+
+    /**
+     * Sets whether a subscribed consumer leaves its group, as with {@link #maxPollInterval}, if the thread that polled
+     * last has ended. It first waits one session timeout, and at least 5 s, for another thread to poll or to commit new
+     * offsets. A consumer that has shown that it moves between threads does not leave. Turn this off if short-lived
+     * threads poll and other threads process slowly. Default true.
+     */
+    public ConsumerBuilder<K, V> leaveOnThreadExit(boolean value) {
+        leaveOnThreadExit = value;
+        return this;
+    }
+
     /** Sets the partition assignment strategy. Default {@link Assignor#UNIFORM_STICKY}. */
     public ConsumerBuilder<K, V> assignor(Assignor value) {
         assignor = value;
@@ -121,10 +166,15 @@ public final class ConsumerBuilder<K, V> {
         if (group.isEmpty() && !(staticId.isEmpty() && autoCommitInterval.isZero())) {
             throw new IllegalArgumentException("staticId and autoCommit need a group; call group(name)");
         }
+        PollLimits limits = new PollLimits(maxPollInterval, leaveOnThreadExit);
+        if (group.isEmpty() && maxPollInterval != null) {
+            throw new IllegalArgumentException("maxPollInterval needs a group; call group(name)");
+        }
         GroupSettings membership = group.isEmpty()
                 ? null
                 : new GroupSettings(group, staticId, sessionTimeout, assignor, autoCommitInterval);
         FetchSettings fetch = new FetchSettings(maxPollRecords, bufferMemory, reset);
-        return factory.apply(new ConsumerSettings<>(keyDeserializer, valueDeserializer, fetch, membership), isolation);
+        return factory.create(
+                new ConsumerSettings<>(keyDeserializer, valueDeserializer, fetch, membership), isolation, limits);
     }
 }

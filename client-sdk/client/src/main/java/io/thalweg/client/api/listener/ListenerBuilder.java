@@ -33,8 +33,21 @@ public interface ListenerBuilder<K, V> {
      */
     ListenerBuilder<K, V> maxInFlight(int records);
 
-    /** Sets the retry policy for handler exceptions. Default 5 attempts, with an initial delay of 100 ms. */
+    /**
+     * Sets the retry policy for handler exceptions. Default {@link Retry#backoff(Duration)} with 100 ms, which makes 11
+     * attempts in 81 s.
+     */
     ListenerBuilder<K, V> retry(Retry value);
+
+    /**
+     * Sets how long one call of the handler may take, for a record or for a whole batch. After that, the handler is
+     * interrupted. When it returns or throws, its output is discarded, and the attempt fails with a
+     * {@link java.util.concurrent.TimeoutException}. A handler that ignores the interrupt keeps its worker and its
+     * record until it returns, so that neither a retry nor the next record of the key overlaps with it. Default none.
+     */
+    default ListenerBuilder<K, V> handlerTimeout(Duration timeout) {
+        throw new UnsupportedOperationException(getClass().getName() + " does not support a handler timeout");
+    }
 
     /**
      * Sets the dead-letter topic for records that cannot be deserialized or have exhausted their attempts. The topic is

@@ -3,6 +3,7 @@ package io.thalweg.client.api.listener;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 
@@ -52,4 +53,12 @@ public interface ListenerHealth {
 
     /** Returns the number of dead letters stored since the start. */
     long deadLetters();
+
+    /**
+     * Returns the calls of the handler that have run for at least 30 s, the longest first. They affect neither the
+     * {@link #state} nor the {@link #problem}, because a handler may be slow by design.
+     */
+    default List<StalledHandler> stalledHandlers() {
+        return List.of();
+    }
 }

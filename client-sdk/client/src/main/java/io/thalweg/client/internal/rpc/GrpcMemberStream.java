@@ -1,6 +1,7 @@
 package io.thalweg.client.internal.rpc;
 
 import io.thalweg.client.internal.runtime.port.JoinRequest;
+import io.thalweg.client.internal.runtime.port.MemberStall;
 import io.thalweg.client.internal.runtime.port.MemberStream;
 import io.thalweg.proto.v1.AssignmentConfirmed;
 import io.thalweg.proto.v1.GroupServiceGrpc;
@@ -10,6 +11,8 @@ import io.thalweg.proto.v1.MemberCommand;
 import io.thalweg.proto.v1.MemberEvent;
 import io.thalweg.proto.v1.MemberHeartbeat;
 import io.thalweg.proto.v1.MemberJoined;
+import io.thalweg.proto.v1.MemberStallCause;
+import org.jspecify.annotations.Nullable;
 
 /** A membership on gRPC. */
 final class GrpcMemberStream implements MemberStream {
@@ -50,10 +53,20 @@ final class GrpcMemberStream implements MemberStream {
     }
 
     @Override
-    public void heartbeat() {
-        stream.send(MemberCommand.newBuilder()
-                .setHeartbeat(MemberHeartbeat.getDefaultInstance())
-                .build());
+    public void heartbeat(@Nullable MemberStall stall) {
+        MemberHeartbeat.Builder heartbeat = MemberHeartbeat.newBuilder();
+        if (stall != null) {
+            MemberStallCause cause = switch (stall.cause()) {
+                case NOT_POLLING -> MemberStallCause.MEMBER_STALL_CAUSE_NOT_POLLING;
+                case HANDLER_RUNNING -> MemberStallCause.MEMBER_STALL_CAUSE_HANDLER_RUNNING;
+            };
+            heartbeat
+                    .getStallBuilder()
+                    .setCause(cause)
+                    .setMillis(stall.millis())
+                    .setDetail(stall.detail());
+        }
+        stream.send(MemberCommand.newBuilder().setHeartbeat(heartbeat).build());
     }
 
     @Override

@@ -6,6 +6,8 @@ import java.io.IOException;
 import java.time.Duration;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 
 final class RetryTest {
     private final Exception failure = new IllegalStateException(new IOException());
@@ -19,6 +21,14 @@ final class RetryTest {
                                 .map(Duration::toMillis)
                                 .orElse(-1L)))
                 .containsExactly(100L, 200L, 400L, 500L, -1L);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"100, 30000, 11", "1000, 30000, 7", "100, 1000, 64", "20000, 30000, 5", "0, 30000, 5", "1, 1, 1000"})
+    void shouldDeriveTheAttemptsThatOutlastAMinute(long firstMillis, long maxMillis, int attempts) {
+        Retry retry = Retry.backoff(Duration.ofMillis(firstMillis)).maxDelay(Duration.ofMillis(maxMillis));
+
+        assertThat(retry.unless(IOException.class).maxAttempts()).isEqualTo(attempts);
     }
 
     @Test

@@ -23,7 +23,7 @@ public final class OrderWorker {
             Listener listener = client.listener(Serdes.string(), JsonSerde.of(Order.class))
                     .group("billing")
                     .topics("orders")
-                    .retry(Retry.backoff(5, Duration.ofMillis(100)).unless(Refused.class))
+                    .retry(Retry.backoff(Duration.ofMillis(100)).unless(Refused.class))
                     .deadLetters("orders.dead")
                     .start((record, out) -> {
                         Invoice invoice = billing.charge(Objects.requireNonNull(record.value()));

@@ -4,10 +4,12 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.internal.runtime.group.GroupOffsets;
 import io.thalweg.client.internal.runtime.port.MemberIdentity;
+import io.thalweg.client.internal.runtime.port.MemberStall;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** What a listener needs of its consumer beyond the public interface. For the polling thread, unless said otherwise. */
@@ -22,6 +24,11 @@ public final class ConsumerControl {
 
     public void boundPolls(Demand demand) {
         reader.bound(demand);
+    }
+
+    /** Adds the listener's stalled handlers to the heartbeats. The client's loop calls the supplier. */
+    public void reportStalls(Supplier<@Nullable MemberStall> handlers) {
+        group.watchdog().include(handlers);
     }
 
     /** The positions that are known, without waiting for the others. */

@@ -42,6 +42,8 @@ final class GroupCoordination {
     private final ClientCore core;
     private final GroupSettings settings;
     private final Runnable wakePoller;
+    private final PollLiveness liveness;
+    private final PollWatchdog watchdog;
     private final GroupOffsets offsets;
     private final Meter rebalances;
     private final Meter lostPartitions;
@@ -55,7 +57,8 @@ final class GroupCoordination {
     private long nextCommitNanos;
     private long nextLookNanos;
 
-    GroupCoordination(ClientCore core, GroupSettings settings, Runnable wakePoller) {
+    GroupCoordination(ClientCore core, GroupSettings settings, PollLiveness liveness, Runnable wakePoller) {
+        this.liveness = liveness;
         this.core = core;
         this.settings = settings;
         this.wakePoller = wakePoller;
@@ -72,11 +75,16 @@ final class GroupCoordination {
                         "group",
                         settings.group());
         this.offsets = new GroupOffsets(core, settings.group(), this::identity);
+        this.watchdog = new PollWatchdog(core, settings.group(), liveness, () -> membership);
         this.nextCommitNanos = core.clocks().nowNanos() + Clocks.nanosOf(settings.autoCommitInterval());
     }
 
     void attach(RecordReader<?, ?> to) {
         reader = to;
+    }
+
+    PollWatchdog watchdog() {
+        return watchdog;
     }
 
     GroupOffsets offsets() {
@@ -111,7 +119,9 @@ final class GroupCoordination {
         awaited = new AwaitedTopics(topics);
         nextLookNanos = core.clocks().nowNanos() + LOOK_NANOS;
         topics.forEach(topic -> core.watch().watch(topic, core.knownIndex()));
-        GroupMembership fresh = new GroupMembership(core, new JoinRequest(settings, "", topics, pattern), wakePoller);
+        GroupMembership fresh =
+                new GroupMembership(core, new JoinRequest(settings, "", topics, pattern), wakePoller, watchdog::stall);
+        liveness.subscribed(core.clocks().nowNanos());
         membership = fresh;
         fresh.start();
     }
@@ -123,7 +133,9 @@ final class GroupCoordination {
         if (records == null) {
             return;
         }
-        commitIfDue(records);
+        if (member == null || !member.isEndPending()) {
+            commitIfDue(records);
+        }
         GroupChange change = member == null ? null : member.takeChange();
         while (change != null && member != null) {
             apply(change, member, records);
@@ -165,7 +177,23 @@ final class GroupCoordination {
             refusal = refused.cause();
             lose(records);
         } else {
-            lose(records);
+            try {
+                lose(records);
+            } finally {
+                rejoin(change, member);
+            }
+        }
+    }
+
+    private void rejoin(GroupChange end, GroupMembership member) {
+        if (!isCurrent(member)) {
+            return;
+        }
+        liveness.polled(core.clocks().nowNanos()); // The time in onLost does not count against the new member.
+        if (end instanceof GroupChange.Abandoned) {
+            membership = member.successor();
+        } else {
+            member.rejoin();
         }
     }
 
@@ -268,6 +296,7 @@ final class GroupCoordination {
 
     /** Leaves behind the commits that are on their way, without the listener. Any thread may call it. */
     CompletableFuture<Void> disconnect() {
+        watchdog.close();
         return offsets.commitsDone().thenCompose(done -> {
             GroupMembership member = membership;
             return member == null ? CompletableFuture.allOf() : member.leave();

@@ -11,7 +11,9 @@ import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.GroupSettings;
 import io.thalweg.client.api.consumer.Isolation;
+import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.consumer.RebalanceListener;
+import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
@@ -20,7 +22,6 @@ import io.thalweg.client.internal.runtime.cluster.SingleThreadGuard;
 import io.thalweg.client.internal.runtime.group.GroupOffsets;
 import io.thalweg.client.internal.runtime.group.TopicPatterns;
 import java.time.Duration;
-import java.time.Instant;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.Map;
@@ -50,6 +51,8 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     private final AtomicBoolean wakeup = new AtomicBoolean();
     private final FetchSession session;
     private final ConsumerLag lag;
+    private final PollLiveness liveness;
+    private final PollInterrupts interrupts = new PollInterrupts();
     private final ConsumerGauges gauges;
     private final SingleThreadGuard threadGuard = new SingleThreadGuard();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
@@ -60,10 +63,11 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
 
     private volatile boolean closed;
 
-    public PollConsumer(ClientCore core, ConsumerSettings<K, V> settings, Isolation isolation) {
+    public PollConsumer(ClientCore core, ConsumerSettings<K, V> settings, Isolation isolation, PollLimits limits) {
         this.core = core;
         GroupSettings membership = settings.group();
-        this.group = membership == null ? null : new GroupCoordination(core, membership, buffer::wake);
+        this.liveness = new PollLiveness(membership, limits);
+        this.group = membership == null ? null : new GroupCoordination(core, membership, liveness, buffer::wake);
         GroupOffsets offsets = group == null ? null : group.offsets();
         this.session = new FetchSession(core, settings.fetch(), isolation, buffer, offsets);
         this.reader = new RecordReader<>(session, buffer, settings);
@@ -157,10 +161,12 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     public ConsumerRecords<K, V> poll(Duration timeout) {
         enter();
         try {
+            interrupts.beforePoll();
             poller = Thread.currentThread();
             reader.pollBegins();
             long deadline = core.clocks().nowNanos() + Clocks.nanosOf(timeout);
             while (true) {
+                liveness.polled(core.clocks().nowNanos());
                 requireClient();
                 if (group != null) {
                     group.beforeRead();
@@ -174,8 +180,11 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
                 boolean interrupted = Thread.currentThread().isInterrupted();
                 if (!records.isEmpty() || left <= 0 || wakeup.getAndSet(false) || interrupted) {
                     core.interceptors().received(records);
+                    liveness.polled(core.clocks().nowNanos());
+                    interrupts.afterPoll();
                     return records;
                 }
+                liveness.waiting();
                 await(group == null ? left : group.boundWait(left));
             }
         } finally {
@@ -210,38 +219,9 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     public void seek(TopicPartition partition, Position position) {
         enter();
         try {
-            reader.seek(partition, position.dispatch(new Start(partition)));
+            reader.seek(partition, position.dispatch(new SeekTarget(reader, partition)));
         } finally {
             exit();
-        }
-    }
-
-    /** What a position means for a start. */
-    private final class Start implements Position.Handler<StartAt> {
-        private final TopicPartition partition;
-
-        Start(TopicPartition partition) {
-            this.partition = partition;
-        }
-
-        @Override
-        public StartAt onEarliest() {
-            return new StartAt.Asked(Position.earliest());
-        }
-
-        @Override
-        public StartAt onLatest() {
-            return new StartAt.Asked(Position.latest());
-        }
-
-        @Override
-        public StartAt onOffset(long offset) {
-            return reader.offset(partition, offset);
-        }
-
-        @Override
-        public StartAt onTime(Instant time) {
-            return new StartAt.Asked(Position.time(time));
         }
     }
 
@@ -265,8 +245,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
                             ErrorReason.TIMED_OUT, "timed out resolving the position in " + partition);
                 }
                 if (Thread.currentThread().isInterrupted()) {
-                    throw ThalwegException.of(
-                            ErrorReason.TIMED_OUT, "interrupted while resolving the position in " + partition);
+                    throw Interrupts.whileWaitingFor("the position in " + partition, false);
                 }
                 await(left);
             }
@@ -356,6 +335,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
 
     private CompletableFuture<Void> commit(
             GroupCoordination coordination, Map<TopicPartition, CommittedOffset> offsets) {
+        liveness.committed(offsets, core.clocks().nowNanos());
         reader.committed(offsets);
         return coordination.offsets().commit(offsets, reader.topicIds()).whenComplete((done, failure) -> {
             if (failure != null) {

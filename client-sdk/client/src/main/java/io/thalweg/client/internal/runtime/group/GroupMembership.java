@@ -11,20 +11,22 @@ import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.CoordinatorRoute;
 import io.thalweg.client.internal.runtime.port.JoinRequest;
 import io.thalweg.client.internal.runtime.port.MemberIdentity;
+import io.thalweg.client.internal.runtime.port.MemberStall;
 import io.thalweg.client.internal.runtime.port.MemberStream;
 import io.thalweg.codec.retry.Backoff;
 import java.util.ArrayDeque;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Keeps one member in its group: joins, sends heartbeats, follows the coordinator when it moves, and joins as a new
- * member when the coordinator does not know it any more. State belongs to the client's loop; the queue of changes is
- * for the polling thread.
+ * Keeps one member in its group: joins, sends heartbeats, follows the coordinator when it moves, and reports when the
+ * coordinator does not know it any more. It joins again only when the polling thread asks, so that a stuck consumer
+ * gets no partitions. State belongs to the client's loop; the queue of changes is for the polling thread.
  */
 public final class GroupMembership {
     private static final Logger LOG = LoggerFactory.getLogger(GroupMembership.class);
@@ -36,6 +38,7 @@ public final class GroupMembership {
     private final JoinRequest request;
     private final CoordinatorRoute route;
     private final Runnable wakePoller;
+    private final Supplier<@Nullable MemberStall> stall;
     private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private final ArrayDeque<GroupChange> changes = new ArrayDeque<>();
     private volatile @Nullable MemberIdentity identity;
@@ -48,10 +51,15 @@ public final class GroupMembership {
     private @Nullable ErrorReason warned;
     private final CompletableFuture<Void> left = new CompletableFuture<>();
     private boolean leaving;
+    /** The coordinator has removed or rejected the member, and it has not begun to join again. */
+    private boolean outside;
+
     private long leaveUntil;
 
-    /** {@code wakePoller} is called whenever there is a change to take. */
-    public GroupMembership(ClientCore core, JoinRequest request, Runnable wakePoller) {
+    /** {@code wakePoller} is called whenever there is a change to take, and {@code stall} for each heartbeat. */
+    public GroupMembership(
+            ClientCore core, JoinRequest request, Runnable wakePoller, Supplier<@Nullable MemberStall> stall) {
+        this.stall = stall;
         this.core = core;
         this.request = request;
         this.route = new CoordinatorRoute(core, request.settings().group());
@@ -67,6 +75,26 @@ public final class GroupMembership {
         core.loop().execute(this::connect);
     }
 
+    /** Joins as a new member, after {@link GroupChange.Lost}. */
+    public void rejoin() {
+        core.loop().execute(() -> {
+            outside = false;
+            core.loop().after(request.settings().staticId().isEmpty() ? 0 : backoff.next(), this::connect);
+        });
+    }
+
+    /** Returns the member that replaces this one after {@link GroupChange.Abandoned}. It joins when this has left. */
+    public GroupMembership successor() {
+        GroupMembership next = new GroupMembership(core, request, wakePoller, stall);
+        leave().thenRun(next::start);
+        return next;
+    }
+
+    /** Whether the membership has ended, and the polling thread has not dealt with that yet. Any thread may ask. */
+    public boolean isEndPending() {
+        return endPending;
+    }
+
     /** The next change, or null. */
     public @Nullable GroupChange takeChange() {
         synchronized (changes) {
@@ -78,6 +106,9 @@ public final class GroupMembership {
     /** The polling thread has given up what the assignment does not list. */
     public void confirm(GroupChange.Assigned assignment) {
         core.loop().execute(() -> {
+            if (identity == null || leaving) {
+                return; // The membership ended during the rebalance.
+            }
             identity = new MemberIdentity(memberId, assignment.memberEpoch());
             if (session != null) {
                 session.stream.confirm(assignment.memberEpoch());
@@ -121,6 +152,18 @@ public final class GroupMembership {
     }
 
     // --- Called on the loop. ---
+
+    /** Whether the member is in its group or is joining it. */
+    public boolean isActive() {
+        return !leaving && !outside;
+    }
+
+    /** Makes an active member leave its group without the polling thread. */
+    public void abandon() {
+        identity = null;
+        tell(new GroupChange.Abandoned());
+        leave();
+    }
 
     private void connect() {
         if (session != null || left.isDone()) {
@@ -242,7 +285,7 @@ public final class GroupMembership {
             followCoordinator(to, () -> to == session && !leaving);
         }
         lease.heartbeatSent(core.clocks().nowNanos());
-        to.stream.heartbeat();
+        to.stream.heartbeat(stall.get());
         awaitAnswer(to);
         core.loop().after(to.heartbeatMillis, () -> sendHeartbeat(to));
     }
@@ -276,10 +319,15 @@ public final class GroupMembership {
             return;
         }
         if (error.reason() == ErrorReason.UNKNOWN_MEMBER || error.reason() == ErrorReason.FENCED_MEMBER) {
+            LOG.warn(
+                    "member {} was removed from group {}, and joins again at its next poll: {}",
+                    memberId,
+                    request.settings().group(),
+                    error.message());
             memberId = "";
             identity = null;
+            outside = true;
             tell(new GroupChange.Lost());
-            core.loop().after(request.settings().staticId().isEmpty() ? 0 : backoff.next(), this::connect);
             return;
         }
         if (Verdict.of(error) == Verdict.GIVE_UP && error.reason() != ErrorReason.INTERNAL) {
@@ -301,6 +349,7 @@ public final class GroupMembership {
         }
         memberId = "";
         identity = null;
+        outside = true;
         tell(new GroupChange.Refused(cause));
     }
 

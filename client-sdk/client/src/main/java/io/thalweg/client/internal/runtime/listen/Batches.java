@@ -24,12 +24,15 @@ final class Batches<K, V> {
 
     private final ListenerSettings<K, V> settings;
     private final WorkQueue queue;
+    private final HandlerWatchdog watchdog;
     private final Function<ConsumerRecord<byte[], byte[]>, ConsumerRecord<K, V>> deserializer;
 
     Batches(
             ListenerSettings<K, V> settings,
             WorkQueue queue,
-            Function<ConsumerRecord<byte[], byte[]>, ConsumerRecord<K, V>> deserializer) {
+            Function<ConsumerRecord<byte[], byte[]>, ConsumerRecord<K, V>> deserializer,
+            HandlerWatchdog watchdog) {
+        this.watchdog = watchdog;
         this.settings = settings;
         this.queue = queue;
         this.deserializer = deserializer;
@@ -38,7 +41,7 @@ final class Batches<K, V> {
     /** Passes the handler the task's record, and a batch handler also the records that follow it. */
     void handle(Task<Delivery> task, ConsumerRecord<K, V> record, Output out) throws Exception {
         if (!(settings.handler() instanceof Batching<K, V> batching) || task.attachment().alone) {
-            settings.handler().handle(record, out);
+            watchdog.call(record, () -> settings.handler().handle(record, out));
             return;
         }
         List<ConsumerRecord<K, V>> records = new ArrayList<>(List.of(record));
@@ -52,7 +55,7 @@ final class Batches<K, V> {
             followers.add(next.attachment());
         }
         task.attachment().followers = followers;
-        batching.handler().handle(List.copyOf(records), out);
+        watchdog.call(record, () -> batching.handler().handle(List.copyOf(records), out));
     }
 
     /** Returns null for a record that must not reach the handler. It ends the batch, and is processed by itself. */

@@ -24,6 +24,7 @@ final class Failures {
     static boolean isTemporary(ThalwegException failure) {
         return failure instanceof RetriableException
                 || failure.reason() == ErrorReason.SEQUENCE_BROKEN
+                || failure.reason() == ErrorReason.INTERRUPTED
                 || isCredentialFailure(failure);
     }
 

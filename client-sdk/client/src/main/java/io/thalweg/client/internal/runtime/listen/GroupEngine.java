@@ -5,6 +5,7 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.FetchSettings;
 import io.thalweg.client.api.consumer.Isolation;
+import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.serde.Serdes;
@@ -41,6 +42,7 @@ final class GroupEngine implements ListenerEngine {
             ListenerSettings<?, ?> settings,
             String name,
             Admin admin,
+            HandlerWatchdog watchdog,
             Supplier<Producer<byte[], byte[]>> producers,
             Function<ProducerSettings<?, ?>, TransactionWriter> writers) {
         String topic = settings.deadLetters();
@@ -49,7 +51,9 @@ final class GroupEngine implements ListenerEngine {
         consumer = new PollConsumer<>(
                 core,
                 new ConsumerSettings<>(Serdes.bytes(), Serdes.bytes(), fetch, settings.membership()),
-                Isolation.READ_COMMITTED);
+                Isolation.READ_COMMITTED,
+                PollLimits.DEFAULT);
+        consumer.control().reportStalls(watchdog::longestStall);
         BooleanSupplier surelyMember = consumer.control()::isSurelyMember;
         queue = new WorkQueue(settings, core.clocks(), surelyMember, consumer::wakeup);
         status = new ListenerStatus(core, settings, queue, surelyMember);
@@ -70,7 +74,7 @@ final class GroupEngine implements ListenerEngine {
                 ? transactions
                 : new OffsetCommitter(consumer, intake, status, core.clocks(), settings.commitInterval());
         loop = new PollLoop(settings, consumer, intake, committer, queue, status, core.clocks());
-        processor = new RecordProcessor<>(core, settings, queue, status, meters, deadLetters);
+        processor = new RecordProcessor<>(core, settings, queue, status, meters, deadLetters, watchdog);
     }
 
     @Override

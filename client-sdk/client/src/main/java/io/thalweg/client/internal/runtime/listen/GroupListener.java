@@ -27,6 +27,7 @@ public final class GroupListener implements Listener {
 
     private final ClientCore core;
     private final String group;
+    private final HandlerWatchdog watchdog;
     private final ListenerEngine engine;
     private final ListenerStatus status;
     private final Thread poller;
@@ -49,14 +50,15 @@ public final class GroupListener implements Listener {
             Function<ProducerSettings<?, ?>, TransactionWriter> writers) {
         this.core = core;
         group = settings.group();
+        watchdog = new HandlerWatchdog(settings, core.clocks());
         engine = settings.queue() == null
-                ? new GroupEngine(core, settings, name, admin, producers, writers)
-                : new QueueLoop(core, settings, admin);
+                ? new GroupEngine(core, settings, name, admin, watchdog, producers, writers)
+                : new QueueLoop(core, settings, admin, watchdog);
         status = engine.status();
         poller = new Thread(this::run, name);
         poller.setDaemon(false);
         for (int number = 1; number <= settings.concurrency(); number++) {
-            Thread worker = new Thread(engine::work, name + "-worker-" + number);
+            Thread worker = new Thread(() -> failOnError(engine::work), name + "-worker-" + number);
             worker.setDaemon(true);
             workers.add(worker);
         }
@@ -66,14 +68,23 @@ public final class GroupListener implements Listener {
         poller.start();
     }
 
-    private void run() {
+    /** A thread that died unnoticed would keep its record, or the whole listener, unfinished forever. */
+    private void failOnError(Runnable body) {
         try {
-            workers.forEach(Thread::start);
-            engine.run();
-        } catch (RuntimeException | Error e) {
+            body.run();
+        } catch (Throwable e) {
             status.fail(ThalwegException.from(e));
         }
-        engine.close();
+    }
+
+    private void run() {
+        failOnError(() -> {
+            watchdog.start(core);
+            workers.forEach(Thread::start);
+            engine.run();
+        });
+        failOnError(engine::close);
+        watchdog.close();
         engine.meters().close();
         ThalwegException failure = status.end();
         ended.complete(true);
@@ -96,7 +107,8 @@ public final class GroupListener implements Listener {
                 engine.inFlight(),
                 engine.retrying(),
                 engine.meters().handled(),
-                engine.meters().deadLetters());
+                engine.meters().deadLetters(),
+                watchdog.stalled());
     }
 
     @Override

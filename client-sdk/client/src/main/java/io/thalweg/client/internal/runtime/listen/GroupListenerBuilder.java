@@ -28,7 +28,8 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
     private Ordering ordering = Ordering.BY_KEY;
     private int concurrency = 16;
     private int maxInFlight = 10_000;
-    private Retry retry = Retry.backoff(5, Duration.ofMillis(100));
+    private Retry retry = Retry.backoff(Duration.ofMillis(100));
+    private @Nullable Duration handlerTimeout;
     private @Nullable String deadLetters;
     private Duration drain = Duration.ofSeconds(20);
     private Duration commitInterval = Duration.ofMillis(200);
@@ -86,6 +87,12 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
     public ListenerBuilder<K, V> retry(Retry value) {
         retry = Objects.requireNonNull(value, "retry must not be null; use Retry.none()");
         chosen.add("retry");
+        return this;
+    }
+
+    @Override
+    public ListenerBuilder<K, V> handlerTimeout(Duration timeout) {
+        handlerTimeout = Objects.requireNonNull(timeout, "handlerTimeout must not be null; leave it out for none");
         return this;
     }
 
@@ -172,6 +179,7 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
                 concurrency,
                 maxInFlight,
                 retry,
+                handlerTimeout,
                 deadLetters,
                 drain,
                 commitInterval,
@@ -191,7 +199,8 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
         rejectInQueue(chosen.contains("commitInterval"), "commitInterval", "it acknowledges records as they finish");
         return QueueSettings.of(
                 ordering,
-                chosen.contains("retry") ? retry : null,
+                retry,
+                chosen.contains("retry"),
                 deadLetters,
                 chosen.contains("reset") ? reset : null,
                 scheduled);

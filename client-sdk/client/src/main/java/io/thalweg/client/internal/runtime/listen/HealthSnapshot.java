@@ -3,7 +3,9 @@ package io.thalweg.client.internal.runtime.listen;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.listener.ListenerHealth;
+import io.thalweg.client.api.listener.StalledHandler;
 import java.time.Instant;
+import java.util.List;
 import java.util.Optional;
 import java.util.Set;
 import org.jspecify.annotations.Nullable;
@@ -17,7 +19,8 @@ public record HealthSnapshot(
         int inFlight,
         int retrying,
         long handled,
-        long deadLetters)
+        long deadLetters,
+        List<StalledHandler> stalledHandlers)
         implements ListenerHealth {
     @Override
     public Optional<ThalwegException> problem() {
@@ -26,6 +29,7 @@ public record HealthSnapshot(
 
     @Override
     public String toString() {
-        return state + " since " + since + (cause == null ? "" : ": " + cause.getMessage());
+        return state + " since " + since + (cause == null ? "" : ": " + cause.getMessage())
+                + (stalledHandlers.isEmpty() ? "" : "; stalled handlers: " + stalledHandlers.size());
     }
 }

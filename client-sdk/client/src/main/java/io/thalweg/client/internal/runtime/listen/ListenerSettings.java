@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What {@link ListenerBuilder} has collected.
  *
+ * @param handlerTimeout null for no limit
  * @param queue null for a consumer group
  */
 public record ListenerSettings<K, V>(
@@ -33,6 +34,7 @@ public record ListenerSettings<K, V>(
         int concurrency,
         int maxInFlight,
         Retry retry,
+        @Nullable Duration handlerTimeout,
         @Nullable String deadLetters,
         Duration drain,
         Duration commitInterval,
@@ -51,6 +53,9 @@ public record ListenerSettings<K, V>(
                 concurrency >= 1 && concurrency <= MOST_WORKERS,
                 "concurrency must be 1 to 10000, but is " + concurrency);
         require(maxInFlight >= 1, "maxInFlight must be positive, but is " + maxInFlight);
+        require(
+                handlerTimeout == null || handlerTimeout.compareTo(Duration.ZERO) > 0,
+                "handlerTimeout must be positive, but is " + handlerTimeout);
         require(!drain.isNegative(), "drain must not be negative, but is " + drain);
         require(
                 commitInterval.compareTo(Duration.ZERO) > 0,

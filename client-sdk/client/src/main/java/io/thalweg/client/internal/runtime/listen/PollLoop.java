@@ -144,6 +144,9 @@ final class PollLoop implements RebalanceListener {
         long deadline = clocks.nowNanos() + Clocks.nanosOf(settings.drain());
         queue.change(tasks -> tasks.drain(partitions));
         while (!queue.awaitDrained(partitions)) {
+            if (control.identity() == null && !status.isStopping()) {
+                return; // The member was removed, so its records may belong to another one already.
+            }
             if (clocks.nowNanos() - deadline >= 0
                     || status.isDrainOver()
                     || Thread.currentThread().isInterrupted()) {

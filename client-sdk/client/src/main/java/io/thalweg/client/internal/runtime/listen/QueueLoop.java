@@ -45,7 +45,7 @@ final class QueueLoop implements ListenerEngine {
     private int spareWorkers;
     private long lastTickNanos;
 
-    QueueLoop(ClientCore core, ListenerSettings<?, ?> settings, Admin admin) {
+    QueueLoop(ClientCore core, ListenerSettings<?, ?> settings, Admin admin, HandlerWatchdog watchdog) {
         this.core = core;
         this.settings = settings;
         workers = new QueueWorkers(settings.concurrency(), core.clocks(), mailbox::wake);
@@ -56,7 +56,8 @@ final class QueueLoop implements ListenerEngine {
         demand = new QueueDemand(settings.batchSize(), settings.maxInFlight());
         receiver = new QueueReceiver(core, settings, brokers, mailbox, status, setup::groupMissing);
         acknowledger = new QueueAcknowledger(core, settings.group(), brokers, mailbox, held);
-        processor = new QueueProcessor<>(settings, core.interceptors(), core.clocks(), setup::rules, new Outcomes());
+        processor = new QueueProcessor<>(
+                settings, core.interceptors(), core.clocks(), setup::rules, new Outcomes(), watchdog);
         lastTickNanos = core.clocks().nowNanos();
     }
 

@@ -37,13 +37,16 @@ public final class QueueProcessor<K, V> {
     private final Clocks clocks;
     private final Supplier<QueueRules> rules;
     private final QueueOutcomes outcomes;
+    private final HandlerWatchdog watchdog;
 
     public QueueProcessor(
             ListenerSettings<K, V> settings,
             Interceptors interceptors,
             Clocks clocks,
             Supplier<QueueRules> rules,
-            QueueOutcomes outcomes) {
+            QueueOutcomes outcomes,
+            HandlerWatchdog watchdog) {
+        this.watchdog = watchdog;
         this.settings = settings;
         this.maxAttempts = Objects.requireNonNull(settings.queue()).maxAttempts();
         this.interceptors = interceptors;
@@ -62,7 +65,7 @@ public final class QueueProcessor<K, V> {
                 endRegistryWait(task);
                 finish(task, Outcome.UNLOCK);
             }
-        } catch (RuntimeException | Error e) {
+        } catch (Throwable e) {
             // A missing class or a full heap is not the record's fault: it would turn all into dead letters.
             stop(task, ErrorReason.HANDLER_FAILED, "could not be processed", e);
         }
@@ -165,9 +168,9 @@ public final class QueueProcessor<K, V> {
         long began = clocks.nowNanos();
         try {
             if (settings.handler() instanceof Batching<K, V> batching) {
-                batching.handler().handle(List.copyOf(records), out);
+                watchdog.call(records.get(0), () -> batching.handler().handle(List.copyOf(records), out));
             } else {
-                settings.handler().handle(records.get(0), out);
+                watchdog.call(records.get(0), () -> settings.handler().handle(records.get(0), out));
             }
             return out.seal();
         } finally {

@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.listen;
 
+import io.thalweg.client.api.listener.Retry;
 import java.time.Duration;
 import java.util.Map;
 import java.util.Objects;
@@ -50,6 +51,11 @@ public record QueueRules(
 
     public boolean isLastDelivery(int attempt) {
         return deliveryLimit > 0 && attempt >= deliveryLimit;
+    }
+
+    /** Returns the delivery limit that outlasts an outage of a minute with the group's delays. */
+    int recommendedDeliveryLimit() {
+        return Retry.backoff(backoff).maxDelay(maxBackoff).maxAttempts();
     }
 
     boolean hasDeadLetters() {

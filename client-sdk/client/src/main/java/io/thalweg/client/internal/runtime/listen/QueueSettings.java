@@ -19,10 +19,11 @@ import org.jspecify.annotations.Nullable;
  * What a listener asks of its share group.
  *
  * @param required the group settings that correspond to the listener's options
+ * @param initial the settings of a new group: the required ones, and defaults that an existing group need not have
  * @param maxAttempts the attempt after which the listener itself gives a record up. A group without a dead-letter topic
  *     would drop the record at its delivery limit, so the limit of such a listener is not a group setting
  */
-public record QueueSettings(Map<String, String> required, int maxAttempts) {
+public record QueueSettings(Map<String, String> required, Map<String, String> initial, int maxAttempts) {
 
     static final String ORDER = "order";
     static final String SCHEDULE = "schedule";
@@ -38,7 +39,8 @@ public record QueueSettings(Map<String, String> required, int maxAttempts) {
     /** A null option is one that the application has not set. */
     static QueueSettings of(
             Ordering ordering,
-            @Nullable Retry retry,
+            Retry retry,
+            boolean retryIsSet,
             @Nullable String deadLetters,
             @Nullable OffsetReset reset,
             boolean scheduled) {
@@ -54,7 +56,7 @@ public record QueueSettings(Map<String, String> required, int maxAttempts) {
             required.put(DEAD_LETTER_TOPIC, deadLetters);
         }
         int maxAttempts = Integer.MAX_VALUE;
-        if (retry != null) {
+        if (retryIsSet) {
             required.put(BACKOFF, millis(retry.initialBackoff()));
             required.put(MAX_BACKOFF, millis(retry.maxBackoff()));
             if (retry.maxAttempts() == Integer.MAX_VALUE) {
@@ -62,13 +64,18 @@ public record QueueSettings(Map<String, String> required, int maxAttempts) {
             } else if (retry.maxAttempts() > Short.MAX_VALUE) {
                 throw new IllegalArgumentException("a queue counts at most " + Short.MAX_VALUE
                         + " attempts, but retry has " + retry.maxAttempts() + "; use Retry.forever");
-            } else if (deadLetters != null) {
-                required.put(DELIVERY_LIMIT, Integer.toString(retry.maxAttempts()));
-            } else {
+            } else if (deadLetters == null) {
                 maxAttempts = retry.maxAttempts();
+            } else if (retry.hasFixedAttempts()) {
+                required.put(DELIVERY_LIMIT, Integer.toString(retry.maxAttempts()));
             }
         }
-        return new QueueSettings(Collections.unmodifiableMap(required), maxAttempts);
+        Map<String, String> initial = new TreeMap<>(required);
+        if (deadLetters != null) {
+            initial.putIfAbsent(DELIVERY_LIMIT, Integer.toString(retry.maxAttempts()));
+        }
+        return new QueueSettings(
+                Collections.unmodifiableMap(required), Collections.unmodifiableMap(initial), maxAttempts);
     }
 
     private static String millis(Duration delay) {
@@ -80,7 +87,7 @@ public record QueueSettings(Map<String, String> required, int maxAttempts) {
 
     /** Returns only the ordering, on which handlers rely. Operators may change the rest while a listener runs. */
     QueueSettings whileRunning() {
-        return new QueueSettings(Map.of(ORDER, Objects.requireNonNull(required.get(ORDER))), maxAttempts);
+        return new QueueSettings(Map.of(ORDER, Objects.requireNonNull(required.get(ORDER))), initial, maxAttempts);
     }
 
     /** @throws ThalwegException with {@code INVALID_CONFIG} if the group has other values than the required ones */

@@ -84,7 +84,7 @@ final class QueueSetup {
         }
         BrokerAddress broker = brokers.next();
         mailbox.onResult(
-                core.network().queues().create(broker, group, settings.required(), topics), this::created, error -> {
+                core.network().queues().create(broker, group, settings.initial(), topics), this::created, error -> {
                     brokers.avoid(broker);
                     failed(error);
                 });
@@ -122,7 +122,23 @@ final class QueueSetup {
                     group,
                     found.deliveryLimit());
         }
+        if (rules == null && givesUpEarly(found)) {
+            LOG.warn(
+                    "queue {} makes a dead letter of a record after {} attempts, in less than a minute. To outlast a short outage, run: thalweg queue alter {} --config {}={}",
+                    group,
+                    found.deliveryLimit(),
+                    group,
+                    QueueSettings.DELIVERY_LIMIT,
+                    found.recommendedDeliveryLimit());
+        }
         rules = found;
+    }
+
+    /** A limit that the listener has asked for needs no warning. */
+    private boolean givesUpEarly(QueueRules found) {
+        return found.hasDeadLetters()
+                && !settings.required().containsKey(QueueSettings.DELIVERY_LIMIT)
+                && found.isLastDelivery(found.recommendedDeliveryLimit() - 1);
     }
 
     private void failed(BrokerError error) {

@@ -45,14 +45,15 @@ final class RecordProcessor<K, V> {
             WorkQueue queue,
             ListenerStatus status,
             ListenerMeters meters,
-            @Nullable DeadLetterTopic deadLetters) {
+            @Nullable DeadLetterTopic deadLetters,
+            HandlerWatchdog watchdog) {
         this.core = core;
         this.settings = settings;
         this.queue = queue;
         this.status = status;
         this.meters = meters;
         this.deadLetters = deadLetters;
-        this.batches = new Batches<>(settings, queue, settings::deserialize);
+        this.batches = new Batches<>(settings, queue, settings::deserialize, watchdog);
     }
 
     /** The life of a worker. */
@@ -60,7 +61,7 @@ final class RecordProcessor<K, V> {
         for (Task<Delivery> task = queue.take(); task != null; task = queue.take()) {
             try {
                 process(task);
-            } catch (RuntimeException | Error e) {
+            } catch (Throwable e) {
                 // A missing class or a full heap is not the record's fault: it would turn all into dead letters.
                 stop(task, ErrorReason.HANDLER_FAILED, "could not be processed", e);
             }
