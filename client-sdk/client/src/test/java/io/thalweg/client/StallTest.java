@@ -218,10 +218,11 @@ final class StallTest {
 
         rig.cluster.evictMembers();
 
-        until(() ->
-                rig.committed(0) == 1 && !logged("the handler was interrupted").isEmpty());
+        until(() -> !logged("the handler was interrupted").isEmpty());
+        rig.send(1, "b1");
+        until(() -> rig.committed(1) == 1);
         release.countDown();
-        until(() -> listener.health().stalledHandlers().isEmpty());
+        until(() -> rig.committed(0) == 1 && listener.health().stalledHandlers().isEmpty());
     }
 
     @Test

@@ -136,7 +136,10 @@ final class TransactionOffsetsTest {
                 }))
                 .isInstanceOf(PartitionsLostException.class);
 
-        until(() -> rig.cluster.memberCount() == 1);
+        until(() -> {
+            consumer.poll(Duration.ZERO);
+            return rig.cluster.memberCount() == 1;
+        });
         copyNext(consumer, producer);
         assertThat(coordinator.committed("invoices")).containsExactly("a");
     }

@@ -161,7 +161,7 @@ final class AlterTopicIT {
                         .reset(OffsetReset.LATEST)
                         .build()) {
             consumer.subscribe(List.of("grown"));
-            await().atMost(LONGEST).until(() -> {
+            await().pollInSameThread().atMost(LONGEST).until(() -> {
                 consumer.poll(Duration.ofMillis(100));
                 return consumer.assignment().size() == 2;
             });
@@ -182,7 +182,7 @@ final class AlterTopicIT {
             assertThat(altered.partitions()).isEqualTo(6);
             assertThat(altered.warnings()).singleElement().asString().contains("a different partition");
             Set<String> seen = new TreeSet<>();
-            await().atMost(LONGEST).untilAsserted(() -> {
+            await().pollInSameThread().atMost(LONGEST).untilAsserted(() -> {
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
                     seen.add(String.valueOf(record.value()));
                 }
