@@ -55,6 +55,9 @@ public @interface ThalwegListener {
     /** The exception types that are not retried. */
     Class<? extends Throwable>[] noRetryFor() default {};
 
+    /** The time after which the method is interrupted and its attempt fails, such as {@code 30s}. */
+    String handlerTimeout() default "";
+
     /** The dead-letter topic for records that cannot be processed. */
     String deadLetters() default "";
 

@@ -36,7 +36,9 @@ record ListenerFactory(
         ThalwegProperties.Listening defaults,
         ConfigurableApplicationContext context) {
     private static final int DEFAULT_BATCH_SIZE = 500;
-    private static final int DEFAULT_ATTEMPTS = 5;
+    /** Queues of earlier releases have this limit if it was not set, so their listeners may either name or omit it. */
+    private static final int FORMER_DEFAULT_ATTEMPTS = 5;
+
     private static final Duration DEFAULT_BACKOFF = Duration.ofMillis(100);
 
     /**
@@ -180,6 +182,10 @@ record ListenerFactory(
         builder.ordered(ordering);
         Optional<Retry> retry = retry(annotation, attributes);
         retry.ifPresent(builder::retry);
+        attributes
+                .value("handlerTimeout", annotation.handlerTimeout(), Duration.class)
+                .or(() -> Optional.ofNullable(defaults.handlerTimeout()))
+                .ifPresent(builder::handlerTimeout);
         Optional<String> defaultDeadLetters = attributes.topic("thalweg.listener.dead-letters", defaults.deadLetters());
         Optional<String> deadLetters =
                 attributes.topic("deadLetters", annotation.deadLetters()).or(() -> defaultDeadLetters);
@@ -195,8 +201,10 @@ record ListenerFactory(
             return Optional.empty();
         }
         builder.queue();
-        return Optional.of(new QueueOptions(
-                ordering, scheduled, deadLetters, retry.map(Retry::maxAttempts), retry.map(Retry::initialBackoff)));
+        Optional<Integer> attempts =
+                retry.map(set -> set.hasFixedAttempts() ? set.maxAttempts() : FORMER_DEFAULT_ATTEMPTS);
+        return Optional.of(
+                new QueueOptions(ordering, scheduled, deadLetters, attempts, retry.map(Retry::initialBackoff)));
     }
 
     /** Empty if nothing is configured, so that a queue follows the settings of its group. */
@@ -211,7 +219,8 @@ record ListenerFactory(
         if (attempts.isEmpty() && backoff.isEmpty() && longest == null && annotation.noRetryFor().length == 0) {
             return Optional.empty();
         }
-        Retry retry = Retry.backoff(attempts.orElse(DEFAULT_ATTEMPTS), backoff.orElse(DEFAULT_BACKOFF));
+        Duration first = backoff.orElse(DEFAULT_BACKOFF);
+        Retry retry = attempts.map(count -> Retry.backoff(count, first)).orElseGet(() -> Retry.backoff(first));
         for (Class<? extends Throwable> type : annotation.noRetryFor()) {
             retry = retry.unless(type);
         }

@@ -51,6 +51,7 @@ public final class ThalwegAutoConfiguration {
         ifSet(environment.getProperty("spring.application.name"), builder::clientId);
         ifSet(properties.clientId(), builder::clientId);
         ifSet(properties.rack(), builder::rack);
+        ifSet(properties.useProxy(), builder::useProxy);
         ifSet(properties.connectTimeout(), builder::connectTimeout);
         ifSet(properties.requestTimeout(), builder::requestTimeout);
         ifSet(properties.closeTimeout(), builder::closeTimeout);
@@ -91,6 +92,7 @@ public final class ThalwegAutoConfiguration {
             ProducerBuilder<Object, Object> builder, ThalwegProperties.Producing settings) {
         ifSet(settings.acks(), acks -> builder.acks(acks).idempotent(acks != Acks.NONE));
         ifSet(settings.compression(), builder::compression);
+        ifSet(settings.keyless(), builder::keyless);
         ifSet(settings.linger(), builder::linger);
         ifSet(settings.batchSize(), size -> builder.batchSize(Math.toIntExact(size.toBytes())));
         ifSet(settings.bufferMemory(), size -> builder.bufferMemory(size.toBytes()));

@@ -4,6 +4,7 @@ import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.listener.Ordering;
 import io.thalweg.client.api.producer.Acks;
 import io.thalweg.client.api.producer.Compression;
+import io.thalweg.client.api.producer.Keyless;
 import java.time.Duration;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
@@ -18,6 +19,7 @@ import org.springframework.util.unit.DataSize;
  * @param profile Name of a command-line profile, or the path of its file.
  * @param clientId Client id in tools, logs and metrics. Default: the application name.
  * @param rack Rack or availability zone of the application. Consumers prefer a replica in it.
+ * @param useProxy Whether connections to brokers use the JVM's proxy settings.
  * @param failFast Whether startup fails if no broker responds.
  * @param connectTimeout How long startup waits for a broker if fail-fast is enabled.
  * @param requestTimeout Timeout of a request, including retries.
@@ -29,6 +31,7 @@ record ThalwegProperties(
         @Nullable String profile,
         @Nullable String clientId,
         @Nullable String rack,
+        @Nullable Boolean useProxy,
         boolean failFast,
         @Nullable Duration connectTimeout,
         @Nullable Duration requestTimeout,
@@ -76,6 +79,7 @@ record ThalwegProperties(
     /**
      * @param acks When a record is acknowledged.
      * @param compression Compression codec for batches.
+     * @param keyless How records without a key are spread over the partitions.
      * @param linger How long a batch waits for more records.
      * @param batchSize Size at which a batch is full.
      * @param bufferMemory Maximum size of the queued and in-flight records.
@@ -84,6 +88,7 @@ record ThalwegProperties(
     record Producing(
             @Nullable Acks acks,
             @Nullable Compression compression,
+            @Nullable Keyless keyless,
             @Nullable Duration linger,
             @Nullable DataSize batchSize,
             @Nullable DataSize bufferMemory,
@@ -95,9 +100,11 @@ record ThalwegProperties(
      * @param ordering Which records are processed in order.
      * @param concurrency Number of worker threads per listener.
      * @param maxInFlight Maximum number of records per listener that are polled but not finished.
-     * @param attempts Maximum number of attempts for a record, including the first. Default: 5.
+     * @param attempts Maximum number of attempts for a record, including the first. Default: enough to outlast an
+     *     outage of one minute, and at least 5.
      * @param backoff Initial delay between attempts. It doubles after each attempt. Default: 100ms.
      * @param maxBackoff Maximum delay between attempts.
+     * @param handlerTimeout Time after which a listener method is interrupted and its attempt fails. Default: no limit.
      * @param deadLetters Dead-letter topic for records that cannot be processed.
      * @param drain How long running handlers may take to finish on revocation and shutdown.
      * @param commitInterval How often finished records are committed.
@@ -117,6 +124,7 @@ record ThalwegProperties(
             @Nullable Integer attempts,
             @Nullable Duration backoff,
             @Nullable Duration maxBackoff,
+            @Nullable Duration handlerTimeout,
             @Nullable String deadLetters,
             @Nullable Duration drain,
             @Nullable Duration commitInterval,

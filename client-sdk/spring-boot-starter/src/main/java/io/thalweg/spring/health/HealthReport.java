@@ -38,6 +38,7 @@ record HealthReport(String status, Map<String, Object> details) {
         details.put("partitions", health.assignment().size());
         details.put("inFlight", health.inFlight());
         details.put("retrying", health.retrying());
+        details.put("stalledHandlers", health.stalledHandlers().size());
         details.put("deadLetters", health.deadLetters());
         health.problem().ifPresent(problem -> explain(problem, details));
         return details;

@@ -91,6 +91,7 @@ final class ListenerAttributesTest {
                 scheduled = "${scheduled:}",
                 attempts = "${attempts:}",
                 backoff = "${backoff:}",
+                handlerTimeout = "${timeout:}",
                 deadLetters = "${dead:}",
                 concurrency = "2")
         void bill(String order) {}
@@ -112,6 +113,12 @@ final class ListenerAttributesTest {
                         "thalweg.listener.commit-interval=1s",
                         "thalweg.listener.static-id=pod-1")
                 .run(context -> assertThat(context).hasNotFailed());
+    }
+
+    @Test
+    void shouldPassTheHandlerTimeoutToTheListener() {
+        assertStartFails(mixed("group=billing", "thalweg.listener.handler-timeout=0s"), "handlerTimeout must be");
+        assertStartFails(mixed("group=billing", "timeout=0s"), "handlerTimeout must be");
     }
 
     @Test

@@ -4,8 +4,10 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.listener.ListenerHealth;
+import io.thalweg.client.api.producer.Keyless;
 import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serializer;
+import io.thalweg.spring.ThalwegClientCustomizer;
 import io.thalweg.spring.ThalwegConnectionDetails;
 import io.thalweg.spring.ThalwegListener;
 import io.thalweg.spring.ThalwegListeners;
@@ -120,6 +122,19 @@ final class ThalwegAutoConfigurationTest {
             context.start();
             assertThat(listeners.get("worker.bill").health().state()).isEqualTo(ListenerHealth.State.STARTING);
         });
+    }
+
+    @Test
+    void shouldAcceptTheProxyAndKeylessSettings() {
+        ThalwegClientCustomizer check = builder -> assertThat(builder).hasFieldOrPropertyWithValue("useProxy", false);
+
+        application
+                .withPropertyValues("thalweg.use-proxy=false", "thalweg.producer.keyless=round-robin")
+                .withBean(ThalwegClientCustomizer.class, () -> check)
+                .run(context -> assertThat(context.getBean(ThalwegProperties.class)
+                                .producer()
+                                .keyless())
+                        .isEqualTo(Keyless.ROUND_ROBIN));
     }
 
     @Test
