@@ -43,7 +43,7 @@ public final class ConsumerBuilder<K, V> {
         });
     }
 
-    /** Creates a builder that only supports the default poll limits; get a builder from {@code ThalwegClient.consumer}. */
+    /** Creates a builder with only the default poll limits; get a builder from {@code ThalwegClient.consumer}. */
     public ConsumerBuilder(
             Deserializer<? extends K> keyDeserializer,
             Deserializer<? extends V> valueDeserializer,

@@ -58,7 +58,8 @@ final class PollWatchdog {
         if (reason != null) {
             member.abandon();
             LOG.warn(
-                    "a consumer leaves group {} because {}. Uncommitted records will be redelivered, and the next poll joins again{}",
+                    "a consumer leaves group {} because {}. Uncommitted records will be redelivered,"
+                            + " and the next poll joins again{}",
                     group,
                     reason,
                     StallLog.stackOf(liveness.poller()));

@@ -124,7 +124,8 @@ final class QueueSetup {
         }
         if (rules == null && givesUpEarly(found)) {
             LOG.warn(
-                    "queue {} makes a dead letter of a record after {} attempts, in less than a minute. To outlast a short outage, run: thalweg queue alter {} --config {}={}",
+                    "queue {} makes a dead letter of a record after {} attempts, in less than a minute."
+                            + " To outlast a short outage, run: thalweg queue alter {} --config {}={}",
                     group,
                     found.deliveryLimit(),
                     group,
