@@ -9,6 +9,7 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.Isolation;
+import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
@@ -216,9 +217,10 @@ public final class ThalwegClient implements AutoCloseable {
         return new ConsumerBuilder<>(keyDeserializer, valueDeserializer, Isolation.READ_COMMITTED, this::startConsumer);
     }
 
-    private <K, V> Consumer<K, V> startConsumer(ConsumerSettings<K, V> settings, Isolation isolation) {
+    private <K, V> Consumer<K, V> startConsumer(
+            ConsumerSettings<K, V> settings, Isolation isolation, PollLimits limits) {
         requireOpen();
-        PollConsumer<K, V> consumer = new PollConsumer<>(core, settings, isolation);
+        PollConsumer<K, V> consumer = new PollConsumer<>(core, settings, isolation, limits);
         consumers.add(consumer);
         consumer.ended().thenRun(() -> consumers.remove(consumer));
         return consumer;

@@ -194,7 +194,7 @@ public final class FakeTopics {
                 keys,
                 values,
                 Isolation.READ_COMMITTED,
-                (chosen, isolation) -> new FakeConsumer<>(this, chosen, isolation));
+                (chosen, isolation, limits) -> new FakeConsumer<>(this, chosen, isolation, limits));
         return (FakeConsumer<K, V>) settings.apply(builder).build();
     }
 
@@ -213,7 +213,7 @@ public final class FakeTopics {
                     "a fake listener must be a queue; call queue(), or call the handler directly");
         }
         String group = settings.group();
-        FakeQueue created = new FakeQueue(this, group, QueueRules.of(wanted.required()));
+        FakeQueue created = new FakeQueue(this, group, QueueRules.of(wanted.initial()));
         FakeQueue queue = groups.containsKey(group) ? created : queues.computeIfAbsent(group, absent -> created);
         FakeListener listener = new FakeListener(settings, queue, clock);
         try {
