@@ -26,6 +26,7 @@ import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.api.serde.Deserializer;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
+import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.batching.Murmur2Partitioner;
 import io.thalweg.client.internal.rpc.GrpcNetwork;
 import io.thalweg.client.internal.rpc.Undeployment;
@@ -139,6 +140,9 @@ public final class ThalwegClient implements AutoCloseable {
     /** The timeout measures the brokers, so it starts with the first connection attempt. */
     void connectOrClose() {
         try {
+            if (Thread.interrupted()) {
+                throw new InterruptedException();
+            }
             CompletableFuture<Void> connected = core.watch().start();
             core.watch().dialled().get();
             connected.get(Clocks.millisOf(core.settings().connectTimeout()), TimeUnit.MILLISECONDS);
@@ -150,9 +154,8 @@ public final class ThalwegClient implements AutoCloseable {
             close();
             throw cause;
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
             close();
-            throw ThalwegException.of(ErrorReason.UNREACHABLE, "interrupted while connecting");
+            throw Interrupts.whileWaitingFor("a connection to the cluster", false);
         }
     }
 

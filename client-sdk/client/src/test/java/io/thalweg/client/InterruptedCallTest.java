@@ -71,6 +71,13 @@ final class InterruptedCallTest {
     }
 
     @Test
+    void shouldNotConnect() {
+        Thread.currentThread().interrupt();
+
+        assertInterrupted(false, () -> cluster.client().connect().close());
+    }
+
+    @Test
     void shouldReportAnUnknownOutcomeOfAQueuedRecord() {
         cluster.broker(1).ignoreAppends(true);
         var real = producer(interrupting()).build();

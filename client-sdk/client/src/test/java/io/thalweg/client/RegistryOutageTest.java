@@ -22,6 +22,9 @@ import io.thalweg.proto.v1.AckOutcome;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
@@ -124,6 +127,35 @@ final class RegistryOutageTest {
                         .start((record, out) ->
                                 invoices.send("invoices", "k", "paid").join()),
                 1);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"group", "queue"})
+    void shouldNotBlameTheRecordForAnInterruptedLookup(String kind) {
+        registry.available(true);
+        Set<String> interrupted = ConcurrentHashMap.newKeySet();
+        UnaryOperator<String> interruptOnce = topic -> {
+            if (interrupted.add(topic)) {
+                Thread.currentThread().interrupt();
+            }
+            return topic;
+        };
+        Producer<String, String> invoices = rig.client
+                .<String, String>producer(Serdes.string(), serde().subject(interruptOnce))
+                .build();
+        offer(framed("a"));
+
+        ListenerBuilder<String, String> builder = rig.client
+                .<String, String>listener(
+                        Serdes.string(), (topic, data) -> serde().deserialize(interruptOnce.apply(topic), data))
+                .group("billing")
+                .topics("orders");
+        Listener listener = (kind.equals("queue") ? builder.queue() : builder)
+                .start((record, out) -> out.send(invoices, "invoices", "k", "paid"));
+
+        until(() -> listener.health().handled() == 1 || listener.stopped().isDone());
+        assertThat(interrupted).containsOnly("orders", "invoices");
+        assertThat(rig.cluster.partition("invoices", 0).logEnd()).isOne();
     }
 
     @Test

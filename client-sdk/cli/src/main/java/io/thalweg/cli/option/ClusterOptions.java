@@ -9,6 +9,7 @@ import io.thalweg.client.ThalwegClientBuilder;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import java.time.Duration;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeUnit;
@@ -101,7 +102,8 @@ public final class ClusterOptions {
             throw ThalwegException.of(ErrorReason.TIMED_OUT, "no response within " + Amount.duration(requestTimeout()));
         } catch (InterruptedException e) {
             Thread.currentThread().interrupt();
-            throw ThalwegException.of(ErrorReason.TIMED_OUT, "interrupted while waiting for a response");
+            throw ThalwegException.withUnknownOutcome(
+                    ErrorReason.INTERRUPTED, "interrupted while waiting for a response", Map.of(), e);
         }
     }
 }

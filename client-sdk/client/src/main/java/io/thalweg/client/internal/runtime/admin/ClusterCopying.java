@@ -24,6 +24,7 @@ import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import io.thalweg.client.internal.batching.BatchSeed;
 import io.thalweg.client.internal.batching.FetchedBatch;
+import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.CoordinatorRoute;
 import io.thalweg.client.internal.runtime.port.CopyCalls;
@@ -346,8 +347,7 @@ public final class ClusterCopying implements Copying {
         } catch (ExecutionException e) {
             throw ThalwegException.from(e);
         } catch (InterruptedException e) {
-            Thread.currentThread().interrupt();
-            throw ThalwegException.of(ErrorReason.CLOSED, "interrupted while waiting for the cluster");
+            throw Interrupts.whileWaitingFor("the cluster", true);
         }
     }
 }

@@ -1,7 +1,6 @@
 package io.thalweg.client.internal.runtime.listen;
 
 import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.DeadLetter;
@@ -75,7 +74,7 @@ public final class QueueProcessor<K, V> {
         List<ConsumerRecord<K, V>> records;
         try {
             records = read(task);
-        } catch (RetriableException e) {
+        } catch (ThalwegException e) {
             if (awaitRegistry(task, e)) {
                 return;
             }
