@@ -94,6 +94,8 @@
     <!-- False shows each test class with its time, not only the totals of each module. -->
     <thalweg.test.quiet>true</thalweg.test.quiet>
 
+    <!-- Version 3 needs Java 22. -->
+    <aircompressor.version>2.0.3</aircompressor.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <avro.version>1.12.2</avro.version>
@@ -437,6 +439,11 @@
         <groupId>org.xerial.snappy</groupId>
         <artifactId>snappy-java</artifactId>
         <version>${snappy.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.airlift</groupId>
+        <artifactId>aircompressor</artifactId>
+        <version>${aircompressor.version}</version>
       </dependency>
 
       <!-- Observability -->

@@ -30,8 +30,10 @@ public final class ConsoleProvider implements WebConsole.Provider {
         HostPort advertised = settings.listeners().client().advertised();
         int port = advertised.port() == 0 ? site.clientPort() : advertised.port();
         List<BrokerAddress> bootstrap = new ArrayList<>(List.of(new BrokerAddress(advertised.host(), port)));
-        ThalwegClientBuilder client =
-                ThalwegClient.builder().clientId("thalweg-console").requestTimeout(REQUEST_TIMEOUT);
+        ThalwegClientBuilder client = ThalwegClient.builder()
+                .clientId("thalweg-console")
+                .useProxy(false)
+                .requestTimeout(REQUEST_TIMEOUT);
         TlsSettings tls = settings.security().tls();
         // While TLS is optional, other brokers may have none yet.
         if (tls != null && (tls.mode() != TlsSettings.Mode.OPTIONAL || credentials != null)) {

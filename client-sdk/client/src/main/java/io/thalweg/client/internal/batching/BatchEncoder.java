@@ -98,7 +98,8 @@ public final class BatchEncoder {
     /** Returns the compressed records for {@link #seal}, or null if they are no smaller. Changes nothing. */
     public byte @Nullable [] compress(Codec codec) {
         int length = position - BatchHeader.LENGTH;
-        byte[] packed = codec == Codec.NONE ? null : codec.compressRange(buffer, BatchHeader.LENGTH, length);
+        byte[] packed =
+                codec == Codec.NONE ? null : CodecLibrary.of(codec).compress(buffer, BatchHeader.LENGTH, length);
         return packed != null && packed.length < length ? packed : null;
     }
 

@@ -193,10 +193,13 @@ public final class FetchedBatch {
             if (codec == Codec.NONE) {
                 return cursor(data, section, start + length);
             }
+            CodecLibrary library = CodecLibrary.of(codec);
             byte[] unpacked = hasKafkaRecords()
-                    ? codec.decompressKafkaRecords(data, section, length - BatchHeader.LENGTH, mostBytes)
-                    : codec.decompress(data, section, length - BatchHeader.LENGTH, mostBytes);
+                    ? library.decompressKafkaRecords(data, section, length - BatchHeader.LENGTH, mostBytes)
+                    : library.decompress(data, section, length - BatchHeader.LENGTH, mostBytes);
             return cursor(unpacked, 0, unpacked.length);
+        } catch (ThalwegException e) {
+            throw e; // The batch is intact, so it must not be skipped.
         } catch (IOException | RuntimeException e) {
             throw unreadable(partition, baseOffset(), "it cannot be decompressed: " + e.getMessage(), e);
         }

@@ -26,6 +26,7 @@ import io.thalweg.client.internal.credential.ApiToken;
 import io.thalweg.client.internal.credential.ScramKeys;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
+import io.thalweg.client.internal.runtime.cluster.Timeouts;
 import io.thalweg.client.internal.runtime.port.AccessCalls;
 import io.thalweg.client.internal.runtime.port.AccessCalls.Page;
 import io.thalweg.client.internal.runtime.port.AdminCalls;
@@ -285,11 +286,11 @@ public final class ClusterAccess implements AccessAdmin {
     /** {@code FORBIDDEN} is final, so a program that is started after its rule must find that on every broker. */
     private CompletableFuture<Void> spread(long index) {
         AdminCalls admin = core.network().admin();
-        return admin.liveBrokers(core.watch().liveBroker(), index)
+        CompletableFuture<Void> everywhere = admin.liveBrokers(core.watch().liveBroker(), index)
                 .thenCompose(brokers -> CompletableFuture.allOf(brokers.values().stream()
                         .map(broker -> admin.liveBrokers(broker, index))
-                        .toArray(CompletableFuture<?>[]::new)))
-                .orTimeout(SPREAD_MILLIS, TimeUnit.MILLISECONDS);
+                        .toArray(CompletableFuture<?>[]::new)));
+        return Timeouts.orTimeout(everywhere, SPREAD_MILLIS, TimeUnit.MILLISECONDS);
     }
 
     private <T> CompletableFuture<List<T>> list(BiFunction<BrokerAddress, String, CompletableFuture<Page<T>>> call) {

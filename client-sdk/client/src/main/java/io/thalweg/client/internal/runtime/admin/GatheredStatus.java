@@ -7,6 +7,7 @@ import io.thalweg.client.api.access.ObservedRefusal;
 import io.thalweg.client.api.access.rule.Operation;
 import io.thalweg.client.api.access.rule.Resource;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
+import io.thalweg.client.internal.runtime.cluster.Timeouts;
 import io.thalweg.client.internal.runtime.port.AccessCalls;
 import io.thalweg.client.internal.runtime.port.AccessCalls.BrokerStatus;
 import java.util.Comparator;
@@ -46,8 +47,7 @@ final class GatheredStatus {
                 .filter(Objects::nonNull)
                 .map(address -> ask(core, address).thenAccept(this::add))
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(asked)
-                .orTimeout(ANSWER_SECONDS, TimeUnit.SECONDS)
+        return Timeouts.orTimeout(CompletableFuture.allOf(asked), ANSWER_SECONDS, TimeUnit.SECONDS)
                 .handle((all, failure) -> sum());
     }
 

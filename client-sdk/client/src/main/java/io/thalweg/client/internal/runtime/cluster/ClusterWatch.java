@@ -274,9 +274,10 @@ public final class ClusterWatch {
 
     private BrokerError silence(Attempt silent) {
         String message = "no response for " + silent.silentTicks * TICK_MILLIS + " ms";
-        return network.isConnected(silent.broker)
+        BrokerError error = network.isConnected(silent.broker)
                 ? ConnectionFault.SILENT.error(ErrorReason.UNREACHABLE, "the connection was accepted, but " + message)
                 : BrokerError.of(ErrorReason.UNREACHABLE, message);
+        return network.explain(silent.broker, error);
     }
 
     private void lost(Attempt lost, BrokerError why) {

@@ -156,7 +156,7 @@ public final class RetriedCall<T> {
         BrokerError before = last;
         if (before != null) {
             // An attempt may take as long as the whole call; what is left for this one is less.
-            answer.orTimeout(Math.max(1, deadlineNanos - clocks.nowNanos()), TimeUnit.NANOSECONDS);
+            Timeouts.orTimeout(answer, Math.max(1, deadlineNanos - clocks.nowNanos()), TimeUnit.NANOSECONDS);
         }
         answer.whenComplete((value, failure) -> {
             if (failure == null) {
