@@ -66,7 +66,12 @@ final class SerdeBeans {
         static Function<Type, Serde<?>> serdes(BeanFactory beans) {
             ObjectMapper mapper = beans.getBeanProvider(ObjectMapper.class)
                     .getIfUnique(() -> new ObjectMapper().findAndRegisterModules());
-            return type -> Jackson2Serde.ofType(type, mapper);
+            // Jackson cannot copy a subclass that does not provide for it.
+            boolean copyable = mapper.getClass().getName().startsWith("com.fasterxml.jackson.");
+            return type -> {
+                Jackson2Serde<Object> serde = Jackson2Serde.ofType(type, mapper);
+                return copyable ? serde.restoreFields() : serde;
+            };
         }
     }
 
@@ -78,7 +83,12 @@ final class SerdeBeans {
 
         static Function<Type, Serde<?>> serdes(BeanFactory beans) {
             JsonMapper mapper = beans.getBeanProvider(JsonMapper.class).getIfUnique(JsonMapper::shared);
-            return type -> JsonSerde.ofType(type, mapper);
+            // The copy of a subclass would lack its methods.
+            boolean copyable = mapper.getClass() == JsonMapper.class;
+            return type -> {
+                JsonSerde<Object> serde = JsonSerde.ofType(type, mapper);
+                return copyable ? serde.restoreFields() : serde;
+            };
         }
     }
 }
