@@ -51,12 +51,13 @@ verify_registry() {
   echo "the image and the chart have valid signatures"
 }
 
-local_cluster() { "$user/thalweg-$version/bin/thalweg" local "$@" --dir "$user/cluster"; }
+local_cluster() { THALWEG_AUTO_ARCHIVE=false "$user/thalweg-$version/bin/thalweg" local "$@" --dir "$user/cluster"; }
 
 stop_local_cluster() { [ ! -d "$user/cluster" ] || local_cluster down >/dev/null || true; }
 
 verify_npm() {
   local bootstrap
+  local -x THALWEG_AUTO_ARCHIVE=false
   tar -xzf "$user/downloads/thalweg-$version.tar.gz" -C "$user"
   echo '{}' >"$user/package.json"
   logged npm env -C "$user" npm install --ignore-scripts --cache "$user/cache" "$(npm_registry_option)" \
