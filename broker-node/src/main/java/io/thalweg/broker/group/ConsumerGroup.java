@@ -39,6 +39,7 @@ final class ConsumerGroup {
     private final Map<MemberId, Session> sessions = new HashMap<>();
     private final Map<MemberId, Long> commitSequences = new HashMap<>();
     private final Map<MemberId, HeartbeatSession> heartbeats = new HashMap<>();
+    private final StallTracker stalls = new StallTracker();
 
     /** Whether a description refers to {@link #offsets}, which must then be copied before a change. */
     private boolean offsetsShared;
@@ -127,6 +128,13 @@ final class ConsumerGroup {
         return offsets;
     }
 
+    /** A copy, since other threads read it. */
+    GroupDescription describe(@Nullable ClassicDescription classic) {
+        GroupState state = classic == null ? state() : classic.state().asGroupState();
+        return new GroupDescription(
+                id, state, List.copyOf(members()), stalls.current(), positions(), consumerType, classic);
+    }
+
     GroupState state() {
         if (members.isEmpty()) {
             return GroupState.EMPTY;
@@ -173,6 +181,7 @@ final class ConsumerGroup {
 
     void put(GroupMember member, DecisionBuilder decision) {
         heartbeatBytes += HeartbeatBudget.bytes(member) - HeartbeatBudget.bytes(members.put(member.id(), member));
+        stalls.onChanged(member);
         decision.put(id, member);
     }
 
@@ -181,6 +190,7 @@ final class ConsumerGroup {
         sessions.remove(member);
         commitSequences.remove(member);
         heartbeats.remove(member);
+        stalls.forget(member);
         decision.remove(id, member);
     }
 
@@ -218,11 +228,16 @@ final class ConsumerGroup {
     }
 
     /** The member was heard on that stream. A stream that is not the member's present one renews nothing. */
-    void heard(MemberId member, MemberConnection connection, long nowMillis) {
+    void heard(MemberId member, MemberConnection connection, @Nullable MemberStall stall, long nowMillis) {
         GroupMember stored = members.get(member);
         if (stored != null && connection.equals(connectionOf(member))) {
             connected(stored, connection, nowMillis);
+            stalls.onHeartbeat(member, stall);
         }
+    }
+
+    void checkStalls(long nowMillis, DecisionBuilder decision) {
+        stalls.onTick(id, members.values(), nowMillis, decision);
     }
 
     /** The stream broke: the member has one session timeout to come back. */
@@ -276,6 +291,7 @@ final class ConsumerGroup {
             held.addAll(member.revoking());
         }
         members.values().stream()
+                .filter(member -> !member.isOnProbation())
                 .flatMap(member -> member.wanted(catalog, rights).stream())
                 .distinct()
                 .flatMap(TopicShape::partitionIds)
@@ -295,12 +311,20 @@ final class ConsumerGroup {
 
     /** Moves partitions as far as they can be moved now, and tells the streams of members whose share changed. */
     void reconcile(Map<TopicId, TopicShape> catalog, DecisionBuilder decision) {
-        if (members.isEmpty()) {
+        reconcile(catalog, null, decision);
+    }
+
+    /** @param admitted a member that gets its first assignment, although its epoch is that of a probation */
+    void reconcile(Map<TopicId, TopicShape> catalog, @Nullable MemberId admitted, DecisionBuilder decision) {
+        takeVanished(catalog.keySet(), decision);
+        Map<MemberId, GroupMember> active = new TreeMap<>(members);
+        active.values()
+                .removeIf(member -> member.isOnProbation() && !member.id().equals(admitted));
+        if (active.isEmpty()) {
             return;
         }
-        takeVanished(catalog.keySet(), decision);
         Map<MemberId, GroupMember> changed =
-                Reconciliation.step(members, catalog.values(), GroupAssignor.chosenBy(members.values()), rights);
+                Reconciliation.step(active, catalog.values(), GroupAssignor.chosenBy(active.values()), rights);
         for (GroupMember member : changed.values()) {
             put(member, decision);
             tell(member, decision);

@@ -2,6 +2,7 @@ package io.thalweg.broker.group;
 
 import io.thalweg.metadata.model.PartitionId;
 import java.util.List;
+import java.util.Map;
 import java.util.SortedMap;
 import org.jspecify.annotations.Nullable;
 
@@ -9,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  * A group as tools show it, at one moment of its coordinator.
  *
  * @param members those to which the coordinator assigns partitions
+ * @param stalls of those members that make no progress
  * @param offsets without negative ones
  * @param consumerType whether it has had heartbeat members, and no classic ones since
  * @param classic null if the group has such members, or never had classic ones
@@ -17,6 +19,7 @@ public record GroupDescription(
         GroupId group,
         GroupState state,
         List<GroupMember> members,
+        Map<MemberId, MemberStall> stalls,
         SortedMap<PartitionId, CommittedOffset> offsets,
         boolean consumerType,
         @Nullable ClassicDescription classic) {

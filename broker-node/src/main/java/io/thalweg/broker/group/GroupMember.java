@@ -66,6 +66,14 @@ public record GroupMember(
         return revoking.isEmpty();
     }
 
+    /**
+     * Whether the member must confirm an empty assignment of epoch 0 before it gets partitions. Every other member has
+     * a higher epoch from the decision in which it joins. Coordinators before 0.6.0 just assign partitions to it.
+     */
+    boolean isOnProbation() {
+        return epoch == 0 && !origin.sendsHeartbeats();
+    }
+
     /** The topics that it subscribes to and may read. */
     List<TopicShape> wanted(Collection<TopicShape> catalog, ReadRights rights) {
         return subscription.resolve(catalog).stream()

@@ -84,6 +84,19 @@ public record GroupRejection(Reason reason, String message, Map<String, String> 
                 Reason.UNKNOWN_MEMBER, "group " + group + " has no member " + member + ": its session ended");
     }
 
+    /** An administrator has removed the member. */
+    static GroupRejection removedMember(GroupId group, MemberId member) {
+        return new GroupRejection(
+                Reason.UNKNOWN_MEMBER, "an administrator removed member " + member + " from group " + group);
+    }
+
+    /** An administrator names a member that does not exist. */
+    public static GroupRejection noMember(GroupId group, MemberId member) {
+        return new GroupRejection(
+                Reason.UNKNOWN_MEMBER,
+                "group " + group + " has no member " + member + "; `thalweg group describe` lists the member ids");
+    }
+
     /** Something needs a group without members, and this one has some. */
     static GroupRejection notEmpty(GroupId group, int members) {
         return new GroupRejection(

@@ -35,6 +35,7 @@ public final class GroupShard {
     private final TopicExpansion expansion;
     private final Map<GroupId, ConsumerGroup> groups = new TreeMap<>();
     private final PendingOffsets pending = new PendingOffsets();
+    private final RecentRemovals removals = new RecentRemovals();
     /** By id, in the order in which they were told. */
     private Map<TopicId, TopicShape> catalog = Map.of();
 
@@ -140,16 +141,21 @@ public final class GroupShard {
             return GroupDecision.refused(GroupRejection.classicMembers(request.group(), others));
         }
         ConsumerGroup group = group(request.group());
-        GroupDecision decision = StreamProtocol.join(group, request, connection, catalog, nowMillis);
+        GroupDecision decision = StreamProtocol.join(group, request, connection, catalog, removals, nowMillis);
         forgetIfEmpty(group);
         return decision;
     }
 
-    /** The member is alive on that stream. */
-    public void onHeartbeat(GroupId groupId, MemberId member, MemberConnection connection, long nowMillis) {
+    /** The member is alive on that stream. A null stall clears the one that it reported before. */
+    public void onHeartbeat(
+            GroupId groupId,
+            MemberId member,
+            MemberConnection connection,
+            @Nullable MemberStall stall,
+            long nowMillis) {
         ConsumerGroup group = groups.get(groupId);
         if (group != null) {
-            group.heard(member, connection, nowMillis);
+            group.heard(member, connection, stall, nowMillis);
         }
     }
 
@@ -217,26 +223,25 @@ public final class GroupShard {
     /** The member processes only what the assignment of that epoch lists; what it gave up is free for others. */
     public GroupDecision onConfirmed(GroupId groupId, MemberId memberId, long memberEpoch) {
         ConsumerGroup group = groups.get(groupId);
-        GroupMember member = group == null ? null : group.member(memberId);
-        if (group == null || member == null || member.epoch() != memberEpoch || member.confirmed()) {
-            return GroupDecision.NOTHING;
-        }
-        var decision = new DecisionBuilder();
-        group.put(member.withRevoked(), decision);
-        group.reconcile(catalog, decision);
-        return decision.build();
+        return group == null ? GroupDecision.NOTHING : StreamProtocol.confirm(group, memberId, memberEpoch, catalog);
     }
 
     /**
      * The member leaves; its partitions are free at once. Ends its stream, unless that is the one on which it leaves.
      */
     public GroupDecision onLeave(GroupId groupId, MemberId member, MemberConnection connection) {
-        return dismiss(groupId, List.of(member), connection, "left");
+        ConsumerGroup group = group(groupId);
+        GroupRejection reason = connection.equals(group.connectionOf(member)) ? null : StreamProtocol.SESSION_ENDED;
+        return dismiss(group, List.of(member), "left", id -> reason);
     }
 
     /** An administrator removes members, whose partitions are free at once. */
-    public GroupDecision onRemove(GroupId groupId, List<MemberId> members) {
-        return dismiss(groupId, members, null, "was removed on request");
+    public GroupDecision onRemove(GroupId groupId, List<MemberId> members, long nowMillis) {
+        ConsumerGroup group = group(groupId);
+        members.stream()
+                .flatMap(id -> Stream.ofNullable(group.member(id)))
+                .forEach(member -> removals.add(groupId, member.origin(), nowMillis));
+        return dismiss(group, members, "was removed on request", id -> GroupRejection.removedMember(groupId, id));
     }
 
     /** The stream broke; the member's session runs on for its timeout. */
@@ -258,8 +263,10 @@ public final class GroupShard {
         for (ConsumerGroup group : List.copyOf(groups.values())) {
             List<MemberId> expired = group.expired(nowMillis);
             if (!expired.isEmpty()) {
-                decision.add(dismiss(group.id(), expired, null, "was removed: its session timed out"));
+                String note = "was removed: its session timed out";
+                decision.add(dismiss(group, expired, note, id -> StreamProtocol.SESSION_ENDED));
             }
+            group.checkStalls(nowMillis, decision);
             group.expireType(nowMillis, decision);
             forgetIfEmpty(group);
         }
@@ -267,22 +274,12 @@ public final class GroupShard {
     }
 
     private GroupDecision dismiss(
-            GroupId groupId, List<MemberId> leaving, @Nullable MemberConnection endsItself, String note) {
-        ConsumerGroup group = groups.get(groupId);
-        if (group == null) {
-            return GroupDecision.NOTHING;
-        }
+            ConsumerGroup group,
+            List<MemberId> leaving,
+            String note,
+            Function<MemberId, @Nullable GroupRejection> why) {
         var decision = new DecisionBuilder();
-        for (MemberId member : leaving) {
-            GroupMember known = group.member(member);
-            if (known != null) {
-                decision.note(groupId, known, note);
-                if (!Objects.equals(endsItself, group.connectionOf(member))) {
-                    StreamProtocol.endStream(group, member, "the session ended", decision);
-                }
-                group.remove(member, decision);
-            }
-        }
+        leaving.forEach(member -> StreamProtocol.dismiss(group, member, note, why.apply(member), decision));
         group.reconcile(catalog, decision);
         forgetIfEmpty(group);
         return decision.build();
@@ -470,14 +467,10 @@ public final class GroupShard {
                 .collect(Collectors.toList());
     }
 
-    /** A copy, since other threads read it. */
     private GroupDescription description(GroupId id) {
         ConsumerGroup group =
                 Objects.requireNonNullElseGet(groups.get(id), () -> new ConsumerGroup(id, rights, this::nextUid));
-        ClassicDescription others = group.members().isEmpty() ? classic.describe(id, topicsByName) : null;
-        GroupState state = others == null ? group.state() : others.state().asGroupState();
-        return new GroupDescription(
-                id, state, List.copyOf(group.members()), group.positions(), group.hasConsumerType(), others);
+        return group.describe(group.members().isEmpty() ? classic.describe(id, topicsByName) : null);
     }
 
     private boolean exists(GroupId id) {

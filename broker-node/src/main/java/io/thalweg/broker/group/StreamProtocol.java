@@ -5,9 +5,15 @@ import io.thalweg.broker.group.GroupRejection.Reason;
 import io.thalweg.metadata.model.TopicId;
 import java.util.List;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /** How members of the native protocol join a group, each with a stream, and how their streams end. */
 final class StreamProtocol {
+    static final GroupRejection SESSION_ENDED = new GroupRejection(Reason.FENCED_MEMBER, "the session ended");
+
+    private static final GroupRejection REJOINED =
+            new GroupRejection(Reason.FENCED_MEMBER, "the member joined again on another stream");
+
     private StreamProtocol() {}
 
     static GroupDecision join(
@@ -15,22 +21,39 @@ final class StreamProtocol {
             JoinRequest request,
             MemberConnection connection,
             Map<TopicId, TopicShape> catalog,
+            RecentRemovals removals,
             long nowMillis) {
         var decision = new DecisionBuilder();
         GroupMember known = request.memberId().isEmpty() ? null : group.member(new MemberId(request.memberId()));
         if (known == null && !request.memberId().isEmpty()) {
+            removals.add(group.id(), request.origin(), nowMillis);
             return refuseToResume(group, request);
         }
+        boolean admitted = known == null
+                && group.staticMember(request.staticId()) == null
+                && !removals.contains(group.id(), request.origin(), nowMillis);
         GroupMember member = known != null ? resume(group, known, request, decision) : enter(group, request, decision);
         group.connected(member, connection, nowMillis);
         decision.effect(new GroupEffect.Joined(
                 connection, member.id(), ConsumerGroup.heartbeatIntervalMillis(request.origin())));
         long before = member.epoch();
-        group.reconcile(catalog, decision);
+        group.reconcile(catalog, admitted ? member.id() : null, decision);
         GroupMember now = group.member(member.id());
         if (now != null && now.epoch() == before) {
             group.tell(now, decision);
         }
+        return decision.build();
+    }
+
+    /** A confirmation of the member's latest epoch releases its revoked partitions, or ends its probation. */
+    static GroupDecision confirm(ConsumerGroup group, MemberId id, long epoch, Map<TopicId, TopicShape> catalog) {
+        GroupMember member = group.member(id);
+        if (member == null || member.epoch() != epoch || (member.confirmed() && !member.isOnProbation())) {
+            return GroupDecision.NOTHING;
+        }
+        var decision = new DecisionBuilder();
+        group.put(member.withRevoked(), decision);
+        group.reconcile(catalog, id, decision);
         return decision.build();
     }
 
@@ -47,7 +70,7 @@ final class StreamProtocol {
 
     private static GroupMember resume(
             ConsumerGroup group, GroupMember known, JoinRequest request, DecisionBuilder decision) {
-        endStream(group, known.id(), "the member joined again on another stream", decision);
+        endStream(group, known.id(), REJOINED, decision);
         GroupMember resumed = known.rejoined(request.origin(), request.subscription());
         group.put(resumed, decision);
         return resumed;
@@ -80,10 +103,28 @@ final class StreamProtocol {
         }
     }
 
-    static void endStream(ConsumerGroup group, MemberId member, String why, DecisionBuilder decision) {
+    /** Takes a member out of its group. Its stream ends with the reason, unless that is null. */
+    static void dismiss(
+            ConsumerGroup group,
+            MemberId member,
+            String note,
+            @Nullable GroupRejection reason,
+            DecisionBuilder decision) {
+        GroupMember known = group.member(member);
+        if (known != null) {
+            decision.note(group.id(), known, note);
+            if (reason != null) {
+                endStream(group, member, reason, decision);
+            }
+            group.remove(member, decision);
+        }
+    }
+
+    private static void endStream(
+            ConsumerGroup group, MemberId member, GroupRejection reason, DecisionBuilder decision) {
         MemberConnection old = group.connectionOf(member);
         if (old != null) {
-            decision.effect(new GroupEffect.Ended(old, new GroupRejection(Reason.FENCED_MEMBER, why)));
+            decision.effect(new GroupEffect.Ended(old, reason));
         }
     }
 }

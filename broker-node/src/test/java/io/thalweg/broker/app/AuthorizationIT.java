@@ -28,6 +28,9 @@ import io.thalweg.proto.v1.ListGroupsRequest;
 import io.thalweg.proto.v1.ListOffsetsRequest;
 import io.thalweg.proto.v1.MemberCommand;
 import io.thalweg.proto.v1.MemberEvent;
+import io.thalweg.proto.v1.MemberHeartbeat;
+import io.thalweg.proto.v1.MemberStall;
+import io.thalweg.proto.v1.MemberStallCause;
 import io.thalweg.proto.v1.MetadataRequest;
 import io.thalweg.proto.v1.MetadataUpdate;
 import io.thalweg.proto.v1.OffsetCommit;
@@ -36,6 +39,7 @@ import io.thalweg.proto.v1.ProduceRequest;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.Record;
 import io.thalweg.proto.v1.RecordSet;
+import io.thalweg.proto.v1.RemoveMemberRequest;
 import io.thalweg.proto.v1.ResetOffsetsRequest;
 import io.thalweg.proto.v1.TopicInfo;
 import io.thalweg.proto.v1.TopicPartitions;
@@ -65,7 +69,7 @@ final class AuthorizationIT {
     void start(@TempDir Path folder) throws Exception {
         broker = new EnforcingBroker(folder);
         secret = broker.topic("secret");
-        for (String group : List.of("secret", "g-listed", "g-members", "g-ids")) {
+        for (String group : List.of("secret", "g-listed", "g-members", "g-ids", "g-stalled")) {
             // The coordinator topic is new, and a partition serves groups once its first record is committed.
             soon(() -> {
                 groups(broker.admin())
@@ -80,6 +84,48 @@ final class AuthorizationIT {
     @AfterAll
     void stop() {
         broker.close();
+    }
+
+    @Test
+    void shouldHideTheDetailOfAStallAndLetOnlyThoseWhoMayDeleteRemoveAMember() throws Exception {
+        RawClient reader = broker.user("stall-reader", "READ GROUP g-stalled");
+        RawClient operator = broker.user("stall-operator", "DELETE GROUP g-stalled");
+        var describe = DescribeGroupRequest.newBuilder().setGroup("g-stalled").build();
+        MemberStall stall = MemberStall.newBuilder()
+                .setCause(MemberStallCause.MEMBER_STALL_CAUSE_HANDLER_RUNNING)
+                .setMillis(31_000)
+                .setDetail("secret-0 at offset 7")
+                .build();
+        try (var member = new RawStream<>(broker.admin(), GroupServiceGrpc.getMembershipMethod())) {
+            var join = JoinGroup.newBuilder()
+                    .setGroup("g-stalled")
+                    .addTopics("secret")
+                    .setSessionTimeoutMillis(300_000);
+            String id = member.ask(MemberCommand.newBuilder().setJoin(join).build())
+                    .getJoined()
+                    .getMemberId();
+            member.send(MemberCommand.newBuilder()
+                    .setHeartbeat(MemberHeartbeat.newBuilder().setStall(stall))
+                    .build());
+            soon(() -> assertThat(groups(broker.admin())
+                            .describeGroup(describe)
+                            .getMembers(0)
+                            .getStall())
+                    .isEqualTo(stall));
+            assertThat(groups(reader).describeGroup(describe).getMembers(0).getStall())
+                    .isEqualTo(stall.toBuilder().clearDetail().build());
+            var remove = RemoveMemberRequest.newBuilder()
+                    .setGroup("g-stalled")
+                    .setMemberId(id)
+                    .build();
+            assertThat(refusal(() -> groups(reader).removeMember(remove))).contains("FORBIDDEN");
+
+            groups(operator).removeMember(remove);
+
+            assertThat(member.failure().getReason()).contains("UNKNOWN_MEMBER");
+            assertThat(groups(operator).describeGroup(describe).getMembersList())
+                    .isEmpty();
+        }
     }
 
     @Test
@@ -108,6 +154,11 @@ final class AuthorizationIT {
                 name -> groups(user)
                         .deleteGroup(
                                 DeleteGroupRequest.newBuilder().setGroup(name).build()),
+                name -> groups(user)
+                        .removeMember(RemoveMemberRequest.newBuilder()
+                                .setGroup(name)
+                                .setMemberId("m")
+                                .build()),
                 name -> reset(user, name, secret));
 
         for (Consumer<String> call : calls) {
@@ -127,6 +178,7 @@ final class AuthorizationIT {
                         "read",
                         "describe",
                         "describe",
+                        "delete",
                         "delete",
                         "read");
     }

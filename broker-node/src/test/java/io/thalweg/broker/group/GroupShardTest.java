@@ -117,7 +117,7 @@ class GroupShardTest {
 
         // when: only the second is heard
         now += 9_000;
-        shard.onHeartbeat(GROUP, new MemberId("m2"), new MemberConnection(2), now);
+        shard.onHeartbeat(GROUP, new MemberId("m2"), new MemberConnection(2), null, now);
         now += 2_000;
         GroupDecision expired = keep(shard.onTick(now));
 

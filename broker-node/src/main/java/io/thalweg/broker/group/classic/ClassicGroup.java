@@ -325,6 +325,12 @@ final class ClassicGroup {
         return outcomes;
     }
 
+    void remove(String memberId, long nowMillis, ClassicDecision.Builder decision) {
+        if (dismissAll(member -> member.id().equals(memberId), "was removed on request", decision)) {
+            rebalance(nowMillis, decision);
+        }
+    }
+
     // ---- time
 
     void tick(long nowMillis, ClassicDecision.Builder decision) {

@@ -4,6 +4,7 @@ import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupMember;
+import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.ReadRights;
@@ -15,6 +16,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The classic groups of one coordinator partition, around the {@link GroupShard} that has their offsets and all other
@@ -141,7 +143,7 @@ public final class ClassicShard {
     public ClassicDecision onLeave(GroupId id, List<ClassicIdentity> leaving, Ticket ticket, long nowMillis) {
         var decision = new ClassicDecision.Builder(shard.nextUid());
         List<ClassicError> outcomes = shard.size(id) > groups.size(id)
-                ? removeOtherMembers(id, leaving, decision)
+                ? removeOtherMembers(id, leaving, nowMillis, decision)
                 : new ArrayList<>(groups.get(id).leave(leaving, clock.at(nowMillis), decision));
         for (int at = 0; at < leaving.size(); at++) {
             if (offered.take(id, leaving.get(at).memberId())) {
@@ -152,9 +154,32 @@ public final class ClassicShard {
         return decision.build();
     }
 
+    /** Why {@link #onRemove} would remove nothing; null if the group has a member of any protocol with this id. */
+    public @Nullable GroupRejection checkRemove(GroupId id, MemberId member) {
+        if (shard.isShareGroup(id)) {
+            return GroupRejection.shareGroup(id);
+        }
+        var identity = new ClassicIdentity(member.value(), "");
+        if (shard.hasMember(id, member, "") || groups.get(id).members().find(identity) != null) {
+            return null;
+        }
+        return shard.describe(id) == null ? GroupRejection.notFound(id) : GroupRejection.noMember(id, member);
+    }
+
+    /** An administrator removes a member of any protocol. */
+    public ClassicDecision onRemove(GroupId id, MemberId member, long nowMillis) {
+        var decision = new ClassicDecision.Builder(shard.nextUid());
+        if (groups.size(id) > 0) {
+            groups.get(id).remove(member.value(), clock.at(nowMillis), decision);
+        } else {
+            decision.add(shard.onRemove(id, List.of(member), nowMillis));
+        }
+        return decision.build();
+    }
+
     /** Kafka's admin client removes members of every protocol with the classic request. */
     private List<ClassicError> removeOtherMembers(
-            GroupId id, List<ClassicIdentity> leaving, ClassicDecision.Builder decision) {
+            GroupId id, List<ClassicIdentity> leaving, long nowMillis, ClassicDecision.Builder decision) {
         Map<String, MemberId> byId = new HashMap<>();
         Map<String, MemberId> byInstance = new HashMap<>();
         for (GroupMember member : Objects.requireNonNull(shard.describe(id)).members()) {
@@ -176,7 +201,7 @@ public final class ClassicShard {
                 outcomes.add(ClassicError.FENCED_INSTANCE_ID);
             }
         }
-        decision.add(shard.onRemove(id, removed));
+        decision.add(shard.onRemove(id, removed, nowMillis));
         return outcomes;
     }
 

@@ -7,18 +7,21 @@ import io.prometheus.metrics.model.snapshots.MetricSnapshots;
 public final class LagSample {
 
     private final LargestSeries members;
+    private final LargestSeries stalled;
     private final LargestSeries topics;
     private final LargestSeries partitions;
     private long unknownPartitions;
 
     public LagSample(SeriesLimit limit) {
         members = new LargestSeries(limit.most(), "group");
+        stalled = new LargestSeries(limit.most(), "group");
         topics = new LargestSeries(limit.most(), "group", "topic");
         partitions = new LargestSeries(limit.most(), "group", "topic", "partition");
     }
 
-    public void addGroup(String group, int memberCount) {
+    public void addGroup(String group, int memberCount, int stalledCount) {
         members.add(memberCount, group);
+        stalled.add(stalledCount, group);
     }
 
     public void addTopic(String group, String topic, long lag) {
@@ -37,6 +40,10 @@ public final class LagSample {
     MetricSnapshots gauges(boolean named) {
         return MetricSnapshots.of(
                 members.gauge("thalweg_group_members", "Members of a group", named),
+                stalled.gauge(
+                        "thalweg_group_stalled_members",
+                        "Members of a group that are alive but make no progress",
+                        named),
                 topics.gauge(
                         "thalweg_group_lag_records", "Records of a topic that a group has not consumed yet", named),
                 partitions.gauge(

@@ -100,6 +100,9 @@ final class MethodTable {
                 GroupServiceGrpc.getResetOffsetsMethod(),
                 request -> group(request.getGroup()).withOffsets(request.getOffsetsList(), names));
         audited(GroupServiceGrpc.getDeleteGroupMethod(), request -> group(request.getGroup()));
+        audited(
+                GroupServiceGrpc.getRemoveMemberMethod(),
+                request -> group(request.getGroup()).with("member", request.getMemberId()));
     }
 
     private void transactions(String service) {

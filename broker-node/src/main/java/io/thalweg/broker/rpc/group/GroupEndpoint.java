@@ -46,6 +46,8 @@ import io.thalweg.proto.v1.ListGroupsResponse;
 import io.thalweg.proto.v1.MemberAssignment;
 import io.thalweg.proto.v1.MemberCommand;
 import io.thalweg.proto.v1.MemberEvent;
+import io.thalweg.proto.v1.RemoveMemberRequest;
+import io.thalweg.proto.v1.RemoveMemberResponse;
 import io.thalweg.proto.v1.ResetOffsetsRequest;
 import io.thalweg.proto.v1.ResetOffsetsResponse;
 import java.util.List;
@@ -245,7 +247,8 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
                 .setCoordinator(self.value())
                 .addAllOffsets(GroupMessages.commits(group.offsets(), rights::sees));
         group.members()
-                .forEach(member -> response.addMembers(GroupMessages.member(member, view.image(), rights::sees)));
+                .forEach(member -> response.addMembers(
+                        GroupMessages.member(member, group.stalls().get(member.id()), view.image(), rights::sees)));
         ClassicDescription classic = group.classic();
         if (classic != null) {
             classic.members()
@@ -282,6 +285,20 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
             CompletableFuture<Boolean> deleted = calls.call(outcome -> groups.delete(group, attempt, outcome));
             return log.tell(deleted, done -> "Group " + group + " deleted")
                     .thenApply(done -> DeleteGroupResponse.getDefaultInstance());
+        });
+    }
+
+    @Override
+    public void removeMember(RemoveMemberRequest request, StreamObserver<RemoveMemberResponse> client) {
+        answer(client, rights -> {
+            GroupId group = rights.group(Operation.DELETE, request.getGroup());
+            MemberId member = GroupMessages.member(request.getMemberId());
+            UserAttempt attempt = AttemptHeader.forCoordinator(
+                    view.image(), Caller.current().actor().user());
+            CompletableFuture<Boolean> removed =
+                    calls.call(outcome -> groups.removeMember(group, member, attempt, outcome));
+            return log.tell(removed, done -> "Group " + group + ": member " + member + " removed")
+                    .thenApply(done -> RemoveMemberResponse.getDefaultInstance());
         });
     }
 

@@ -10,6 +10,7 @@ import io.thalweg.broker.group.GroupMember;
 import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
+import io.thalweg.broker.group.MemberStall;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
@@ -20,8 +21,11 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.GroupState;
 import io.thalweg.proto.v1.JoinGroup;
+import io.thalweg.proto.v1.MemberHeartbeat;
+import io.thalweg.proto.v1.MemberStallCause;
 import io.thalweg.proto.v1.OffsetCommit;
 import io.thalweg.proto.v1.TopicPartitions;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashSet;
 import java.util.LinkedHashMap;
@@ -32,6 +36,7 @@ import java.util.TreeSet;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /** Between the messages of group.proto and the values of {@code broker.group}. Pure. */
 public final class GroupMessages {
@@ -147,7 +152,40 @@ public final class GroupMessages {
         };
     }
 
-    static io.thalweg.proto.v1.GroupMember member(GroupMember member, ClusterImage image, Predicate<TopicId> visible) {
+    static @Nullable MemberStall stall(MemberHeartbeat heartbeat) {
+        if (!heartbeat.hasStall()) {
+            return null;
+        }
+        MemberStall.Cause cause = switch (heartbeat.getStall().getCause()) {
+            case MEMBER_STALL_CAUSE_NOT_POLLING -> MemberStall.Cause.NOT_POLLING;
+            case MEMBER_STALL_CAUSE_HANDLER_RUNNING -> MemberStall.Cause.HANDLER_RUNNING;
+            case MEMBER_STALL_CAUSE_REVOCATION_PENDING -> MemberStall.Cause.REVOCATION_PENDING;
+            case MEMBER_STALL_CAUSE_UNSPECIFIED, UNRECOGNIZED -> MemberStall.Cause.UNSPECIFIED;
+        };
+        return new MemberStall(
+                cause, heartbeat.getStall().getMillis(), heartbeat.getStall().getDetail());
+    }
+
+    /** The detail of a stall may name a topic, so only a caller that may see all of the member's topics gets it. */
+    static io.thalweg.proto.v1.GroupMember member(
+            GroupMember member, @Nullable MemberStall stall, ClusterImage image, Predicate<TopicId> visible) {
+        var described = member(member, image, visible);
+        if (stall != null) {
+            List<PartitionId> held = new ArrayList<>(member.assigned().keySet());
+            held.addAll(member.revoking());
+            boolean seesAll =
+                    !held.isEmpty() && held.stream().map(PartitionId::topic).allMatch(visible);
+            described
+                    .getStallBuilder()
+                    .setCause(MemberStallCause.valueOf("MEMBER_STALL_CAUSE_" + stall.cause()))
+                    .setMillis(stall.millis())
+                    .setDetail(seesAll ? stall.detail() : "");
+        }
+        return described.build();
+    }
+
+    private static io.thalweg.proto.v1.GroupMember.Builder member(
+            GroupMember member, ClusterImage image, Predicate<TopicId> visible) {
         return io.thalweg.proto.v1.GroupMember.newBuilder()
                 .setMemberId(member.id().value())
                 .setStaticId(member.staticId())
@@ -158,8 +196,7 @@ public final class GroupMessages {
                         member.assigned().keySet().stream()
                                 .filter(partition -> visible.test(partition.topic()))
                                 .toList(),
-                        image))
-                .build();
+                        image));
     }
 
     /** A classic member; its epoch is the generation of its group. */

@@ -90,7 +90,7 @@ final class MembershipStream implements StreamObserver<MemberCommand>, MemberStr
             fail(Failure.invalid("The first message of a member stream must be a join."));
         } else {
             switch (command.getCommandCase()) {
-                case HEARTBEAT -> heartbeat(from);
+                case HEARTBEAT -> heartbeat(from, command.getHeartbeat());
                 case CONFIRMED ->
                     groups.confirmed(
                             from.group(), from.member(), command.getConfirmed().getMemberEpoch(), this);
@@ -136,8 +136,8 @@ final class MembershipStream implements StreamObserver<MemberCommand>, MemberStr
         }
     }
 
-    private void heartbeat(Known from) {
-        groups.heartbeat(from.group(), from.member(), connection);
+    private void heartbeat(Known from, MemberHeartbeat heartbeat) {
+        groups.heartbeat(from.group(), from.member(), connection, GroupMessages.stall(heartbeat));
         if (joined && client.isReady()) {
             send(MemberEvent.newBuilder()
                     .setHeartbeat(MemberHeartbeat.getDefaultInstance())

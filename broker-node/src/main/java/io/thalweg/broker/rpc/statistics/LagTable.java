@@ -74,6 +74,7 @@ final class LagTable {
                     .setGroup(of.getGroup())
                     .setState(of.getState())
                     .setMembers(of.getMembers())
+                    .setStalledMembers(of.getStalledMembers())
                     .setCoordinator(of.getCoordinator());
             row.topics().forEach((name, cells) -> {
                 TopicLag topic = topic(name, cells, answers, withPartitions);

@@ -144,6 +144,7 @@ public final class LocalReports implements BrokerReports {
                 .setGroup(group.group().value())
                 .setState(GroupMessages.state(group))
                 .setMembers(group.size())
+                .setStalledMembers(group.stalls().size())
                 .setCoordinator(self.value());
         read.forEach((id, committed) -> {
             Partition partition = image.partition(id);

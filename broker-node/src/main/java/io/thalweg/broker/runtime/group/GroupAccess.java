@@ -6,6 +6,7 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.MemberStall;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.UserAttempt;
@@ -30,8 +31,8 @@ public interface GroupAccess {
     /** A member joins or comes back. Its stream is told everything from here on, refusals too. */
     void join(JoinRequest request, MemberConnection connection, MemberStream stream);
 
-    /** The member is alive. */
-    void heartbeat(GroupId group, MemberId member, MemberConnection connection);
+    /** The member is alive, and reports a stall or none. */
+    void heartbeat(GroupId group, MemberId member, MemberConnection connection, @Nullable MemberStall stall);
 
     /**
      * The member acts on the assignment of that epoch and on nothing else. If the coordinator is overloaded, the stream
@@ -78,6 +79,9 @@ public interface GroupAccess {
 
     /** Removes a group without members. With an attempt, the call takes effect at most once. */
     void delete(GroupId group, @Nullable UserAttempt attempt, GroupListener<Boolean> listener);
+
+    /** Removes a member of any protocol. With an attempt, the call takes effect at most once. */
+    void removeMember(GroupId group, MemberId member, @Nullable UserAttempt attempt, GroupListener<Boolean> listener);
 
     /**
      * Removes positions, but for those in topics to which a member subscribes; the listener hears these topics. Refused

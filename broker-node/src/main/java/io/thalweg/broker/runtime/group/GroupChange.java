@@ -6,6 +6,7 @@ import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupRejection;
+import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.metadata.model.CallResponse;
 import io.thalweg.metadata.model.PartitionId;
@@ -52,10 +53,23 @@ record GroupChange(Drivers drivers, GroupId group, @Nullable UserAttempt attempt
         respond(drivers.groups.shard().onDelete(group));
     }
 
+    void removeMember(MemberId member) {
+        GroupRejection rejection = drivers.groups.remove(group, member, rows -> withResult(rows, CallResponse.EMPTY));
+        if (rejection == null) {
+            reply.respond(Decision.NONE, true);
+        } else {
+            respond(GroupDecision.refused(rejection));
+        }
+    }
+
+    private List<Row> withResult(List<Row> rows, @Nullable CallResponse response) {
+        return attempt == null ? rows : drivers.calls.record(attempt, rows, response);
+    }
+
     private void respond(GroupDecision decision) {
         GroupRejection rejection = decision.rejection();
         CallResponse response = rejection == null ? CallResponse.EMPTY : null;
-        List<Row> rows = attempt == null ? decision.rows() : drivers.calls.record(attempt, decision.rows(), response);
+        List<Row> rows = withResult(decision.rows(), response);
         if (rejection == null) {
             drivers.groups.respond(reply, new GroupDecision(rows, decision.effects(), decision.notes(), null), true);
         } else {

@@ -9,6 +9,7 @@ import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
 import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.MemberStall;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.runtime.access.PartitionAccess;
@@ -144,8 +145,8 @@ public final class GroupCoordinators implements GroupAccess {
     }
 
     @Override
-    public void heartbeat(GroupId group, MemberId member, MemberConnection connection) {
-        tell(group, driver -> driver.shard().onHeartbeat(group, member, connection, driver.now()));
+    public void heartbeat(GroupId group, MemberId member, MemberConnection connection, @Nullable MemberStall stall) {
+        tell(group, driver -> driver.shard().onHeartbeat(group, member, connection, stall, driver.now()));
     }
 
     @Override
@@ -230,6 +231,12 @@ public final class GroupCoordinators implements GroupAccess {
     @Override
     public void delete(GroupId group, @Nullable UserAttempt attempt, GroupListener<Boolean> listener) {
         GroupChange.request(route, group, DiskUse.UNCHECKED, attempt, listener, GroupChange::delete);
+    }
+
+    @Override
+    public void removeMember(
+            GroupId group, MemberId member, @Nullable UserAttempt attempt, GroupListener<Boolean> listener) {
+        GroupChange.request(route, group, DiskUse.UNCHECKED, attempt, listener, change -> change.removeMember(member));
     }
 
     @Override

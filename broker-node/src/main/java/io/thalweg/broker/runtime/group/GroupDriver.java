@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.group;
 
 import io.thalweg.broker.coordinator.Decision;
+import io.thalweg.broker.coordinator.Row;
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupDescription;
@@ -9,6 +10,7 @@ import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberConnection;
+import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.RemovedMember;
 import io.thalweg.broker.group.classic.ClassicAnswer;
 import io.thalweg.broker.group.classic.ClassicDecision;
@@ -30,6 +32,8 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.UnaryOperator;
+import org.jspecify.annotations.Nullable;
 
 /** The consumer groups of one term: the pure shard, the members' streams, and the waiting classic requests. */
 final class GroupDriver implements Shard {
@@ -153,6 +157,17 @@ final class GroupDriver implements Shard {
         reply.request().close();
         waiting.put(ticket, reply.listener());
         answer(decision);
+    }
+
+    /** Removes a member of any protocol, or returns why not. {@code withResult} adds rows to the same batch. */
+    @Nullable
+    GroupRejection remove(GroupId group, MemberId member, UnaryOperator<List<Row>> withResult) {
+        GroupRejection rejection = classic.checkRemove(group, member);
+        if (rejection == null) {
+            ClassicDecision made = classic.onRemove(group, member, now());
+            answer(new ClassicDecision(withResult.apply(made.rows()), made.answers(), made.effects(), made.notes()));
+        }
+        return rejection;
     }
 
     private void answer(ClassicDecision decision) {

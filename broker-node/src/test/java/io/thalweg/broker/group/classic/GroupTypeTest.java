@@ -74,6 +74,47 @@ final class GroupTypeTest {
     }
 
     @Test
+    void shouldLetAnAdministratorRemoveAClassicMember() {
+        List<Client> clients = coordinator.stable("ann", "bob");
+        var bob = new MemberId(clients.get(1).id);
+        assertThat(coordinator.shard().checkRemove(GROUP, bob)).isNull();
+
+        coordinator.send((shard, ticket, now) -> shard.onRemove(GROUP, bob, now));
+        coordinator.failOver();
+
+        assertThat(clients.get(0).heartbeat()).isEqualTo(ClassicError.REBALANCE_IN_PROGRESS);
+        assertThat(clients.get(1).heartbeat()).isEqualTo(ClassicError.UNKNOWN_MEMBER_ID);
+        assertThat(coordinator.shard().checkRemove(GROUP, bob))
+                .extracting("reason")
+                .isEqualTo(GroupRejection.Reason.UNKNOWN_MEMBER);
+    }
+
+    @Test
+    void shouldLetAnAdministratorRemoveAHeartbeatMember() {
+        heartbeat("a", HeartbeatRequest.JOIN, "pod-0");
+        assertThat(coordinator.shard().checkRemove(GROUP, new MemberId("a"))).isNull();
+
+        coordinator.send((shard, ticket, now) -> shard.onRemove(GROUP, new MemberId("a"), now));
+        coordinator.failOver();
+
+        assertThat(coordinator.group().members()).isEmpty();
+    }
+
+    @Test
+    void shouldRemoveNoMemberOfAnUnknownGroupOrAQueue() {
+        var member = new MemberId("a");
+        assertThat(coordinator.shard().checkRemove(GROUP, member))
+                .extracting("reason")
+                .isEqualTo(GroupRejection.Reason.GROUP_NOT_FOUND);
+
+        coordinator.shard().shard().excludeNames(GROUP::equals);
+
+        assertThat(coordinator.shard().checkRemove(GROUP, member))
+                .extracting("reason")
+                .isEqualTo(GroupRejection.Reason.WRONG_GROUP_TYPE);
+    }
+
+    @Test
     void shouldTellANativeMemberAboutThePartitionsOfARemovedMember() {
         coordinator.shard().shard().onCatalog(List.of(ORDERS));
         heartbeat("a", HeartbeatRequest.JOIN, "pod-0");

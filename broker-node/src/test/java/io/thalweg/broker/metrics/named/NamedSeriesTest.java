@@ -82,9 +82,20 @@ final class NamedSeriesTest {
     }
 
     @Test
+    void shouldNameTheGroupsWithStalledMembersFirst() {
+        LagSample sample = new LagSample(limit);
+        List.of("a", "b", "c").forEach(group -> sample.addGroup(group, 9, 0));
+        sample.addGroup("stuck", 2, 1);
+        lagOf(() -> CompletableFuture.completedFuture(sample));
+
+        assertThat(series("thalweg_group_stalled_members"))
+                .containsExactly("{group='(other)'} 0.0", "{group='a'} 0.0", "{group='stuck'} 1.0");
+    }
+
+    @Test
     void shouldTakeAnyGroupName() {
         LagSample sample = new LagSample(limit);
-        List.of("(other)", "ä\"\\", "third").forEach(group -> sample.addGroup(group, 1));
+        List.of("(other)", "ä\"\\", "third").forEach(group -> sample.addGroup(group, 1, 0));
         lagOf(() -> CompletableFuture.completedFuture(sample));
 
         assertThat(series("thalweg_group_members")).containsExactly("{group='(other)'} 2.0", "{group='ä\\'\\\\'} 1.0");

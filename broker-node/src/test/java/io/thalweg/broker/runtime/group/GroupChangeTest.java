@@ -6,6 +6,11 @@ import io.thalweg.broker.coordinator.RowKind;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupShard;
+import io.thalweg.broker.group.JoinRequest;
+import io.thalweg.broker.group.MemberConnection;
+import io.thalweg.broker.group.MemberId;
+import io.thalweg.broker.group.MemberOrigin;
+import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.metadata.model.PartitionId;
@@ -57,6 +62,32 @@ final class GroupChangeTest {
 
         assertThat(call(attempt(1, 1, 1), GroupChange::delete)).isFalse();
         assertThat(offset()).isEqualTo(9);
+    }
+
+    @Test
+    void shouldNotRemoveAMemberAgainThatRejoinedUnderItsId() {
+        var member = new MemberId("m");
+        join(member);
+        begin(attempt(1, 1, 1), change -> change.removeMember(member));
+        log.commitUnheard();
+        coordinator = failOver();
+        assertThat(call(attempt(1, 2, 1), change -> change.removeMember(member)))
+                .isFalse();
+        join(member);
+
+        assertThat(call(attempt(1, 1, 2), change -> change.removeMember(member)))
+                .isTrue();
+        assertThat(Objects.requireNonNull(coordinator.shards()).groups.shard().size(GROUP))
+                .isOne();
+    }
+
+    private void join(MemberId member) {
+        var origin = new MemberOrigin("client", "host", 10_000, "");
+        var request = new JoinRequest(GROUP, "", "", origin, TopicSubscription.toTopics(List.of("orders")), member);
+        GroupDriver groups = Objects.requireNonNull(coordinator.shards()).groups;
+        Consumer<GroupChange> join = change ->
+                groups.respond(change.reply(), groups.shard().onJoin(request, new MemberConnection(1), 0), true);
+        assertThat(call(attempt(3, 9, 1), join)).isTrue();
     }
 
     @Test

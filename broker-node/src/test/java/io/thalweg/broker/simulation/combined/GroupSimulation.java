@@ -2,6 +2,7 @@ package io.thalweg.broker.simulation.combined;
 
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupId;
+import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.JoinRequest;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
@@ -18,6 +19,7 @@ import io.thalweg.broker.simulation.coordinator.Workload;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
+import io.thalweg.metadata.model.UserAttempt;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
@@ -25,12 +27,13 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
-/** One consumer group whose members share a changing topic (G1, L8), and one that only commits offsets (G2). */
+/** One consumer group whose members share a changing topic (G1, G3, L8), and one that only commits offsets (G2). */
 final class GroupSimulation implements Workload {
     private static final GroupId READERS = new GroupId("readers");
     private static final GroupId COUNTER = new GroupId("counter");
@@ -120,7 +123,33 @@ final class GroupSimulation implements Workload {
         cluster.ask("a fetch", this::fetch);
         cluster.ask("a commit", this::commit);
         cluster.await("L8", () -> "the members own " + owned(), 20_000, () -> owned().equals(existing()));
+        if (members.size() > 1) {
+            removeStalledMember(cluster.any(members));
+        }
         finished = true;
+    }
+
+    /** An application hangs, and an administrator removes its member while the coordinator may fail. */
+    private void removeStalledMember(Member member) {
+        cluster.await("L8", () -> member.staticId + " has not joined", 20_000, () -> !member.id.isEmpty());
+        var id = new MemberId(member.id);
+        member.stalled = true;
+        member.partitions = List.of();
+        if (clock.chance(0.5)) {
+            clock.in(clock.between(0, 30), () -> coordinator().failOver());
+        }
+        var call = new UUID(3, 1);
+        var attempts = new AtomicInteger();
+        cluster.<Boolean>ask("a removal", done -> {
+            CoordinatorProcess process = coordinator().route();
+            var attempt = new UserAttempt(1, call, attempts.incrementAndGet());
+            process.groups.removeMember(READERS, id, attempt, process.listener("removal", done, refusal -> {}));
+        });
+        cluster.await(
+                "L8",
+                () -> "after a removal, the members own " + owned(),
+                20_000,
+                () -> owned().equals(existing()) && !List.of("", id.value()).contains(member.id));
     }
 
     private Set<PartitionId> owned() {
@@ -140,6 +169,10 @@ final class GroupSimulation implements Workload {
     private final class Member implements MemberStream {
         private final String staticId;
         private String id = "";
+        /** The library still rejoins, but the application neither processes records nor confirms. */
+        private boolean stalled;
+
+        private int joinsSinceRemoval = -1;
         private List<PartitionId> partitions = List.of();
         private @Nullable CoordinatorProcess connected;
 
@@ -149,15 +182,22 @@ final class GroupSimulation implements Workload {
 
         void poll() {
             if (connected == null || !connected.isRunning()) {
-                CoordinatorProcess process = coordinator().route();
-                connected = process;
-                var request = new JoinRequest(
-                        READERS, id, staticId, ORIGIN, TopicSubscription.toTopics(topics), new MemberId("m" + joins++));
-                process.groups.join(request, process.groups.newConnection(), this);
+                join(coordinator().route());
             }
             if (!finished) {
                 clock.in(clock.between(20, 300), this::poll);
             }
+        }
+
+        private void join(CoordinatorProcess process) {
+            connected = process;
+            // A coordinator that has only seen a new member cannot know of the removal.
+            if (joinsSinceRemoval >= 0 && id.isEmpty() && ++joinsSinceRemoval > 1) {
+                stalled = false;
+            }
+            var request = new JoinRequest(
+                    READERS, id, staticId, ORIGIN, TopicSubscription.toTopics(topics), new MemberId("m" + joins++));
+            process.groups.join(request, process.groups.newConnection(), this);
         }
 
         @Override
@@ -169,6 +209,12 @@ final class GroupSimulation implements Workload {
         public void assigned(long memberEpoch, List<PartitionId> assigned) {
             clock.note("%s: owns %s in epoch %d", staticId, assigned, memberEpoch);
             partitions = List.of();
+            if (stalled) {
+                if (joinsSinceRemoval > 0 && !assigned.isEmpty()) {
+                    cluster.fail(new Violation("G3", "a stalled member got " + assigned + " after its removal"));
+                }
+                return;
+            }
             if (assigned.stream()
                     .anyMatch(partition ->
                             owned().contains(partition) && existing().contains(partition))) {
@@ -177,7 +223,7 @@ final class GroupSimulation implements Workload {
             partitions = assigned;
             CoordinatorProcess process = Objects.requireNonNull(connected);
             clock.in(clock.between(0, 100), () -> {
-                if (process.equals(connected) && process.isRunning()) {
+                if (process.equals(connected) && process.isRunning() && !stalled && !id.isEmpty()) {
                     process.groups.confirmed(READERS, new MemberId(id), memberEpoch, this);
                 }
             });
@@ -186,7 +232,15 @@ final class GroupSimulation implements Workload {
         @Override
         public void ended(GroupRefusal reason) {
             clock.note("%s: %s", staticId, reason);
-            connected = null;
+            if (reason instanceof GroupRefusal.ByGroup refusal
+                    && refusal.rejection().reason() == GroupRejection.Reason.UNKNOWN_MEMBER
+                    && !id.isEmpty()) {
+                id = "";
+                joinsSinceRemoval = 0;
+                join(Objects.requireNonNull(connected));
+            } else {
+                connected = null;
+            }
         }
     }
 }

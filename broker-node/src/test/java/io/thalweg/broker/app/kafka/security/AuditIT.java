@@ -99,6 +99,7 @@ final class AuditIT {
             AddOffsets           | $TRANSACTION offsets { group: "grpc" }    | failed group:grpc
             AbortTransaction     | transactional_id: "absent"                | failed transactional-id:absent
             AlterGroupSettings   | group: "grpc"                             | done group:grpc config=[]
+            RemoveMember         | group: "grpc" member_id: "absent"         | failed group:grpc
             DeleteGroup          | group: "grpc"                             | done group:grpc
             CreateQueue          | group: "jobs"                             | done group:jobs config=[]
             AlterQueue           | group: "jobs" unset: "order"              | done group:jobs config=[] reset=[order]

@@ -113,6 +113,7 @@ abstract class RuleDoors {
             "DescribeLag groups: $",
             "ResetOffsets group: $",
             "DeleteGroup group: $",
+            "RemoveMember group: $ member_id: 'm'",
             "Receive group: $ topics: 'shop.orders'",
             "Acknowledge group: $",
             "CreateQueue group: $",
