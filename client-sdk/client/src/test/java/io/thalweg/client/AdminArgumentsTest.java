@@ -64,6 +64,8 @@ final class AdminArgumentsTest {
                 admin -> admin.describeGroup(missing(new String[1])),
                 admin -> admin.planReset("g", List.of("orders"), missing(new Position[1])),
                 admin -> admin.applyReset(missing(new OffsetPlan[1])),
+                admin -> admin.describeGroupStatus(missing(new String[1])),
+                admin -> admin.removeGroupMember("g", missing(new String[1])),
                 admin -> admin.deleteGroup(missing(new String[1])));
     }
 

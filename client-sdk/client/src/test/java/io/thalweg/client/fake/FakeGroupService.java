@@ -3,6 +3,8 @@ package io.thalweg.client.fake;
 import io.grpc.stub.StreamObserver;
 import io.thalweg.proto.v1.CommitOffsetsRequest;
 import io.thalweg.proto.v1.CommitOffsetsResponse;
+import io.thalweg.proto.v1.DescribeGroupRequest;
+import io.thalweg.proto.v1.DescribeGroupResponse;
 import io.thalweg.proto.v1.FetchOffsetsRequest;
 import io.thalweg.proto.v1.FetchOffsetsResponse;
 import io.thalweg.proto.v1.FindCoordinatorRequest;
@@ -15,6 +17,7 @@ import io.thalweg.proto.v1.ListGroupsResponse;
 import io.thalweg.proto.v1.MemberCommand;
 import io.thalweg.proto.v1.MemberEvent;
 import io.thalweg.proto.v1.MemberHeartbeat;
+import io.thalweg.proto.v1.MemberStallCause;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -131,6 +134,20 @@ final class FakeGroupService extends GroupServiceGrpc.GroupServiceImplBase {
         } catch (Refused e) {
             out.onError(FakeBroker.toFailure(e));
         }
+    }
+
+    @Override
+    public void describeGroup(DescribeGroupRequest request, StreamObserver<DescribeGroupResponse> out) {
+        var response = DescribeGroupResponse.newBuilder().setGroup(request.getGroup());
+        response.addMembersBuilder().setMemberId("healthy");
+        response.addMembersBuilder()
+                .setMemberId("stalled")
+                .getStallBuilder()
+                .setCause(MemberStallCause.MEMBER_STALL_CAUSE_NOT_POLLING)
+                .setMillis(31_000)
+                .setDetail("thread main");
+        out.onNext(response.build());
+        out.onCompleted();
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.client.api.admin.group.GroupStatus;
 import io.thalweg.client.api.admin.group.GroupSummary;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
@@ -373,6 +374,23 @@ public interface Admin {
 
     /** Describes a group. Fails with {@code GROUP_NOT_FOUND} if it does not exist. */
     CompletableFuture<GroupDescription> describeGroup(String group);
+
+    /** Like {@link #describeGroup}, but also returns the members that are stalled. */
+    default CompletableFuture<GroupStatus> describeGroupStatus(String group) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("describeGroupStatus"));
+    }
+
+    /**
+     * Removes a member from a group. Its partitions go to the other members immediately, and its later commits are
+     * rejected. Its process is not stopped, and rejoins when it polls again. Fails with {@code GROUP_NOT_FOUND} if the
+     * group does not exist, and with {@code FEATURE_LEVEL_UNSUPPORTED} on brokers before 0.6.0.
+     *
+     * @param member a member id or a static id
+     * @return false if the group had no such member
+     */
+    default CompletableFuture<Boolean> removeGroupMember(String group, String member) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("removeGroupMember"));
+    }
 
     /**
      * Plans a reset of the group's offsets for these topics, without applying it. If {@code topics} is empty, the plan

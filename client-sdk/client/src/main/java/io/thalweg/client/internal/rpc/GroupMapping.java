@@ -4,7 +4,9 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.GroupDescription;
 import io.thalweg.client.api.admin.group.GroupMember;
 import io.thalweg.client.api.admin.group.GroupState;
+import io.thalweg.client.api.admin.group.GroupStatus;
 import io.thalweg.client.api.admin.group.GroupSummary;
+import io.thalweg.client.api.admin.group.MemberStall;
 import io.thalweg.client.api.consumer.Assignor;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.internal.runtime.port.JoinRequest;
@@ -13,6 +15,7 @@ import io.thalweg.proto.v1.GroupAssignor;
 import io.thalweg.proto.v1.JoinGroup;
 import io.thalweg.proto.v1.OffsetCommit;
 import io.thalweg.proto.v1.TopicPartitions;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -107,6 +110,24 @@ final class GroupMapping {
 
     static GroupSummary toSummary(io.thalweg.proto.v1.GroupSummary group) {
         return new GroupSummary(group.getGroup(), toState(group.getState()), group.getMembers());
+    }
+
+    static GroupStatus toStatus(DescribeGroupResponse group, Map<String, UUID> topicIds) {
+        Map<String, MemberStall> stalls = new HashMap<>();
+        group.getMembersList().stream()
+                .filter(member -> member.hasStall())
+                .forEach(member -> stalls.put(member.getMemberId(), toStall(member.getStall())));
+        return GroupStatus.of(toDescription(group, topicIds), stalls);
+    }
+
+    private static MemberStall toStall(io.thalweg.proto.v1.MemberStall stall) {
+        MemberStall.Cause cause = switch (stall.getCause()) {
+            case MEMBER_STALL_CAUSE_NOT_POLLING -> MemberStall.Cause.NOT_POLLING;
+            case MEMBER_STALL_CAUSE_HANDLER_RUNNING -> MemberStall.Cause.HANDLER_RUNNING;
+            case MEMBER_STALL_CAUSE_REVOCATION_PENDING -> MemberStall.Cause.REVOCATION_PENDING;
+            case MEMBER_STALL_CAUSE_UNSPECIFIED, UNRECOGNIZED -> MemberStall.Cause.UNKNOWN;
+        };
+        return new MemberStall(cause, Duration.ofMillis(stall.getMillis()), stall.getDetail());
     }
 
     static GroupDescription toDescription(DescribeGroupResponse group, Map<String, UUID> topicIds) {

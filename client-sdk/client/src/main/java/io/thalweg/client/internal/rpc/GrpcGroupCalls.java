@@ -2,7 +2,7 @@ package io.thalweg.client.internal.rpc;
 
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.client.api.admin.group.GroupStatus;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.internal.runtime.port.GroupCalls;
 import io.thalweg.client.internal.runtime.port.MemberIdentity;
@@ -20,6 +20,8 @@ import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc.GroupServiceStub;
 import io.thalweg.proto.v1.ListGroupsRequest;
 import io.thalweg.proto.v1.ListGroupsResponse;
+import io.thalweg.proto.v1.RemoveMemberRequest;
+import io.thalweg.proto.v1.RemoveMemberResponse;
 import io.thalweg.proto.v1.ResetOffsetsRequest;
 import io.thalweg.proto.v1.ResetOffsetsResponse;
 import java.util.Map;
@@ -98,13 +100,13 @@ final class GrpcGroupCalls implements GroupCalls {
     }
 
     @Override
-    public CompletableFuture<GroupDescription> describe(
+    public CompletableFuture<GroupStatus> describe(
             BrokerAddress coordinator, String group, Map<String, UUID> topicIds) {
         DescribeGroupRequest request =
                 DescribeGroupRequest.newBuilder().setGroup(group).build();
-        return UnaryCall.<DescribeGroupResponse, GroupDescription>start(
+        return UnaryCall.<DescribeGroupResponse, GroupStatus>start(
                 answer -> stub(coordinator).describeGroup(request, answer),
-                described -> GroupMapping.toDescription(described, topicIds));
+                described -> GroupMapping.toStatus(described, topicIds));
     }
 
     @Override
@@ -128,6 +130,21 @@ final class GrpcGroupCalls implements GroupCalls {
                 DeleteGroupRequest.newBuilder().setGroup(group).build();
         return UnaryCall.<DeleteGroupResponse, Boolean>start(
                         answer -> stub(coordinator).deleteGroup(request, answer), done -> true)
+                .thenAccept(done -> {});
+    }
+
+    @Override
+    public CompletableFuture<Void> removeMember(BrokerAddress coordinator, String group, String memberId) {
+        var request = RemoveMemberRequest.newBuilder()
+                .setGroup(group)
+                .setMemberId(memberId)
+                .build();
+        return UnaryCall.<RemoveMemberResponse, Boolean>start(
+                        response -> stub(coordinator)
+                                .removeMember(
+                                        request,
+                                        UnlessUnsupported.since(coordinator, "removing a member", "0.6.0", response)),
+                        done -> true)
                 .thenAccept(done -> {});
     }
 }

@@ -8,8 +8,24 @@ import io.thalweg.client.api.ThalwegException;
 import java.util.Map;
 
 /** Explains the error of a broker whose release lacks a method. */
-record UnlessUnsupported<A>(BrokerAddress broker, String feature, int level, StreamObserver<A> next)
+record UnlessUnsupported<A>(
+        BrokerAddress broker, String feature, String remedy, Map<String, String> details, StreamObserver<A> next)
         implements StreamObserver<A> {
+    UnlessUnsupported(BrokerAddress broker, String feature, int level, StreamObserver<A> next) {
+        this(
+                broker,
+                feature,
+                "upgrade all brokers and finalize feature level " + level,
+                Map.of("level", Integer.toString(level)),
+                next);
+    }
+
+    /** For a method that needs a release, but no feature level. */
+    static <A> UnlessUnsupported<A> since(
+            BrokerAddress broker, String feature, String release, StreamObserver<A> next) {
+        return new UnlessUnsupported<>(broker, feature, "upgrade it to " + release + " or later", Map.of(), next);
+    }
+
     @Override
     public void onNext(A response) {
         next.onNext(response);
@@ -23,9 +39,8 @@ record UnlessUnsupported<A>(BrokerAddress broker, String feature, int level, Str
         }
         ThalwegException unsupported = ThalwegException.of(
                 ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                "the broker at " + broker + " does not support " + feature
-                        + "; upgrade all brokers and finalize feature level " + level,
-                Map.of("level", Integer.toString(level)),
+                "the broker at " + broker + " does not support " + feature + "; " + remedy,
+                details,
                 null);
         next.onError(Status.UNIMPLEMENTED.withCause(unsupported).asRuntimeException());
     }

@@ -22,6 +22,7 @@ import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.client.api.admin.group.GroupStatus;
 import io.thalweg.client.api.admin.group.GroupSummary;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
@@ -429,14 +430,21 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<GroupDescription> describeGroup(String group) {
-        Objects.requireNonNull(group, "the name of a group must not be null");
         return core.callbacks().handOver(groups.describe(group));
     }
 
     @Override
+    public CompletableFuture<GroupStatus> describeGroupStatus(String group) {
+        return core.callbacks().handOver(groups.status(group));
+    }
+
+    @Override
+    public CompletableFuture<Boolean> removeGroupMember(String group, String member) {
+        return core.callbacks().handOver(groups.removeMember(group, member));
+    }
+
+    @Override
     public CompletableFuture<OffsetPlan> planReset(String group, Collection<String> topics, Position position) {
-        Objects.requireNonNull(group, "the name of a group must not be null");
-        Objects.requireNonNull(position, "the position must not be null");
         return core.callbacks().handOver(groups.planReset(group, List.copyOf(topics), position));
     }
 
@@ -448,7 +456,6 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<Void> deleteGroup(String group) {
-        Objects.requireNonNull(group, "the name of a group must not be null");
         return core.callbacks().handOver(groups.delete(group));
     }
 
@@ -471,10 +478,6 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<Boolean> abortTransaction(String transactionalId, long number) {
-        Objects.requireNonNull(transactionalId, "the transactional id must not be null");
-        if (number < 0) {
-            throw new IllegalArgumentException("the transaction number must not be negative, but is " + number);
-        }
         return core.callbacks().handOver(transactions.abort(transactionalId, number));
     }
 

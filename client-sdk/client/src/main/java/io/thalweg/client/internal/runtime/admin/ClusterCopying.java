@@ -232,6 +232,7 @@ public final class ClusterCopying implements Copying {
             return await(core.call(
                             new CoordinatorRoute(core, group),
                             coordinator -> core.network().groups().describe(coordinator, group, topics)))
+                    .description()
                     .committed();
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.GROUP_NOT_FOUND) {

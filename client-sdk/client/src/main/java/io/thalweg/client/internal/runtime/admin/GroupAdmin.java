@@ -9,6 +9,8 @@ import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.client.api.admin.group.GroupMember;
+import io.thalweg.client.api.admin.group.GroupStatus;
 import io.thalweg.client.api.admin.group.GroupSummary;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.consumer.CommittedOffset;
@@ -20,6 +22,8 @@ import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -27,6 +31,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /** The part of the admin service that deals with groups. */
 final class GroupAdmin {
@@ -83,12 +88,18 @@ final class GroupAdmin {
     }
 
     CompletableFuture<GroupDescription> describe(String group) {
+        return status(group).thenApply(GroupStatus::description);
+    }
+
+    CompletableFuture<GroupStatus> status(String group) {
+        requireName(group);
         return topicIds()
                 .thenCompose(ids -> onCoordinator(
                         group, coordinator -> core.network().groups().describe(coordinator, group, ids)));
     }
 
     CompletableFuture<OffsetPlan> planReset(String group, List<String> topics, Position position) {
+        Objects.requireNonNull(position, "the position must not be null");
         return describe(group).thenCompose(described -> {
             Map<TopicPartition, Long> current = new HashMap<>();
             described.committed().forEach((partition, committed) -> current.put(partition, committed.offset()));
@@ -172,7 +183,48 @@ final class GroupAdmin {
     }
 
     CompletableFuture<Void> delete(String group) {
+        requireName(group);
         return changeOnCoordinator(group, coordinator -> core.network().groups().delete(coordinator, group));
+    }
+
+    /** Resolves a static id only once, so that no retry removes the member's successor. */
+    CompletableFuture<Boolean> removeMember(String group, String member) {
+        requireName(group);
+        Objects.requireNonNull(member, "the member must not be null");
+        return onCoordinator(group, coordinator -> core.network().groups().describe(coordinator, group, Map.of()))
+                .thenCompose(status -> {
+                    Optional<String> found = memberId(status.description().members(), member);
+                    // The broker also gets an unknown id, so that it authorizes and audits every call.
+                    return remove(group, found.orElse(member)).thenApply(removed -> removed || found.isPresent());
+                });
+    }
+
+    private static Optional<String> memberId(List<GroupMember> members, String id) {
+        return Stream.concat(
+                        members.stream().filter(member -> member.memberId().equals(id)),
+                        members.stream()
+                                .filter(member ->
+                                        !id.isEmpty() && member.staticId().equals(id)))
+                .map(GroupMember::memberId)
+                .findFirst();
+    }
+
+    /** Returns false if the member is gone. An attempt whose response was lost may have removed it, and its group. */
+    private CompletableFuture<Boolean> remove(String group, String memberId) {
+        return changeOnCoordinator(
+                        group, coordinator -> core.network().groups().removeMember(coordinator, group, memberId))
+                .thenApply(done -> true)
+                .exceptionally(failure -> {
+                    ThalwegException cause = ThalwegException.from(failure);
+                    if (cause.reason() != ErrorReason.UNKNOWN_MEMBER && cause.reason() != ErrorReason.GROUP_NOT_FOUND) {
+                        throw cause;
+                    }
+                    return false;
+                });
+    }
+
+    private static void requireName(String group) {
+        Objects.requireNonNull(group, "the name of a group must not be null");
     }
 
     private <T> CompletableFuture<T> onCoordinator(String group, Function<BrokerAddress, CompletableFuture<T>> call) {

@@ -15,6 +15,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -81,6 +82,10 @@ record TransactionAdmin(ClientCore core) {
     }
 
     CompletableFuture<Boolean> abort(String id, long number) {
+        Objects.requireNonNull(id, "the transactional id must not be null");
+        if (number < 0) {
+            throw new IllegalArgumentException("the transaction number must not be negative, but is " + number);
+        }
         return core.change(CoordinatorRoute.ofTransactionalId(core, id), broker -> calls().abort(broker, id, number));
     }
 

@@ -2,7 +2,7 @@ package io.thalweg.client.internal.runtime.port;
 
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.client.api.admin.group.GroupStatus;
 import io.thalweg.client.api.admin.group.GroupSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.List;
@@ -39,7 +39,7 @@ public interface GroupCalls {
      */
     record Listed(List<GroupSummary> groups, @Nullable List<Integer> shards, int shardCount) {}
 
-    CompletableFuture<GroupDescription> describe(BrokerAddress coordinator, String group, Map<String, UUID> topicIds);
+    CompletableFuture<GroupStatus> describe(BrokerAddress coordinator, String group, Map<String, UUID> topicIds);
 
     CompletableFuture<Void> reset(
             BrokerAddress coordinator,
@@ -48,4 +48,6 @@ public interface GroupCalls {
             Map<String, UUID> topicIds);
 
     CompletableFuture<Void> delete(BrokerAddress coordinator, String group);
+
+    CompletableFuture<Void> removeMember(BrokerAddress coordinator, String group, String memberId);
 }
