@@ -309,6 +309,20 @@ test("a group with a member refuses a reset", async () => {
   member.kill();
 });
 
+test("a member is removed from its group", async () => {
+  const member = cluster.background("consume odd --group removal --from earliest");
+  await user.open("groups/removal");
+  await user.seesIn("Members", "127.0.0.1");
+  const memberIds = async () =>
+    (await cluster.call("GroupService/DescribeGroup", { group: "removal" })).members.map((each) => each.memberId);
+  const [removed = ""] = await memberIds();
+  await user.submit(`Remove member ${removed}`, {}, "Remove");
+
+  await user.sees("is no longer in removal");
+  assert.ok(!(await memberIds()).includes(removed));
+  member.kill();
+});
+
 test("a partition names the transaction that holds it back, and an abort releases its records", async () => {
   await create("invoices");
   await produce("invoices", "before");

@@ -92,3 +92,18 @@ export function DeleteGroup({ group }: { group: string }) {
     </Change>
   );
 }
+
+export function RemoveMember({ group, memberId }: { group: string; memberId: string }) {
+  const apply = async () => {
+    await call("GroupService/RemoveMember", { group, memberId });
+    return `Member ${memberId} is no longer in ${group}`;
+  };
+  return (
+    <Change label="Remove" title={`Remove member ${memberId}`} kind="danger" apply={apply}>
+      <p>
+        The other members take over its partitions from the committed offsets, and its later commits are rejected. Its
+        process is not stopped, and rejoins when it polls again.
+      </p>
+    </Change>
+  );
+}

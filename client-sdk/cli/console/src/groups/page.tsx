@@ -1,13 +1,13 @@
 // One group: its lag with its course, its partitions and its members.
 import { call } from "../core/api";
-import { compact, count, plural, sum, word } from "../core/format";
+import { compact, count, duration, plural, sum, word } from "../core/format";
 import { usePoll } from "../core/poll";
 import { link } from "../core/route";
 import type { DescribeGroupResponse, GroupMember, PartitionLag } from "../protos";
 import { Chart, extended } from "../ui/chart";
-import { Card, Empty, Heading, Loaded, Name } from "../ui/parts";
+import { Badge, Card, Empty, Heading, Loaded, Name, Note } from "../ui/parts";
 import { type Column, Table } from "../ui/table";
-import { DeleteGroup, ResetOffsets } from "./changes";
+import { DeleteGroup, RemoveMember, ResetOffsets } from "./changes";
 import { describeLag } from "./lag";
 
 const COURSE = 30;
@@ -96,12 +96,26 @@ const PARTITIONS: Column<Row>[] = [
   },
 ];
 
-const MEMBERS: Column<GroupMember>[] = [
+const memberColumns = (group: string): Column<GroupMember>[] => [
   { title: "Member", kind: "name mono", value: (row) => row.memberId + (row.staticId && ` (${row.staticId})`) },
   { title: "Client", kind: "name", value: (row) => row.clientId },
   { title: "Host", kind: "mono minor", value: (row) => row.host },
   { title: "Partitions", kind: "number", value: (row) => sum(row.owned, (each) => each.partitions.length) },
+  { title: "Stalled", value: (row) => Number(row.stall?.millis ?? 0), cell: (row) => <Stall member={row} /> },
+  { title: "Actions", kind: "controls", cell: (row) => <RemoveMember group={group} memberId={row.memberId} /> },
 ];
+
+function Stall({ member: { stall } }: { member: GroupMember }) {
+  if (!stall) return <>–</>;
+  const summary = `${word(stall.cause, "MEMBER_STALL_CAUSE")} for ${duration(stall.millis)}`;
+  return (
+    <>
+      <Badge tone="warn">{summary}</Badge> {stall.detail}
+    </>
+  );
+}
+
+const STALLED = "A member is stalled. Restart its process, or remove the member to reassign its partitions.";
 
 export function GroupPage({ name }: { name: string }) {
   const reading = usePoll<Reading>((signal, last) => read(name, signal, last), 2000);
@@ -122,6 +136,7 @@ export function GroupPage({ name }: { name: string }) {
       <Loaded from={reading}>
         {({ group, rows, points }) => (
           <>
+            {group.members.some((member) => member.stall) && <Note text={STALLED} />}
             <div class="columns">
               <Chart title="Lag" points={points} format={count} lines={{ records: (at) => at.lag }} />
               <Chart
@@ -145,7 +160,7 @@ export function GroupPage({ name }: { name: string }) {
               <Table
                 label="Members"
                 rows={group.members}
-                columns={MEMBERS}
+                columns={memberColumns(name)}
                 name={(row) => row.memberId}
                 empty={<Empty title="No members">The group has no consumers, so its offsets can be reset.</Empty>}
               />

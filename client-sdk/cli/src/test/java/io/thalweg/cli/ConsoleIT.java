@@ -69,6 +69,7 @@ final class ConsoleIT {
             ConsoleService/ResolveLetters   | {"topic":"log.dead","ends":[9]}    | CommitOffsets group:$GROUP done
             ConsoleService/EmptyTopic       | {"name":"log","topicId":"$ID"}     | TrimPartition topic:log done
             ConsoleService/ApplyReset       | {"group":"g","moves":[$MOVE]}      | ResetOffsets group:g done
+            GroupService/RemoveMember       | {"group":"g","memberId":"absent"}  | RemoveMember group:g failed
             GroupService/DeleteGroup        | {"group":"g"}                      | DeleteGroup group:g done
             QueueAdminService/AlterQueue    | {"group":"q"}                      | AlterQueue group:q done
             QueueAdminService/DeleteQueue   | {"group":"q"}                      | DeleteQueue group:q done

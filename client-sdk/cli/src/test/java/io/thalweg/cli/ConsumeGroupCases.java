@@ -4,12 +4,16 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.List;
+import java.util.function.BooleanSupplier;
+import java.util.function.Supplier;
 import org.junit.jupiter.api.Test;
 
-/** {@code thalweg consume --group}. It runs within a test that has a broker already. */
+/** {@code thalweg consume --group} and {@code group remove-member}. It runs within a test that has a broker already. */
 interface ConsumeGroupCases {
     String bootstrap();
 
@@ -44,6 +48,49 @@ interface ConsumeGroupCases {
         produce("ticks", "new");
 
         assertThat(run(consume).ended(0).lines()).containsExactly("new");
+    }
+
+    @Test
+    default void shouldKeepThePartitionsFromARemovedMemberUntilItPollsAgain() {
+        run("topic create held --partitions 2").ended(0);
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap());
+                var stuck = client.consumer(Serdes.string(), Serdes.string())
+                        .group("holders")
+                        .staticId("pod-0")
+                        .build();
+                var healthy = client.consumer(Serdes.string(), Serdes.string())
+                        .group("holders")
+                        .build()) {
+            stuck.subscribe(List.of("held"));
+            pollUntil(() -> stuck.assignment().size() == 2, stuck);
+            healthy.subscribe(List.of("held"));
+            Supplier<GroupDescription> group =
+                    () -> client.admin().describeGroup("holders").join();
+            pollUntil(() -> group.get().members().size() == 2, healthy);
+            run("group remove-member holders pod-1").ended(3, "UNKNOWN_MEMBER", "group describe holders");
+            run("group remove-member nobody pod-0").ended(3, "GROUP_NOT_FOUND");
+            assertThat(client.admin().removeGroupMember("holders", "")).failsWithin(Duration.ofMinutes(1));
+
+            run("group remove-member holders pod-0").ended(0);
+
+            pollUntil(
+                    () -> group.get().members().size() == 2
+                            && healthy.assignment().size() == 2,
+                    healthy);
+            assertThat(group.get().members())
+                    .extracting(member ->
+                            member.staticId() + " owns " + member.owned().size())
+                    .containsExactlyInAnyOrder("pod-0 owns 0", " owns 2");
+            pollUntil(
+                    () -> stuck.assignment().size() == 1 && healthy.assignment().size() == 1, stuck, healthy);
+        }
+    }
+
+    private static void pollUntil(BooleanSupplier condition, Consumer<?, ?>... consumers) {
+        await().pollInSameThread().atMost(Duration.ofMinutes(1)).until(() -> {
+            List.of(consumers).forEach(consumer -> consumer.poll(Duration.ofMillis(50)));
+            return condition.getAsBoolean();
+        });
     }
 
     private void produce(String topic, String value) {

@@ -104,6 +104,7 @@ final class MainTest {
                 "group list",
                 "group describe",
                 "group reset",
+                "group remove-member",
                 "group delete",
                 "broker list",
                 "broker describe",

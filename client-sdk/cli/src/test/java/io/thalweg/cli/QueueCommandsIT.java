@@ -142,6 +142,7 @@ final class QueueCommandsIT {
         source.run("queue reset wrong --to earliest").ended(3, "--topic");
         source.run("queue reset wrong --to earliest --topic absent").ended(3, "TOPIC_NOT_FOUND");
         source.run("group describe wrong").ended(4, "thalweg queue describe wrong");
+        source.run("group remove-member wrong m").ended(4, "is a queue");
         source.run("group delete wrong").ended(4, "thalweg queue delete wrong");
         source.run("queue describe readers").ended(4, "WRONG_GROUP_TYPE", "thalweg group");
     }

@@ -85,6 +85,7 @@ import io.thalweg.proto.v1.ListUsersResponse;
 import io.thalweg.proto.v1.ReassignPartitionRequest;
 import io.thalweg.proto.v1.ReassignPartitionResponse;
 import io.thalweg.proto.v1.RegisterSchemaRequest;
+import io.thalweg.proto.v1.RemoveMemberRequest;
 import io.thalweg.proto.v1.RevokeTokenRequest;
 import io.thalweg.proto.v1.SchemaConfigResponse;
 import io.thalweg.proto.v1.SchemaVersion;
@@ -216,6 +217,10 @@ final class CallTable {
                 "GroupService/DeleteGroup",
                 DeleteGroupRequest.class,
                 (client, asked) -> client.admin().deleteGroup(asked.getGroup()));
+        done(
+                "GroupService/RemoveMember",
+                RemoveMemberRequest.class,
+                (client, asked) -> client.admin().removeGroupMember(asked.getGroup(), asked.getMemberId()));
         own("ConsoleService/ProduceRecord", true, NewRecord.class, ClientWork::produce);
         own("ConsoleService/EmptyTopic", true, TopicToEmpty.class, large(ClientWork::empty));
         own("ConsoleService/PlanReset", true, ResetRequest.class, large(ClientWork::planReset));

@@ -11,10 +11,11 @@ public final class GroupCommands {
     public static CommandLine assemble(Terminal terminal) {
         return CommandGroup.of(
                 "group",
-                "List, describe, reset and delete consumer groups.",
+                "List, describe, reset and delete consumer groups, and remove their members.",
                 new GroupList(terminal),
                 new GroupDescribe(terminal),
                 new GroupReset(terminal),
+                new GroupRemoveMember(terminal),
                 new GroupDelete(terminal));
     }
 }

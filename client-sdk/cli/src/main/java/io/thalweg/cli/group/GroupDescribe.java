@@ -5,12 +5,15 @@ import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
 import io.thalweg.client.api.admin.group.GroupMember;
+import io.thalweg.client.api.admin.group.GroupStatus;
+import io.thalweg.client.api.admin.group.MemberStall;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
@@ -42,25 +45,30 @@ final class GroupDescribe implements Callable<Integer> {
     @Override
     public Integer call() {
         try (var client = cluster.connect("group-describe")) {
-            GroupDescription group = QueueNames.await(
-                    cluster, client.admin(), "describe", name, client.admin().describeGroup(name));
+            GroupStatus status = QueueNames.await(
+                    cluster, client.admin(), "describe", name, client.admin().describeGroupStatus(name));
+            GroupDescription group = status.description();
             List<TopicSummary> topics = cluster.await(client.admin().listTopics(true));
             Map<TopicPartition, Position> positions = GroupLag.positions(group, topics);
             Map<TopicPartition, Backlog> listed = positions.isEmpty()
                     ? Map.of()
                     : cluster.await(client.admin().backlog(positions));
             List<GroupLag> lags = GroupLag.of(group, topics, listed);
-            output.print(terminal, () -> json(group, lags), () -> text(group, lags));
+            output.print(terminal, () -> json(status, lags), () -> text(status, lags));
         }
         return 0;
     }
 
-    static Object json(GroupDescription group, List<GroupLag> lags) {
+    static Object json(GroupStatus status, List<GroupLag> lags) {
+        GroupDescription group = status.description();
         return Json.object(
                 "group", group.group(),
                 "state", group.state().name().toLowerCase(Locale.ROOT),
                 "coordinator", group.coordinator(),
-                "members", group.members().stream().map(GroupDescribe::json).toList(),
+                "members",
+                        group.members().stream()
+                                .map(member -> json(member, status.stalls().get(member.memberId())))
+                                .toList(),
                 "partitions",
                         lags.stream()
                                 .map(lag -> Json.object(
@@ -73,7 +81,7 @@ final class GroupDescribe implements Callable<Integer> {
                                 .toList());
     }
 
-    private static Map<String, @Nullable Object> json(GroupMember member) {
+    private static Map<String, @Nullable Object> json(GroupMember member, @Nullable MemberStall stall) {
         return Json.object(
                 "memberId", member.memberId(),
                 "staticId", member.staticId(),
@@ -85,10 +93,17 @@ final class GroupDescribe implements Callable<Integer> {
                                 .stream()
                                         .map(owned ->
                                                 Json.object("topic", owned.topic(), "partition", owned.partition()))
-                                        .toList());
+                                        .toList(),
+                "stall", stall == null ? null : json(stall));
     }
 
-    static String text(GroupDescription group, List<GroupLag> lags) {
+    private static Map<String, @Nullable Object> json(MemberStall stall) {
+        return Json.object(
+                "cause", Words.of(stall.cause()), "millis", stall.duration().toMillis(), "detail", stall.detail());
+    }
+
+    static String text(GroupStatus status, List<GroupLag> lags) {
+        GroupDescription group = status.description();
         var text = new StringBuilder()
                 .append("group ")
                 .append(group.group())
@@ -98,14 +113,15 @@ final class GroupDescribe implements Callable<Integer> {
                 .append(group.coordinator())
                 .append('\n');
         if (!group.members().isEmpty()) {
-            Table members = Table.of("MEMBER", "CLIENT", "HOST", "EPOCH", "PARTITIONS");
+            Table members = Table.of("MEMBER", "CLIENT", "HOST", "EPOCH", "PARTITIONS", "STALLED");
             group.members()
                     .forEach(member -> members.row(
                             member.memberId(),
                             member.clientId(),
                             member.host(),
                             member.memberEpoch(),
-                            member.owned().size()));
+                            member.owned().size(),
+                            summary(status.stalls().get(member.memberId()))));
             text.append(members.text());
         }
         Table table = Table.of("TOPIC", "PARTITION", "COMMITTED", "HIGH WATERMARK", "LAG", "MEMBER");
@@ -116,6 +132,28 @@ final class GroupDescribe implements Callable<Integer> {
                 lag.highWatermark(),
                 lag.lag(),
                 lag.member()));
-        return text.append(table.text()).toString();
+        text.append(table.text());
+        for (GroupMember member : group.members()) {
+            MemberStall stall = status.stalls().get(member.memberId());
+            if (stall != null) {
+                text.append(advice(group.group(), member, stall));
+            }
+        }
+        return text.toString();
+    }
+
+    private static @Nullable String summary(@Nullable MemberStall stall) {
+        return stall == null
+                ? null
+                : Words.of(stall.cause()) + " " + stall.duration().toSeconds() + "s";
+    }
+
+    private static String advice(String group, GroupMember member, MemberStall stall) {
+        String detail = stall.detail().isEmpty() ? "" : " (" + Words.printable(stall.detail()) + ")";
+        String remove = ", or reassign its partitions with `thalweg group remove-member " + Words.quoted(group) + " "
+                + Words.quoted(member.memberId()) + "`";
+        // A member with epoch 0 has never had partitions.
+        return "member " + member.memberId() + " is stalled" + detail + ": restart its process"
+                + (member.memberEpoch() == 0 ? "" : remove) + "\n";
     }
 }

@@ -11,8 +11,11 @@ import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
 import io.thalweg.client.api.admin.group.GroupMember;
 import io.thalweg.client.api.admin.group.GroupState;
+import io.thalweg.client.api.admin.group.GroupStatus;
+import io.thalweg.client.api.admin.group.MemberStall;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.consumer.CommittedOffset;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -85,15 +88,27 @@ final class GroupLagTest {
     void shouldDescribeAGroupAsJson() {
         List<GroupLag> lags = GroupLag.of(GROUP, TOPICS, Map.of(FIRST, at(70, 0, 100)));
 
-        assertThat(Json.text(GroupDescribe.json(GROUP, lags)))
+        assertThat(Json.text(GroupDescribe.json(GroupStatus.of(GROUP, Map.of()), lags)))
                 .isEqualTo(
                         "{\"group\":\"billing\",\"state\":\"stable\",\"coordinator\":2,"
                                 + "\"members\":[{\"memberId\":\"m-1\",\"staticId\":\"\",\"clientId\":\"thalweg-java\","
                                 + "\"host\":\"127.0.0.1\",\"memberEpoch\":4,"
-                                + "\"partitions\":[{\"topic\":\"orders\",\"partition\":1}]}],"
+                                + "\"partitions\":[{\"topic\":\"orders\",\"partition\":1}],\"stall\":null}],"
                                 + "\"partitions\":["
                                 + "{\"topic\":\"orders\",\"partition\":0,\"committed\":70,\"highWatermark\":100,\"lag\":30,\"member\":null},"
                                 + "{\"topic\":\"orders\",\"partition\":1,\"committed\":null,\"highWatermark\":null,\"lag\":null,\"member\":\"m-1\"}]}");
+    }
+
+    @Test
+    void shouldShowAStallWithItsRemedy() {
+        var stall = new MemberStall(MemberStall.Cause.HANDLER_RUNNING, Duration.ofSeconds(95), "orders-1 at offset 7");
+        GroupStatus status = GroupStatus.of(GROUP, Map.of("m-1", stall));
+
+        assertThat(GroupDescribe.text(status, List.of()))
+                .contains("handler-running 95s", "(orders-1 at offset 7)", "`thalweg group remove-member billing m-1`");
+        assertThat(Json.text(GroupDescribe.json(status, List.of())))
+                .contains(
+                        "\"stall\":{\"cause\":\"handler-running\",\"millis\":95000,\"detail\":\"orders-1 at offset 7\"}");
     }
 
     @Test
