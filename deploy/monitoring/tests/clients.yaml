@@ -26,6 +26,22 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: thalweg_group_stalled_members{job="thalweg", instance="b1", group="billing"}
+        values: 1x12
+      - series: thalweg_group_stalled_members{job="thalweg", instance="b1", group="slow"}
+        values: 1x4 0 1x6
+    alert_rule_test:
+      - {alertname: ThalwegGroupMemberStalled, eval_time: 9m, exp_alerts: []}
+      - alertname: ThalwegGroupMemberStalled
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg, group: billing}
+            exp_annotations:
+              summary: Group billing has a member that makes no progress.
+              runbook: docs/operations/alerts.md#thalweggroupmemberstalled
+
+  - interval: 1m
+    input_series:
       - series: thalweg_produce_latency_seconds_bucket{job="thalweg", instance="b1", le="0.5"}
         values: 0+95x20
       - series: thalweg_produce_latency_seconds_bucket{job="thalweg", instance="b1", le="1.0"}

@@ -113,6 +113,13 @@ spec:
           annotations:
             summary: "Group {{ $labels.group }} is falling behind on topic {{ $labels.topic }}."
             runbook: docs/operations/alerts.md#thalweggroupfallsbehind
+        - alert: ThalwegGroupMemberStalled
+          expr: max by (job, group) (thalweg_group_stalled_members) > 0
+          for: 10m
+          labels: {severity: warning}
+          annotations:
+            summary: "Group {{ $labels.group }} has a member that makes no progress."
+            runbook: docs/operations/alerts.md#thalweggroupmemberstalled
         - alert: ThalwegSlowProduce
           expr: histogram_quantile(0.99, rate(thalweg_produce_latency_seconds_bucket[5m])) > 0.5
           for: 10m

@@ -21,7 +21,12 @@ import io.thalweg.proto.v1.FindCoordinatorRequest;
 import io.thalweg.proto.v1.GroupLag;
 import io.thalweg.proto.v1.GroupServiceGrpc;
 import io.thalweg.proto.v1.InitProducerRequest;
+import io.thalweg.proto.v1.JoinGroup;
+import io.thalweg.proto.v1.LeaveGroup;
 import io.thalweg.proto.v1.ListQueuesRequest;
+import io.thalweg.proto.v1.MemberCommand;
+import io.thalweg.proto.v1.MemberHeartbeat;
+import io.thalweg.proto.v1.MemberStall;
 import io.thalweg.proto.v1.OffsetCommit;
 import io.thalweg.proto.v1.PartitionLag;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
@@ -180,6 +185,32 @@ final class MonitoringIT {
                     .isEqualTo(sum("thalweg_fetch_bytes_total"));
         });
         soon(() -> assertThat(sum("thalweg_metadata_voters_live")).isEqualTo(3));
+    }
+
+    @Test
+    void shouldCountAStalledMemberOnceInTheCluster() throws InterruptedException {
+        var find = FindCoordinatorRequest.newBuilder().setGroup("billing").build();
+        int coordinator = GroupServiceGrpc.newBlockingStub(cluster.channel(1))
+                .findCoordinator(find)
+                .getBrokerId();
+        String series = "thalweg_group_stalled_members{group=\"billing\"}";
+        try (var member = new RawStream<>(client(coordinator), GroupServiceGrpc.getMembershipMethod())) {
+            var join = JoinGroup.newBuilder()
+                    .setGroup("billing")
+                    .addTopics("orders")
+                    .setSessionTimeoutMillis(300_000);
+            member.ask(MemberCommand.newBuilder().setJoin(join).build());
+
+            var heartbeat = MemberHeartbeat.newBuilder()
+                    .setStall(MemberStall.newBuilder().setMillis(31_000));
+            member.send(MemberCommand.newBuilder().setHeartbeat(heartbeat).build());
+            soon(() -> assertThat(sum(series)).isOne());
+
+            member.send(MemberCommand.newBuilder()
+                    .setLeave(LeaveGroup.getDefaultInstance())
+                    .build());
+            soon(() -> assertThat(sum(series)).isZero());
+        }
     }
 
     @Test
