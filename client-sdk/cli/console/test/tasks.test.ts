@@ -319,7 +319,7 @@ test("a member is removed from its group", async () => {
   await user.submit(`Remove member ${removed}`, {}, "Remove");
 
   await user.sees("is no longer in removal");
-  assert.ok(!(await memberIds()).includes(removed));
+  assert.ok(!(await memberIds()).includes(removed), "the member is still in the group");
   member.kill();
 });
 

@@ -107,8 +107,8 @@ final class GroupLagTest {
         assertThat(GroupDescribe.text(status, List.of()))
                 .contains("handler-running 95s", "(orders-1 at offset 7)", "`thalweg group remove-member billing m-1`");
         assertThat(Json.text(GroupDescribe.json(status, List.of())))
-                .contains(
-                        "\"stall\":{\"cause\":\"handler-running\",\"millis\":95000,\"detail\":\"orders-1 at offset 7\"}");
+                .contains("\"stall\":{\"cause\":\"handler-running\",\"millis\":95000,"
+                        + "\"detail\":\"orders-1 at offset 7\"}");
     }
 
     @Test
