@@ -1,4 +1,6 @@
+import dns from 'node:dns/promises';
 import type { EventEmitter } from 'node:events';
+import { isIP } from 'node:net';
 import * as grpc from '@grpc/grpc-js';
 import { fromStatus } from './errors.js';
 import { v1 } from './protocol.js';
@@ -30,6 +32,8 @@ const CHANNEL: grpc.ChannelOptions = {
   'grpc.keepalive_timeout_ms': 5_000,
   'grpc.initial_reconnect_backoff_ms': 100,
   'grpc.max_reconnect_backoff_ms': 1_000,
+  // By default, gRPC dials the old address of a replaced pod for 30 s.
+  'grpc.dns_min_time_between_resolutions_ms': 250,
   'grpc.service_config_disable_resolution': 1,
 };
 
@@ -62,20 +66,54 @@ export class Broker {
   readonly fetch;
   readonly group;
   readonly queue;
+  readonly admin;
+  readonly queueAdmin;
+  /** `HOST:PORT` of the HTTP proxy that gRPC has taken from the environment. */
+  readonly proxy: string | undefined;
+  /** For errors of the connection. */
+  readonly label: string;
   /** Checks of the `SilenceMonitor` since the last response. */
   silentChecks = 0;
   readonly #calls = new Map<grpc.Call, { background: boolean }>();
+  readonly #firstIps: Promise<string[]>;
+  #isLookingUp = false;
 
   constructor(
     readonly address: string,
     credentials: grpc.ChannelCredentials,
+    useProxy: boolean,
   ) {
-    this.cluster = new v1.ClusterService(address, credentials, CHANNEL);
+    this.cluster = new v1.ClusterService(address, credentials, {
+      ...CHANNEL,
+      'grpc.enable_http_proxy': Number(useProxy),
+    });
     const shared = { channelOverride: this.cluster.getChannel() };
     this.produce = new v1.ProduceService(address, credentials, shared);
     this.fetch = new v1.FetchService(address, credentials, shared);
     this.group = new v1.GroupService(address, credentials, shared);
     this.queue = new v1.QueueService(address, credentials, shared);
+    this.admin = new v1.AdminService(address, credentials, shared);
+    this.queueAdmin = new v1.QueueAdminService(address, credentials, shared);
+    const target = shared.channelOverride.getTarget();
+    this.proxy = target.endsWith(`:${address}`) ? undefined : target.replace(/^dns:/, '');
+    this.label = this.proxy ? `${address} through ${describeProxy(this.proxy)}` : address;
+    this.#firstIps = this.#lookUp();
+  }
+
+  /** Whether the name has only other IP addresses than at first. gRPC looks it up only after a connection fails. */
+  async hasMoved(): Promise<boolean> {
+    if (this.#isLookingUp) return false;
+    const [first, now] = await Promise.all([this.#firstIps, this.#lookUp()]);
+    return first.length > 0 && now.length > 0 && !now.some((ip) => first.includes(ip));
+  }
+
+  async #lookUp(): Promise<string[]> {
+    const host = this.address.replace(/:\d+$/, '');
+    if (this.proxy || host.startsWith('[') || isIP(host)) return [];
+    this.#isLookingUp = true;
+    const found = await dns.lookup(host, { all: true }).catch(() => []);
+    this.#isLookingUp = false;
+    return found.map(({ address }) => address);
   }
 
   /** One attempt of a unary call. */
@@ -90,7 +128,7 @@ export class Broker {
       const call = start({ deadline: Date.now() + millis }, (error, answer) => {
         signal?.removeEventListener('abort', cancel);
         if (!error) this.silentChecks = 0;
-        if (error) reject(fromStatus(error, this.address));
+        if (error) reject(fromStatus(error, this.label));
         else resolve(answer as T);
       });
       signal?.addEventListener('abort', cancel);
@@ -118,6 +156,11 @@ export class Broker {
     this.cancelCalls();
     this.cluster.close();
   }
+}
+
+function describeProxy(proxy: string): string {
+  const variable = ['grpc_proxy', 'https_proxy', 'http_proxy'].find((name) => process.env[name]) ?? 'the environment';
+  return `the proxy ${proxy} (from ${variable}; to connect directly, set useProxy: false or no_proxy)`;
 }
 
 export function addressOf({ host, port }: { host: string; port: number }): string {

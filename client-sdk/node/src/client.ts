@@ -1,8 +1,10 @@
+import { requireSubscription, requireText } from './checks.js';
 import { Cluster, findPartition, type ClusterOptions } from './cluster.js';
 import { ThalwegError } from './errors.js';
-import { GroupMember, type GroupOptions, type Handler } from './group-member.js';
-import { PartitionReader, type End } from './partition-reader.js';
-import { Producer, type ProducerOptions, type ProducerRecord } from './producer.js';
+import { GroupMember } from './group-member.js';
+import type { GroupConsumer, GroupOptions, Handler } from './group.js';
+import { PartitionReader, requireSeekTarget, type SeekTarget } from './partition-reader.js';
+import { Producer, type Bytes, type Key, type ProducerOptions, type ProducerRecord } from './producer.js';
 import {
   acknowledge,
   receiveAt,
@@ -13,14 +15,16 @@ import {
 } from './queue.js';
 import { QueueWorker, type QueueHandler, type WorkOptions } from './queue-worker.js';
 import type { ConsumerRecord, RecordMetadata } from './records.js';
+import { deserialize, requireDeserializers, type Deserializers } from './serdes.js';
+import { createTopic, describeTopic, type CreatedTopic, type NewTopic, type TopicDescription } from './topics.js';
 
 export interface ClientOptions extends ClusterOptions, ProducerOptions {}
 
-export interface ReadOptions {
+export interface ReadOptions<K = Buffer, V = Buffer> extends Deserializers<K, V> {
   topic: string;
   partition: number;
-  /** An offset or an end of the log; `earliest` by default. */
-  from?: bigint | End;
+  /** An offset, an end of the log or a time; `earliest` by default. */
+  from?: SeekTarget;
   signal?: AbortSignal;
 }
 
@@ -34,7 +38,7 @@ export class ThalwegClient {
   readonly #unfinished = new Set<Promise<unknown>>();
   /** One for each reader, member and worker. */
   readonly #stops = new Set<AbortController>();
-  readonly #workers = new Set<QueueWorker>();
+  readonly #workers = new Set<{ abandon(): void }>();
   #closing = false;
 
   constructor(options: ClientOptions) {
@@ -43,20 +47,42 @@ export class ThalwegClient {
   }
 
   /** Resolves when all holders have the record. Records of a partition are stored once, in the order of the calls. */
-  send(record: ProducerRecord): Promise<RecordMetadata> {
+  send<K = Key, V = Bytes>(record: ProducerRecord<K, V>): Promise<RecordMetadata> {
     return this.#track(this.#producer.send(record));
   }
 
+  /** Resolves when the topic is ready. Rejects with TOPIC_EXISTS only if another call has created it. */
+  createTopic(topic: NewTopic): Promise<CreatedTopic> {
+    return this.#track(createTopic(this.#cluster, topic));
+  }
+
+  describeTopic(name: string): Promise<TopicDescription> {
+    return this.#track(describeTopic(this.#cluster, name));
+  }
+
   /** The records of one partition, without a group, until the signal comes or the client is closed. */
-  async *read({ topic, partition, from = 'earliest', signal }: ReadOptions): AsyncGenerator<ConsumerRecord> {
+  async *read<K = Buffer, V = Buffer>(options: ReadOptions<K, V>): AsyncGenerator<ConsumerRecord<K, V>> {
+    const { topic, partition, from = 'earliest', signal } = options;
+    requireText('topic', topic);
+    requireSeekTarget('from', from);
+    requireDeserializers(options);
     const { stopped, release } = this.#until(signal);
+    const { slice } = this.#cluster;
     let reader;
     try {
       const source = findPartition(await this.#cluster.topic(topic, this.#cluster.bound(stopped)), partition);
-      reader = new PartitionReader(this.#cluster, source, stopped);
-      if (typeof from === 'bigint') reader.position = { offset: from };
-      else await reader.seek(from);
-      while (!stopped.aborted) yield* await reader.fetch();
+      reader = new PartitionReader(this.#cluster, source);
+      reader.position =
+        typeof from === 'bigint'
+          ? { offset: from }
+          : await reader.locate(from, { deadline: Infinity, signal: stopped });
+      while (!stopped.aborted) {
+        for (const record of await reader.fetch(stopped)) {
+          while (slice.isOver) await slice.next();
+          if (stopped.aborted) return;
+          if (record) yield deserialize(record, options);
+        }
+      }
     } catch (error) {
       if (!stopped.aborted) throw error;
     } finally {
@@ -69,13 +95,22 @@ export class ThalwegClient {
    * Is a member of a group until the signal comes, the client is closed, or the handler throws. Each record is handled
    * at least once: in order within a partition, partitions side by side.
    */
-  async consume(options: GroupOptions, handler: Handler): Promise<void> {
-    const { stopped, release } = this.#until(options.signal);
-    await this.#track(new GroupMember(this.#cluster, options, handler, stopped).run()).finally(release);
+  consume<K = Buffer, V = Buffer>(options: GroupOptions<K, V>, handler: Handler<K, V>): GroupConsumer {
+    const member = new GroupMember(this.#cluster, options, handler);
+    const run = async () => {
+      const { stopped, release } = this.#until(options.signal);
+      await this.#supervise(member, member.run(stopped)).finally(release);
+    };
+    return Object.assign(run(), member.controls);
   }
 
   /** Locks available records of a queue. Returns none if the wait ends, the signal is aborted or the client closes. */
   async receive(options: ReceiveOptions): Promise<QueueRecord[]> {
+    requireSubscription(options);
+    // One unreadable record would hide the others, which are locked by then.
+    if ('keySerde' in options || 'valueSerde' in options) {
+      throw new TypeError('receive takes no serdes; call deserialize on each record, or use work');
+    }
     const { stopped, release } = this.#until(options.signal);
     const bound = this.#cluster.bound(stopped);
     try {
@@ -89,7 +124,7 @@ export class ThalwegClient {
   }
 
   /** Resolves when the outcome is replicated. Rejects with LOCK_LOST if the outcome comes too late. */
-  acknowledge(record: QueueRecord, outcome: Outcome, options?: AcknowledgeOptions): Promise<void> {
+  acknowledge(record: QueueRecord<unknown, unknown>, outcome: Outcome, options?: AcknowledgeOptions): Promise<void> {
     return this.#track(acknowledge(this.#cluster, this.#cluster.bound(), record, outcome, options));
   }
 
@@ -97,16 +132,10 @@ export class ThalwegClient {
    * Handles the records of a queue until the signal is aborted or the client is closed. A record is accepted when its
    * handler returns, and released when its handler throws. Its lock is renewed in the meantime.
    */
-  async work(options: WorkOptions, handler: QueueHandler): Promise<void> {
+  async work<K = Buffer, V = Buffer>(options: WorkOptions<K, V>, handler: QueueHandler<K, V>): Promise<void> {
     const { stopped, release } = this.#until(options.signal);
     const worker = new QueueWorker(this.#cluster, options, handler, stopped);
-    this.#workers.add(worker);
-    try {
-      await this.#track(worker.run());
-    } finally {
-      this.#workers.delete(worker);
-      release();
-    }
+    await this.#supervise(worker, worker.run()).finally(release);
   }
 
   /**
@@ -141,6 +170,12 @@ export class ThalwegClient {
       this.#stops.delete(stop);
     };
     return { stopped: stop.signal, release };
+  }
+
+  /** Lets `close` wait for a member or worker, and then abort its handlers. */
+  #supervise(worker: { abandon(): void }, running: Promise<void>): Promise<void> {
+    this.#workers.add(worker);
+    return this.#track(running).finally(() => this.#workers.delete(worker));
   }
 
   #track<T>(work: Promise<T>): Promise<T> {

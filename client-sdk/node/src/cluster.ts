@@ -1,6 +1,8 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressOf, Broker, credentialsOf, type Bound, type Security } from './broker.js';
-import { hasReason, isRetriable, ThalwegError } from './errors.js';
+import { requireAmount, requireText, requireType, typeOf } from './checks.js';
+import { hasReason, isRetriable, ThalwegError, warn } from './errors.js';
+import { TimeSlice } from './event-loop.js';
 import { FetchPool } from './fetch-size.js';
 import type { FindCoordinatorResponse__Output as Coordinator } from './generated/thalweg/v1/FindCoordinatorResponse.js';
 import type { MetadataUpdate__Output as Metadata } from './generated/thalweg/v1/MetadataUpdate.js';
@@ -15,15 +17,23 @@ export interface ClusterOptions extends Security {
   timeoutMillis?: number;
   /** Hears of each failure after which the client tries again. */
   onRetry?: (error: ThalwegError) => void;
+  /**
+   * Whether to use the proxy of `grpc_proxy`, `https_proxy` or `http_proxy`, except for hosts in `no_proxy`. If this is
+   * not set, the client uses it and emits a process warning.
+   */
+  useProxy?: boolean;
 }
 
 type Attempt<T> = (broker: Broker) => Promise<T>;
 
 const METADATA_MAX_AGE_MILLIS = 30_000;
+/** Records without a key avoid a partition until the client knows its new leader. */
+const LEADERLESS_MAX_AGE_MILLIS = 1_000;
 
 /** Finds the broker for a request, and repeats the request while that can help. */
 export class Cluster {
   readonly fetchPool = new FetchPool();
+  readonly slice = new TimeSlice();
   readonly #options;
   readonly #credentials;
   /** The first is asked; one that fails goes to the end. */
@@ -37,11 +47,17 @@ export class Cluster {
   #detours = 0;
   #metadataIndex = 0n;
   #closed = false;
+  #hasNamedProxy = false;
 
   constructor(options: ClusterOptions) {
+    const { bootstrap, timeoutMillis, onRetry, useProxy } = options;
+    requireText('bootstrap', bootstrap);
+    requireAmount({ timeoutMillis });
+    requireType('function', { onRetry });
+    requireType('boolean', { useProxy });
     this.#options = options;
     this.#credentials = credentialsOf(options);
-    this.#addresses = new Set(options.bootstrap.split(',').map((address) => address.trim()));
+    this.#addresses = new Set(bootstrap.split(',').map((address) => address.trim()));
     for (const address of this.#addresses) {
       if (!/^([\w.-]+|\[[\w:.%]+]):\d+$/.test(address)) throw new TypeError(`bootstrap: "${address}" is not HOST:PORT`);
     }
@@ -95,6 +111,20 @@ export class Cluster {
     return this.#retry(bound, () => this.#atAny(attempt));
   }
 
+  /** Like `atAnyBroker`, at a broker that has applied the changes that the client has seen. */
+  atCurrentBroker<T>(bound: Bound, attempt: Attempt<T>): Promise<T> {
+    return this.atAnyBroker(bound, async (broker) => {
+      await this.#metadata(broker, [], bound);
+      return attempt(this.#broker(broker.address));
+    });
+  }
+
+  /** After a change of a topic, the client accepts no metadata from before it. */
+  requireMetadata(index: bigint, topic: string): void {
+    if (index > this.#metadataIndex) this.#metadataIndex = index;
+    this.#topics.delete(topic);
+  }
+
   close(): void {
     this.#closed = true;
     this.#monitor.stop();
@@ -141,7 +171,9 @@ export class Cluster {
     if (metadata.forbiddenTopics.length > 0)
       throw new ThalwegError('FORBIDDEN', `no ACL allows access to topic ${name}`);
     if (!topic) throw new ThalwegError('TOPIC_NOT_FOUND', `there is no topic ${name}; create it first`);
-    this.#topics.set(name, { topic, expires: performance.now() + METADATA_MAX_AGE_MILLIS });
+    const isLed = topic.partitions.every(({ leader }) => leader !== 0);
+    const maxAgeMillis = isLed ? METADATA_MAX_AGE_MILLIS : LEADERLESS_MAX_AGE_MILLIS;
+    this.#topics.set(name, { topic, expires: performance.now() + maxAgeMillis });
     return topic;
   }
 
@@ -208,14 +240,20 @@ export class Cluster {
 
   #broker(address: string): Broker {
     if (this.#closed) throw new ThalwegError('CLOSED', 'the client is closed');
-    const broker = this.#brokers.get(address) ?? new Broker(address, this.#credentials);
+    const { useProxy } = this.#options;
+    const broker = this.#brokers.get(address) ?? new Broker(address, this.#credentials, useProxy ?? true);
     this.#brokers.set(address, broker);
+    if (broker.proxy && !useProxy && !this.#hasNamedProxy) {
+      this.#hasNamedProxy = true;
+      warn('PROXY', `connecting to ${broker.label}; useProxy: true confirms it`);
+    }
     this.#monitor.start();
     return broker;
   }
 }
 
 export function findPartition({ name, topicId, partitions }: Topic, partition: number): Partition {
+  if (typeof partition !== 'number') throw new TypeError(`partition must be a number, not ${typeOf(partition)}`);
   if (partitions[partition]) return { topic: name, topicId, partition };
   const range = `0 to ${partitions.length - 1}`;
   throw new ThalwegError('PARTITION_OUT_OF_RANGE', `topic ${name} has the partitions ${range}, not ${partition}`);

@@ -1,7 +1,7 @@
 import { gunzipSync, gzipSync } from 'node:zlib';
 import * as zstd from 'fzstd';
-import * as lz4 from 'lz4-napi';
-import * as snappy from 'snappy';
+import snappy from 'snappyjs';
+import { compressLz4, decompressLz4 } from './lz4.js';
 
 /** In the order of their numbers in a batch's attributes. */
 export const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
@@ -18,13 +18,12 @@ export function compress(codec: Compression, bytes: Buffer): Buffer {
     case 'gzip':
       return gzipSync(bytes);
     case 'snappy':
-      return snappy.compressSync(bytes);
+      return snappy.compress(bytes);
     case 'lz4':
-      return lz4.compressFrameSync(bytes);
+      return compressLz4(bytes);
   }
 }
 
-/** gzip and zstd stop at the bound. The other two, whose formats expand far less, are measured afterwards. */
 export function decompress(codec: number, bytes: Buffer): Buffer {
   switch (CODECS[codec]) {
     case 'none':
@@ -32,9 +31,9 @@ export function decompress(codec: number, bytes: Buffer): Buffer {
     case 'gzip':
       return gunzipSync(bytes, { maxOutputLength: MAX_BYTES });
     case 'snappy':
-      return bounded(snappy.uncompressSync(bytes, { asBuffer: true }) as Buffer);
+      return snappy.uncompress(bytes, MAX_BYTES);
     case 'lz4':
-      return bounded(lz4.decompressFrameSync(bytes));
+      return decompressLz4(bytes, MAX_BYTES);
     case 'zstd':
       return decompressZstd(bytes);
     default:
@@ -46,13 +45,9 @@ function decompressZstd(bytes: Buffer): Buffer {
   const blocks: Buffer[] = [];
   let length = 0;
   new zstd.Decompress((block) => {
-    blocks.push(bounded(Buffer.from(block), length));
     length += block.length;
+    if (length > MAX_BYTES) throw new RangeError(`more than ${MAX_BYTES} bytes after decompression`);
+    blocks.push(Buffer.from(block));
   }).push(bytes, true);
   return Buffer.concat(blocks);
-}
-
-function bounded(bytes: Buffer, bytesBefore = 0): Buffer {
-  if (bytesBefore + bytes.length > MAX_BYTES) throw new RangeError('more than 64 MiB after decompression');
-  return bytes;
 }

@@ -69,6 +69,10 @@ export function isRetriable(error: unknown): boolean {
   return error instanceof ThalwegError && error.retriable;
 }
 
+export function warn(code: string, message: string): void {
+  process.emitWarning(message, { type: 'ThalwegWarning', code });
+}
+
 /** A status without details is from gRPC itself, not from a broker. */
 export function fromStatus(error: ServiceError, address: string): ThalwegError {
   const [bytes] = error.metadata.get('grpc-status-details-bin');

@@ -1,6 +1,6 @@
 const MIN_BYTES = 1 << 20;
 const MAX_BYTES = 6 << 20;
-/** Well below the timeout of an attempt. A group member also commits once per fetch. */
+/** Well below the timeout of an attempt. */
 const TARGET_MILLIS = 3_000;
 
 /** What the readers of a client may hold in addition to their minimum. */

@@ -1,30 +1,20 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientDuplexStream, ServiceError } from '@grpc/grpc-js';
+import { Assignment, isLoss } from './assignment.js';
 import type { Broker } from './broker.js';
+import { requireInt32, requireOneOf, requireSubscription, requireType } from './checks.js';
 import type { Cluster } from './cluster.js';
-import { fromStatus, hasReason, isRetriable, ThalwegError } from './errors.js';
-import type { FetchOffsetsResponse__Output as Offsets } from './generated/thalweg/v1/FetchOffsetsResponse.js';
-import type { MemberAssignment__Output as Assignment } from './generated/thalweg/v1/MemberAssignment.js';
+import { fromStatus, hasReason, isRetriable, ThalwegError, warn } from './errors.js';
+import { waitAtMost } from './event-loop.js';
+import type { MemberAssignment__Output as Assigned } from './generated/thalweg/v1/MemberAssignment.js';
 import type { MemberCommand } from './generated/thalweg/v1/MemberCommand.js';
 import type { MemberEvent__Output as MemberEvent } from './generated/thalweg/v1/MemberEvent.js';
-import type { End } from './partition-reader.js';
-import { PartitionWorker } from './partition-worker.js';
-import { partitionKey, type ConsumerRecord, type Partition, type Position } from './records.js';
-
-export interface GroupOptions {
-  group: string;
-  topics: string[];
-  /** Where to begin without a committed offset, or with one that is out of range. `earliest` by default. */
-  from?: End;
-  /** 10 000 by default. A handler must not block the event loop for so long. */
-  sessionTimeoutMillis?: number;
-  /** Hears of all partitions that the member owns from now on. */
-  onAssignment?: (partitions: Partition[]) => void;
-  signal?: AbortSignal;
-}
-
-export type Handler = (record: ConsumerRecord) => unknown;
+import type { GroupConsumer, GroupOptions, Handler } from './group.js';
+import { HandlerMonitor } from './handler-monitor.js';
+import { ENDS, requireSeekTarget } from './partition-reader.js';
+import type { ConsumerRecord, Partition, TopicPartition } from './records.js';
+import { deserialize, requireDeserializers } from './serdes.js';
 
 type Stream = ClientDuplexStream<MemberCommand, MemberEvent>;
 
@@ -33,40 +23,83 @@ const DEFAULT_SESSION_MILLIS = 10_000;
 const MIN_JOIN_MILLIS = 2_000;
 const LEAVE_MILLIS = 5_000;
 const CREDENTIAL_BACKOFF_MILLIS = 500;
+const COMMIT_MILLIS = 200;
+/** How long the aborted handlers of lost partitions may take to end before new ones start beside them. */
+const ABORT_GRACE_MILLIS = 5_000;
 
 /** One member's life, as in docs/design/groups.md. Its workers go on while it looks for a new coordinator. */
-export class GroupMember {
-  readonly #workers = new Map<string, PartitionWorker>();
+export class GroupMember<K, V> {
+  readonly #stopped = new AbortController();
   readonly #failed = new AbortController();
   readonly #left = new AbortController();
-  readonly #stopping: AbortSignal;
+  readonly #stopping = AbortSignal.any([this.#stopped.signal, this.#failed.signal]);
+  readonly #monitor: HandlerMonitor;
+  #assignment: Assignment;
+  #isPaused = false;
   #hasJoined = false;
   #memberId = '';
   #memberEpoch = '0';
+  #commitSequence = 0;
   #stream: Stream | undefined;
   /** The last of the changes of the workers, which happen one after the other. */
   #changed = Promise.resolve();
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly options: GroupOptions,
-    private readonly handler: Handler,
-    signal: AbortSignal,
+    private readonly options: GroupOptions<K, V>,
+    private readonly handler: Handler<K, V>,
   ) {
-    this.#stopping = AbortSignal.any([signal, this.#failed.signal]);
+    this.#monitor = new HandlerMonitor(options, (error) => this.#failed.abort(error));
+    this.#assignment = this.#newAssignment();
   }
 
-  async run(): Promise<void> {
-    if (this.#stopping.aborted) return;
+  readonly controls: Pick<GroupConsumer, 'pause' | 'resume' | 'seek' | 'commit'> = {
+    pause: (partitions) => this.#setPaused(true, partitions),
+    resume: (partitions) => this.#setPaused(false, partitions),
+    seek: (partition, to) => {
+      requireSeekTarget('the target of a seek', to);
+      this.#assignment.workerOf(partition).seek(to);
+    },
+    commit: async (record) => {
+      if (this.#left.signal.aborted) throw new ThalwegError('CLOSED', 'the consumer has left its group');
+      await this.#assignment.commit(record);
+    },
+  };
+
+  /** Aborts the running handlers, whose records a closed client can no longer commit. */
+  abandon(): void {
+    if (this.#assignment.partitions.length === 0) return;
+    const error = new ThalwegError('CLOSED', 'the client was closed before the handlers finished');
+    this.#failed.abort(error);
+    void this.#assignment.abortHandlers(error);
+  }
+
+  async run(signal: AbortSignal): Promise<void> {
+    this.#checkOptions();
+    if (signal.aborted) return;
+    signal.addEventListener('abort', () => this.#stopped.abort());
     const membership = this.#stayMember();
+    const commits = setInterval(() => this.#autoCommit(), COMMIT_MILLIS).unref();
     await once(this.#stopping, 'abort');
-    await this.#revoke();
+    await this.#change(() => this.#keepOnly([]));
+    clearInterval(commits);
     this.#left.abort();
     this.#stream?.end({ leave: {} });
     const timer = setTimeout(() => this.#stream?.cancel(), LEAVE_MILLIS);
     await membership;
     clearTimeout(timer);
     this.#failed.signal.throwIfAborted();
+  }
+
+  #checkOptions(): void {
+    const { from, sessionTimeoutMillis, autoCommit, onAssignment, onRevoke, onLost } = this.options;
+    requireSubscription(this.options);
+    requireOneOf('from', from, ENDS);
+    requireInt32({ sessionTimeoutMillis });
+    requireType('boolean', { autoCommit });
+    requireType('function', { onAssignment, onRevoke, onLost });
+    requireDeserializers(this.options);
+    HandlerMonitor.check(this.options, this.handler);
   }
 
   async #stayMember(): Promise<void> {
@@ -78,10 +111,13 @@ export class GroupMember {
         if (bound.signal.aborted) return;
         // A credential that worked before may be renewed late. One that never worked is a configuration error.
         const awaitsCredential = this.#hasJoined && hasReason(error, 'UNAUTHENTICATED');
-        if (!isLost(error) && !awaitsCredential) return this.#failed.abort(error);
-        await this.#change(() => this.#revoke());
-        if (awaitsCredential) await sleep(CREDENTIAL_BACKOFF_MILLIS);
-        else this.#memberId = '';
+        if (isLoss(error)) {
+          this.#lose(error);
+          this.#memberId = '';
+        } else if (awaitsCredential) {
+          await this.#change(() => this.#keepOnly([]));
+          await sleep(CREDENTIAL_BACKOFF_MILLIS);
+        } else return this.#failed.abort(error);
       }
     }
   }
@@ -92,28 +128,31 @@ export class GroupMember {
     const { group, topics, sessionTimeoutMillis } = this.options;
     const stream = (this.#stream = coordinator.track(coordinator.group.membership()));
     const send = (command: MemberCommand) => stream === this.#stream && stream.writable && stream.write(command);
+    const owner = this.#assignment;
     let heartbeats: NodeJS.Timeout | undefined;
     // The stream has no deadline, and keepalives detect neither a lost join nor a token function that hangs.
     const joinMillis = Math.max(MIN_JOIN_MILLIS, sessionTimeoutMillis || DEFAULT_SESSION_MILLIS);
     const joinTimeout = setTimeout(() => stream.cancel(), joinMillis);
     stream.on('data', ({ joined, assignment }: MemberEvent) => {
+      if (owner.isLost) return;
       if (joined) {
         clearTimeout(joinTimeout);
         if (!this.#hasJoined) void this.#warnOfMissingTopics();
         this.#hasJoined = true;
         this.#memberId = joined.memberId;
-        heartbeats ??= setInterval(() => send({ heartbeat: {} }), joined.heartbeatIntervalMillis);
+        const beat = () => send({ heartbeat: { stall: this.#monitor.stall } });
+        heartbeats ??= setInterval(beat, joined.heartbeatIntervalMillis);
       } else if (assignment) {
         this.#memberEpoch = assignment.memberEpoch;
         void this.#change(async () => {
-          await this.#assign(assignment);
-          send({ confirmed: { memberEpoch: assignment.memberEpoch } });
+          if (!owner.isLost) await this.#assign(assignment);
+          if (!owner.isLost) send({ confirmed: { memberEpoch: assignment.memberEpoch } });
         });
       }
     });
     send({ join: { group, topics, sessionTimeoutMillis, memberId: this.#memberId } });
     const end = await new Promise<ThalwegError>((resolve) => {
-      stream.on('error', (error: ServiceError) => resolve(fromStatus(error, coordinator.address)));
+      stream.on('error', (error: ServiceError) => resolve(fromStatus(error, coordinator.label)));
       stream.on('status', () =>
         resolve(new ThalwegError('CONNECTION_LOST', `${coordinator.address} ended the stream`)),
       );
@@ -131,8 +170,7 @@ export class GroupMember {
     for (const topic of topics) {
       await this.cluster.topic(topic, this.cluster.bound(this.#stopping)).catch((error: unknown) => {
         if (!hasReason(error, 'TOPIC_NOT_FOUND')) return;
-        const message = `group ${group} waits for topic ${topic}, which does not exist`;
-        process.emitWarning(message, { type: 'ThalwegWarning', code: 'TOPIC_NOT_FOUND' });
+        warn('TOPIC_NOT_FOUND', `group ${group} waits for topic ${topic}, which does not exist`);
       });
     }
   }
@@ -141,82 +179,88 @@ export class GroupMember {
     return (this.#changed = this.#changed.then(step).catch((error: unknown) => this.#failed.abort(error)));
   }
 
-  async #assign({ owned }: Assignment): Promise<void> {
+  async #assign({ owned }: Assigned): Promise<void> {
+    const assignment = this.#assignment;
     const partitions = owned.flatMap(({ topic, topicId, partitions }) =>
       partitions.map((partition) => ({ topic, topicId, partition })),
     );
-    await this.#revoke(new Set(partitions.map(partitionKey)));
-    if (this.#stopping.aborted) return;
-    for (const partition of partitions) {
-      const key = partitionKey(partition);
-      if (!this.#workers.has(key)) this.#workers.set(key, this.#worker(partition));
-    }
+    await this.#keepOnly(partitions);
+    if (this.#stopping.aborted || assignment.isLost) return;
+    for (const partition of partitions) assignment.add(partition, this.#isPaused);
     this.options.onAssignment?.(partitions);
   }
 
-  async #revoke(kept = new Set<string>()): Promise<void> {
-    const revoked = [...this.#workers].filter(([key]) => !kept.has(key));
-    await Promise.all(revoked.map(([, worker]) => worker.stop()));
-    for (const [key] of revoked) this.#workers.delete(key);
+  /** If the last commit fails, the next owner repeats some records. Only a stopping member reports that. */
+  async #keepOnly(partitions: Partition[]): Promise<void> {
+    await this.#assignment.keepOnly(partitions).catch((error: unknown) => {
+      if (this.#stopping.aborted || !isRecoverable(error)) this.#failed.abort(error);
+    });
   }
 
-  #worker(partition: Partition): PartitionWorker {
-    return new PartitionWorker(this.cluster, partition, {
-      from: this.options.from ?? 'earliest',
-      committed: (signal) => this.#committed(partition, signal),
-      handle: (record) => this.#handle(record),
-      commit: (position) => this.#commit(partition, position),
+  #newAssignment(): Assignment {
+    return new Assignment(this.cluster, this.options, {
+      handle: (record, abort) => this.#handle(record, abort),
+      stamp: () => ({ memberId: this.#memberId, memberEpoch: this.#memberEpoch, sequence: ++this.#commitSequence }),
+      onLost: (error) => {
+        this.#lose(error);
+        this.#stream?.cancel();
+      },
       onFailure: (error) => this.#onWorkerFailure(error),
     });
   }
 
-  async #handle(record: ConsumerRecord): Promise<boolean> {
-    if (this.#stopping.aborted) return false;
+  /** Does not wait its turn among the changes, because a revocation may be waiting for a hung handler. */
+  #lose(error: ThalwegError): void {
+    const { partitions } = this.#assignment;
+    const hadSession = this.#memberId !== '';
+    if (error.reason === 'UNKNOWN_MEMBER') this.#memberId = '';
+    const lost = this.#assignment;
+    this.#assignment = this.#newAssignment();
+    const handlers = lost.lose(error);
+    void this.#change(() => waitAtMost(handlers, ABORT_GRACE_MILLIS));
+    if (!hadSession) return;
+    const { group, onLost } = this.options;
     try {
-      await this.handler(record);
-      return true;
+      if (onLost) onLost(partitions, error);
+      else warn('MEMBERSHIP_LOST', `a member of group ${group} lost ${partitions.length} partitions: ${error.message}`);
+    } catch (thrown) {
+      this.#failed.abort(thrown);
+    }
+  }
+
+  #setPaused(paused: boolean, partitions: readonly TopicPartition[] | undefined): void {
+    this.#assignment.setPaused(paused, partitions);
+    if (partitions === undefined) this.#isPaused = paused;
+  }
+
+  /** After a recoverable failure, the next tick commits the same positions or later ones. */
+  #autoCommit(): void {
+    if (this.options.autoCommit === false || this.#assignment.isCommitting) return;
+    this.#assignment.commit().catch((error: unknown) => isRecoverable(error) || this.#failed.abort(error));
+  }
+
+  async #handle(record: ConsumerRecord, abort: AbortController): Promise<boolean> {
+    if (this.#stopping.aborted) return false;
+    const assignment = this.#assignment;
+    try {
+      await this.#monitor.run(record, abort, () => this.handler(deserialize(record, this.options), abort.signal));
+      return !abort.signal.aborted;
     } catch (error) {
-      this.#failed.abort(error);
+      if (!assignment.isLost) this.#failed.abort(error);
       return false;
     }
   }
 
-  /** After a commit that failed it is in doubt what the member owns. The next stream begins by telling. */
+  /** The next stream begins with the assignment, which starts new workers. */
   #onWorkerFailure(error: unknown): void {
-    const recoverable = isLost(error) || isRetriable(error) || hasReason(error, 'UNAUTHENTICATED');
-    if (this.#stopping.aborted || !recoverable) return this.#failed.abort(error);
+    if (this.#stopping.aborted || !isRecoverable(error)) return this.#failed.abort(error);
     void this.#change(async () => {
-      await this.#revoke();
+      await this.#keepOnly([]);
       this.#stream?.cancel();
     });
   }
-
-  async #committed({ topicId, partition }: Partition, signal: AbortSignal): Promise<Position | undefined> {
-    const bound = { deadline: Infinity, signal };
-    const request = { group: this.options.group, partitions: [{ topicId, partitions: [partition] }] };
-    const { offsets } = await this.cluster.atCoordinator(request.group, bound, (coordinator) =>
-      coordinator.call<Offsets>(bound, (...rest) => coordinator.group.fetchOffsets(request, ...rest)),
-    );
-    const [found] = offsets;
-    if (!found) return undefined;
-    const epoch = BigInt(found.leaderEpoch);
-    return { offset: BigInt(found.offset), epoch: epoch < 0n ? undefined : epoch };
-  }
-
-  async #commit({ topicId, partition }: Partition, { offset, epoch = -1n }: Position): Promise<void> {
-    const bound = this.cluster.bound();
-    const request = {
-      group: this.options.group,
-      memberId: this.#memberId,
-      memberEpoch: this.#memberEpoch,
-      offsets: [{ topicId, partition, offset: String(offset), leaderEpoch: String(epoch) }],
-    };
-    await this.cluster.atCoordinator(request.group, bound, (coordinator) =>
-      coordinator.call<unknown>(bound, (...rest) => coordinator.group.commitOffsets(request, ...rest)),
-    );
-  }
 }
 
-function isLost(error: unknown): boolean {
-  return hasReason(error, 'UNKNOWN_MEMBER', 'FENCED_MEMBER');
+function isRecoverable(error: unknown): boolean {
+  return isLoss(error) || isRetriable(error) || hasReason(error, 'UNAUTHENTICATED');
 }

@@ -1,7 +1,9 @@
 import { setTimeout as sleep } from 'node:timers/promises';
+import type { Bound } from './broker.js';
 import type { Cluster } from './cluster.js';
-import { hasReason } from './errors.js';
-import { PartitionReader, type End } from './partition-reader.js';
+import { hasReason, ThalwegError } from './errors.js';
+import { waitUnless } from './event-loop.js';
+import { PartitionReader, type End, type SeekTarget } from './partition-reader.js';
 import type { ConsumerRecord, Partition, Position } from './records.js';
 
 /** What a worker needs of its group. */
@@ -9,78 +11,145 @@ export interface Work {
   readonly from: End;
   committed(signal: AbortSignal): Promise<Position | undefined>;
   /** False if the record was not processed. */
-  handle(record: ConsumerRecord): Promise<boolean>;
-  commit(position: Position): Promise<void>;
+  handle(record: ConsumerRecord, abort: AbortController): Promise<boolean>;
+  /** Commits the marked positions. */
+  commit(): Promise<void>;
+  /** Resolves when the commits that have begun are over. */
+  commitsEnded(): Promise<void>;
   onFailure(error: unknown): void;
 }
 
 const UNKNOWN_TOPIC_PAUSE_MILLIS = 200;
+const LAST_SEEK_MILLIS = 5_000;
 
-/** Hands the records of an assigned partition to the handler, one at a time, and commits behind them. */
+/** Hands the records of an assigned partition to the handler, one at a time, and knows what to commit. */
 export class PartitionWorker {
-  readonly #stopping = new AbortController();
+  /** The last position that the coordinator has confirmed. */
+  committed: Position | undefined;
   readonly #reader: PartitionReader;
   readonly #done: Promise<void>;
-  #committed: Position | undefined;
-  #placed = false;
+  /** Where to go before the next record. While it is set, the reader's position means nothing. */
+  #target: SeekTarget | 'committed' | 'reset' | undefined = 'committed';
+  #marked: Position | undefined;
+  /** Aborted by `stop` and `seek`. */
+  #step = new AbortController();
+  #handler: AbortController | undefined;
+  #state: 'running' | 'stopped' | 'abandoned' = 'running';
+  #hasEnded = false;
+  #wake = () => {};
 
   constructor(
-    cluster: Cluster,
-    source: Partition,
+    private readonly cluster: Cluster,
+    readonly source: Partition,
     private readonly work: Work,
+    private paused: boolean,
   ) {
-    this.#reader = new PartitionReader(cluster, source, this.#stopping.signal);
+    this.#reader = new PartitionReader(cluster, source);
     this.#done = this.#run()
       .catch(work.onFailure)
       .finally(() => this.#reader.close());
   }
 
-  /** Ends after the record in hand, and its commit. */
+  get uncommitted(): Position | undefined {
+    return this.#marked?.offset === this.committed?.offset ? undefined : this.#marked;
+  }
+
+  /** Marks a position for the next commit, by default that after the finished records. Only a seek moves it back. */
+  mark(position = this.#target === undefined ? this.#reader.position : undefined): void {
+    if (position && !(this.#marked && this.#marked.offset > position.offset)) this.#marked = position;
+  }
+
+  setPaused(paused: boolean): void {
+    this.paused = paused;
+    this.#wake();
+  }
+
+  seek(target: SeekTarget): void {
+    if (this.#hasEnded) {
+      const { topic, partition } = this.source;
+      throw new ThalwegError('FENCED_MEMBER', `cannot seek in ${topic}-${partition}, which is being given up`);
+    }
+    this.#target = target;
+    this.#interrupt();
+  }
+
+  get #isRunning(): boolean {
+    return this.#state === 'running';
+  }
+
+  /** Ends after the record in hand. */
   stop(): Promise<void> {
-    this.#stopping.abort();
+    if (this.#isRunning) this.#state = 'stopped';
+    this.#interrupt();
     return this.#done;
   }
 
+  /** Like `stop`, but aborts the signal of the handler. */
+  abandon(reason: unknown): Promise<void> {
+    this.#state = 'abandoned';
+    this.#handler?.abort(reason);
+    return this.stop();
+  }
+
+  #interrupt(): void {
+    this.#step.abort();
+    this.#wake();
+  }
+
   async #run(): Promise<void> {
-    while (!this.#stopping.signal.aborted) {
-      const records = await this.#next();
+    while (this.#isRunning) {
+      if (this.#step.signal.aborted) this.#step = new AbortController();
+      const { signal } = this.#step;
+      const isSeek = this.#hasSeek;
       try {
-        for (const record of records) {
-          if (!(await this.work.handle(record))) return;
-        }
-      } finally {
-        await this.#commit();
+        if (this.#target === undefined) await this.#handleFetch(signal);
+        else await this.#place({ deadline: Infinity, signal });
+      } catch (error) {
+        if (signal.aborted) continue;
+        if (hasReason(error, 'OFFSET_OUT_OF_RANGE') && !isSeek) this.#target = 'reset';
+        // Either the topic is too new for the broker that was asked, or it is gone and will be revoked.
+        else if (hasReason(error, 'TOPIC_NOT_FOUND')) await sleep(UNKNOWN_TOPIC_PAUSE_MILLIS);
+        else throw error;
       }
     }
-  }
-
-  /** Nothing at first, so that the start is committed: the next owner would find another `latest`. */
-  async #next(): Promise<Iterable<ConsumerRecord>> {
-    try {
-      if (this.#placed) return await this.#reader.fetch();
-      await this.#place();
-    } catch (error) {
-      if (this.#stopping.signal.aborted) return [];
-      if (hasReason(error, 'OFFSET_OUT_OF_RANGE')) this.#placed = false;
-      // Either the topic is too new for the broker that was asked, or it is gone and will be revoked.
-      else if (hasReason(error, 'TOPIC_NOT_FOUND')) await sleep(UNKNOWN_TOPIC_PAUSE_MILLIS);
-      else throw error;
+    this.#hasEnded = true;
+    // The next owner must start where the application has asked to.
+    if (this.#state === 'stopped' && this.#hasSeek) {
+      await this.#place({ deadline: performance.now() + LAST_SEEK_MILLIS });
     }
-    return [];
   }
 
-  async #place(): Promise<void> {
-    const outOfRange = this.#committed !== undefined;
-    this.#committed ??= await this.work.committed(this.#stopping.signal);
-    if (this.#committed && !outOfRange) this.#reader.position = this.#committed;
-    else await this.#reader.seek(this.work.from);
-    this.#placed = true;
+  get #hasSeek(): boolean {
+    return this.#target !== undefined && this.#target !== 'committed' && this.#target !== 'reset';
   }
 
-  async #commit(): Promise<void> {
-    const { position } = this.#reader;
-    if (!this.#placed || position.offset === this.#committed?.offset) return;
-    await this.work.commit(position);
-    this.#committed = position;
+  async #handleFetch(signal: AbortSignal): Promise<void> {
+    const { slice } = this.cluster;
+    // A member that cannot commit may have lost the partition, so it does not read on.
+    await waitUnless(signal, this.work.commitsEnded());
+    for (const record of await this.#reader.fetch(signal)) {
+      while (!signal.aborted && (this.paused || slice.isOver)) {
+        await (this.paused ? new Promise<void>((resolve) => (this.#wake = resolve)) : slice.next());
+      }
+      if (signal.aborted) return;
+      if (!record) continue;
+      const isDone = await this.work.handle(record, (this.#handler = new AbortController()));
+      this.#handler = undefined;
+      if (!isDone) return void this.stop();
+    }
+  }
+
+  async #place(bound: Bound): Promise<void> {
+    const [target = 'committed', isSeek] = [this.#target, this.#hasSeek];
+    if (target === 'committed') this.committed = await this.work.committed(this.#step.signal);
+    const found = target === 'committed' ? this.committed : undefined;
+    const place = target === 'committed' || target === 'reset' ? this.work.from : target;
+    const position = found ?? (await this.#reader.locate(place, bound));
+    bound.signal?.throwIfAborted();
+    this.#reader.position = position;
+    this.#target = undefined;
+    this.#marked = isSeek ? undefined : position;
+    // The start is committed before the first record: the next owner would find another `latest`.
+    if (this.uncommitted) await waitUnless(this.#step.signal, this.work.commit());
   }
 }

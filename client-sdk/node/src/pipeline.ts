@@ -27,7 +27,7 @@ export async function pipeline(leader: Broker, backlog: Backlog): Promise<void> 
   let mayBeStored = false;
   let timer: NodeJS.Timeout | undefined;
   const timeOut = () => {
-    failure ??= new ThalwegError('TIMED_OUT', `${leader.address}: no response to a batch`);
+    failure ??= new ThalwegError('TIMED_OUT', `${leader.label}: no response to a batch`);
     stream.cancel();
   };
   const fill = (throttleMillis: number) => {
@@ -54,7 +54,7 @@ export async function pipeline(leader: Broker, backlog: Backlog): Promise<void> 
     }
   } catch (error) {
     stream.cancel();
-    if ('metadata' in Object(error)) failure ??= fromStatus(error as ServiceError, leader.address);
+    if ('metadata' in Object(error)) failure ??= fromStatus(error as ServiceError, leader.label);
     else throw error;
   } finally {
     clearTimeout(timer);

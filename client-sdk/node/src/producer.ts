@@ -1,27 +1,50 @@
-import { randomInt } from 'node:crypto';
+import { isRecord, requireAmount, requireOneOf, requireText, requireType, typeOf } from './checks.js';
 import { findPartition, type Cluster } from './cluster.js';
-import type { Compression } from './compression.js';
+import { CODECS, type Compression } from './compression.js';
 import { ThalwegError } from './errors.js';
-import { BATCH_BYTES, PartitionWriter, type Pending } from './partition-writer.js';
-import { partitionOf } from './partitioner.js';
+import type { TopicInfo__Output as Topic } from './generated/thalweg/v1/TopicInfo.js';
+import { KEYLESS_ROUTINGS, KeylessRouter, type KeylessRouting } from './keyless-router.js';
+import { PartitionWriter, type Pending } from './partition-writer.js';
+import { partitionOf, type Partitioner } from './partitioner.js';
 import { partitionKey, type RecordContent, type RecordMetadata } from './records.js';
+import { bytesOf, serialize, serializeKey, type Serializer } from './serdes.js';
 
 export interface ProducerOptions {
   /** `none` by default. */
   compression?: Compression;
   /** Of records without an outcome; beyond it `send` fails with BUFFER_FULL. 32 MiB by default. */
   bufferBytes?: number;
+  /** How records without a key use the partitions. `ADAPTIVE` by default. */
+  keyless?: KeylessRouting;
+  /** Chooses the partition of each record that names none. */
+  partitioner?: Partitioner;
 }
 
 /** Text is sent as UTF-8. */
-export interface ProducerRecord {
+export type Bytes = string | Uint8Array;
+
+/** A number or a bigint is sent as Java's `Long`. */
+export type Key = Bytes | number | bigint;
+
+/** Makes the serde alone determine `T`, as `NoInfer` does from TypeScript 5.4 on. */
+type Serialized<T> = [T][T extends unknown ? 0 : never];
+
+export interface ProducerRecord<K = Key, V = Bytes> {
   topic: string;
-  key?: string | Uint8Array | null;
-  value: string | Uint8Array | null;
-  headers?: Record<string, string | Uint8Array>;
+  key?: Serialized<K> | null;
+  value: Serialized<V> | null;
+  keySerde?: Serializer<K>;
+  valueSerde?: Serializer<V>;
+  /** By name, or as a consumed record has them. */
+  headers?: Record<string, Bytes> | readonly { name: string; value: Bytes }[];
   partition?: number;
   /** Milliseconds since the epoch; now by default. */
   timestamp?: number;
+}
+
+interface Unrouted extends Pending {
+  /** The router that has counted the record. */
+  router?: KeylessRouter;
 }
 
 const RECORD_OVERHEAD_BYTES = 64;
@@ -33,16 +56,26 @@ export class Producer {
   /** By topic. Each record is routed after the one before, or it could overtake one that waits for metadata. */
   readonly #routed = new Map<string, Promise<void>>();
   #bufferedBytes = 0;
-  /** Records without a key fill a batch of one partition after the other, from any one on. */
-  #keylessBytes = randomInt(1 << 16) * BATCH_BYTES;
+  readonly #routers = new Map<string, KeylessRouter>();
 
   constructor(
     private readonly cluster: Cluster,
     private readonly options: ProducerOptions,
-  ) {}
+  ) {
+    const { compression, bufferBytes, keyless, partitioner } = options;
+    requireOneOf(
+      'compression',
+      compression,
+      CODECS.filter((codec) => codec !== 'zstd'),
+    );
+    requireAmount({ bufferBytes });
+    requireOneOf('keyless', keyless, KEYLESS_ROUTINGS);
+    requireType('function', { partitioner });
+  }
 
-  async send(record: ProducerRecord): Promise<RecordMetadata> {
+  async send<K, V>(record: ProducerRecord<K, V>): Promise<RecordMetadata> {
     const { topic, partition } = record;
+    requireText('topic', topic);
     const content = contentOf(record);
     const bytes = sizeOf(content);
     if (bytes > MAX_RECORD_BYTES) throw new ThalwegError('RECORD_TOO_LARGE', `${bytes} bytes exceed the 8 MiB limit`);
@@ -50,25 +83,27 @@ export class Producer {
       throw new ThalwegError('BUFFER_FULL', 'the send buffer is full; await earlier sends, or raise bufferBytes');
     }
     this.#bufferedBytes += bytes;
+    let pending: Unrouted | undefined;
     try {
       return await new Promise((resolve, reject) => {
-        const pending = { content, bytes, bound: this.cluster.bound(), resolve, reject };
+        const unrouted = (pending = { content, bytes, bound: this.cluster.bound(), resolve, reject });
         const earlier = this.#routed.get(topic) ?? Promise.resolve();
-        this.#routed.set(topic, earlier.then(() => this.#route(topic, partition, pending)).catch(reject));
+        this.#routed.set(topic, earlier.then(() => this.#route(topic, partition, unrouted)).catch(reject));
       });
     } finally {
       this.#bufferedBytes -= bytes;
+      if (pending?.router) pending.router.pendingBytes -= bytes;
     }
   }
 
-  async #route(name: string, partition: number | undefined, record: Pending): Promise<void> {
+  async #route(name: string, partition: number | undefined, record: Unrouted): Promise<void> {
     const topic = await this.cluster.topic(name, record.bound).catch((error: unknown) => {
       // Whatever became of the question, the record was not sent.
       throw error instanceof ThalwegError
         ? new ThalwegError(error.reason, error.message, error.metadata, false)
         : error;
     });
-    const target = findPartition(topic, partition ?? this.#choose(record, topic.partitions.length));
+    const target = findPartition(topic, partition ?? this.#choose(record, topic));
     const key = partitionKey(target);
     const writer =
       this.#writers.get(key) ?? new PartitionWriter(this.cluster, target, this.options.compression ?? 'none');
@@ -76,23 +111,43 @@ export class Producer {
     writer.add(record);
   }
 
-  #choose({ content, bytes }: Pending, partitions: number): number {
-    if (content.key) return partitionOf(content.key, partitions);
-    this.#keylessBytes += bytes;
-    return Math.floor(this.#keylessBytes / BATCH_BYTES) % partitions;
+  #choose(record: Unrouted, topic: Topic): number {
+    const { partitioner } = this.options;
+    if (!partitioner) return this.#defaultPartition(record, topic);
+    let chosen: number | undefined;
+    const defaultPartition = () => (chosen ??= this.#defaultPartition(record, topic));
+    const partition = partitioner({ topic: topic.name, ...record.content }, topic.partitions.length, defaultPartition);
+    if (typeof partition === 'number') return partition;
+    throw new TypeError(`the partitioner must return a number, not ${typeOf(partition)}`);
+  }
+
+  #defaultPartition(record: Unrouted, { name, partitions }: Topic): number {
+    if (record.content.key) return partitionOf(record.content.key, partitions.length);
+    record.router = this.#routers.get(name) ?? new KeylessRouter(this.options.keyless ?? 'ADAPTIVE');
+    this.#routers.set(name, record.router);
+    return record.router.next(partitions, record.bytes);
   }
 }
 
-/** A copy, so that the caller may use its buffers again. */
-function contentOf({ key = null, value, headers = {}, timestamp = Date.now() }: ProducerRecord): RecordContent {
+function contentOf<K, V>(record: ProducerRecord<K, V>): RecordContent {
+  const { topic, key = null, value, keySerde, valueSerde, headers = {}, timestamp = Date.now() } = record;
   if (!Number.isSafeInteger(timestamp))
     throw new TypeError(`timestamp ${timestamp} is not a whole number of milliseconds`);
   return {
-    key: key === null ? null : Buffer.from(key),
-    value: value === null ? null : Buffer.from(value),
-    headers: Object.entries(headers).map(([name, bytes]) => ({ name, value: Buffer.from(bytes) })),
+    key: serializeKey(topic, key as K | null, keySerde),
+    value: serialize(topic, 'value', value as V | null, valueSerde),
+    headers: listOf(headers).map(({ name, value }) => ({
+      name: requireText('the name of a header', name),
+      value: bytesOf(`the header ${name}`, value),
+    })),
     timestamp,
   };
+}
+
+function listOf(headers: unknown): { name: unknown; value: unknown }[] {
+  if (Array.isArray(headers)) return Array.from(headers);
+  if (isRecord(headers)) return Object.entries(headers).map(([name, value]) => ({ name, value }));
+  throw new TypeError(`headers must be a plain object or an array of { name, value }, not ${typeOf(headers)}`);
 }
 
 function sizeOf({ key, value, headers }: RecordContent): number {

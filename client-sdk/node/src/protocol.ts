@@ -1,11 +1,10 @@
-import { fileURLToPath } from 'node:url';
 import { loadPackageDefinition } from '@grpc/grpc-js';
-import { loadSync } from '@grpc/proto-loader';
+import { fromJSON } from '@grpc/proto-loader';
 import type { ProtoGrpcType } from './generated/client.js';
+import { DESCRIPTORS } from './generated/descriptors.js';
 
 // The options are those with which package.json generates the types. A number cannot hold 64 bits.
-const definition = loadSync('client.proto', {
-  includeDirs: [fileURLToPath(new URL('../proto', import.meta.url))],
+const definition = fromJSON(JSON.parse(DESCRIPTORS), {
   longs: String,
   enums: String,
   defaults: true,

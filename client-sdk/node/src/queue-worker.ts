@@ -1,10 +1,22 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
+import { requireSubscription, requireType } from './checks.js';
 import type { Cluster } from './cluster.js';
 import { hasReason, isRetriable, ThalwegError } from './errors.js';
-import { acknowledge, receiveAt, type Outcome, type QueueOptions, type QueueRecord } from './queue.js';
+import { waitAtMost } from './event-loop.js';
+import { HandlerMonitor, type HandlerOptions } from './handler-monitor.js';
+import { QueueBackoff } from './queue-backoff.js';
+import {
+  acknowledge,
+  receiveAt,
+  type AcknowledgeOptions,
+  type Outcome,
+  type QueueOptions,
+  type QueueRecord,
+} from './queue.js';
+import { deserialize, requireDeserializers, type Deserializers } from './serdes.js';
 
-export interface WorkOptions extends QueueOptions {
+export interface WorkOptions<K = Buffer, V = Buffer> extends QueueOptions, HandlerOptions, Deserializers<K, V> {
   /** How many handlers run at the same time. 16 by default. */
   concurrency?: number;
   /**
@@ -14,8 +26,11 @@ export interface WorkOptions extends QueueOptions {
   onError?: (error: unknown, record: QueueRecord) => void;
 }
 
-/** `lockLost` is aborted if the lock has ended. The record is then delivered again, whatever the handler returns. */
-export type QueueHandler = (record: QueueRecord, lockLost: AbortSignal) => unknown;
+/**
+ * `signal` is aborted if the lock has ended or the handler has timed out. The record is then delivered again, whatever
+ * the handler returns.
+ */
+export type QueueHandler<K = Buffer, V = Buffer> = (record: QueueRecord<K, V>, signal: AbortSignal) => unknown;
 
 /** Thrown by a handler to make its record a dead letter, without further attempts. */
 export class RejectRecord extends Error {
@@ -32,30 +47,38 @@ const MAX_SUSPECT_MILLIS = 60_000;
 const CREDENTIAL_BACKOFF_MILLIS = 500;
 
 /** Receives as many records as it has free handlers, renews their locks, and acknowledges them. */
-export class QueueWorker {
+export class QueueWorker<K, V> {
   readonly #running = new Set<Promise<void>>();
   /** The `lockLost` of each running handler. */
   readonly #locks = new Set<AbortController>();
   readonly #failed = new AbortController();
   readonly #stopping: AbortSignal;
   readonly #concurrency: number;
+  readonly #monitor: HandlerMonitor;
+  readonly #backoff: QueueBackoff;
   #hasReceived = false;
   #onFreeHandler = () => {};
 
   constructor(
     private readonly cluster: Cluster,
-    private readonly options: WorkOptions,
-    private readonly handler: QueueHandler,
+    private readonly options: WorkOptions<K, V>,
+    private readonly handler: QueueHandler<K, V>,
     signal: AbortSignal,
   ) {
     this.#stopping = AbortSignal.any([signal, this.#failed.signal]);
     this.#concurrency = options.concurrency ?? 16;
+    this.#monitor = new HandlerMonitor(options, (error) => this.#failed.abort(error));
+    this.#backoff = new QueueBackoff(cluster, options.group);
   }
 
   async run(): Promise<void> {
     if (!Number.isInteger(this.#concurrency) || this.#concurrency < 1) {
       throw new RangeError(`concurrency must be a positive integer, not ${this.#concurrency}`);
     }
+    requireSubscription(this.options);
+    requireDeserializers(this.options);
+    requireType('function', { onError: this.options.onError });
+    HandlerMonitor.check(this.options, this.handler);
     while (!this.#stopping.aborted) {
       const free = this.#concurrency - this.#running.size;
       if (free === 0) await new Promise<void>((resolve) => (this.#onFreeHandler = resolve));
@@ -127,19 +150,27 @@ export class QueueWorker {
     const [handled, lockLost] = [new AbortController(), new AbortController()];
     this.#locks.add(lockLost);
     void this.#renew(record, received, handled.signal, lockLost);
-    let failure: { error: unknown } | undefined;
+    const abort = new AbortController();
+    lockLost.signal.addEventListener('abort', () => abort.abort(lockLost.signal.reason));
+    const { slice } = this.cluster;
+    let failure: { error: unknown; delayMillis?: number } | undefined;
     try {
-      await this.handler(record, lockLost.signal);
+      while (slice.isOver) await slice.next();
+      abort.signal.throwIfAborted();
+      await this.#monitor.run(record, abort, () => this.handler(deserialize(record, this.options), abort.signal));
     } catch (error) {
-      failure = { error };
+      const isReleased = !(error instanceof RejectRecord) && !lockLost.signal.aborted;
+      failure = { error, delayMillis: isReleased ? await this.#backoff.delayMillis(record) : undefined };
     }
     handled.abort();
     this.#locks.delete(lockLost);
     // A handler that has lost its lock may have returned without finishing its work.
     if (lockLost.signal.aborted) return this.#report(failure ? failure.error : lockLost.signal.reason, record);
     if (!failure) return this.#settle(record, 'accept');
-    this.#report(failure.error, record);
-    await this.#settle(record, failure.error instanceof RejectRecord ? 'reject' : 'release', describe(failure.error));
+    const { error, delayMillis } = failure;
+    this.#report(error, record);
+    const outcome = error instanceof RejectRecord ? 'reject' : 'release';
+    await this.#settle(record, outcome, { message: describe(error), delayMillis });
   }
 
   #report(error: unknown, record: QueueRecord): void {
@@ -173,24 +204,14 @@ export class QueueWorker {
   }
 
   /** If the outcome cannot be stored, the lock ends and the record is delivered again. */
-  async #settle(record: QueueRecord, outcome: Outcome, message?: string): Promise<void> {
+  async #settle(record: QueueRecord, outcome: Outcome, options?: AcknowledgeOptions): Promise<void> {
     try {
-      await acknowledge(this.cluster, this.cluster.bound(), record, outcome, { message });
+      await acknowledge(this.cluster, this.cluster.bound(), record, outcome, options);
     } catch (error) {
       if (!hasReason(error, 'LOCK_LOST') && !isRetriable(error) && !this.#awaitsCredential(error)) throw error;
       this.#report(error, record);
     }
   }
-}
-
-function waitAtMost(work: Promise<unknown>, millis: number): Promise<void> {
-  return new Promise((resolve) => {
-    const timer = setTimeout(resolve, millis).unref();
-    void work.then(() => {
-      clearTimeout(timer);
-      resolve();
-    });
-  });
 }
 
 /** A handler can throw any value. `String` hides the fields of an object, and fails if it has no prototype. */

@@ -1,4 +1,5 @@
 import type { Bound, Broker } from './broker.js';
+import { requireInt32 } from './checks.js';
 import type { Cluster } from './cluster.js';
 import { fromResult } from './errors.js';
 import type { AcknowledgeResponse__Output as Results } from './generated/thalweg/v1/AcknowledgeResponse.js';
@@ -25,7 +26,7 @@ export interface ReceiveOptions extends QueueOptions {
 }
 
 /** One delivery of a record, which stays locked until it is acknowledged or the lock ends. */
-export interface QueueRecord extends ConsumerRecord {
+export interface QueueRecord<K = Buffer, V = Buffer> extends ConsumerRecord<K, V> {
   readonly group: string;
   /** 1 for the first delivery. */
   readonly deliveryCount: number;
@@ -49,7 +50,6 @@ export interface AcknowledgeOptions {
   message?: string;
 }
 
-const MAX_INT32 = 2 ** 31 - 1;
 /** The broker keeps no more. */
 const MAX_MESSAGE_LENGTH = 1_000;
 
@@ -68,7 +68,7 @@ export async function receiveAt(broker: Broker, bound: Bound, options: ReceiveOp
 export async function acknowledge(
   cluster: Cluster,
   bound: Bound,
-  { group, receipt, lockMillis }: QueueRecord,
+  { group, receipt, lockMillis }: QueueRecord<unknown, unknown>,
   outcome: Outcome,
   { delayMillis = outcome === 'renew' ? lockMillis : undefined, message }: AcknowledgeOptions = {},
 ): Promise<void> {
@@ -84,15 +84,6 @@ export async function acknowledge(
     const error = results[0]?.error;
     if (error) throw fromResult(error);
   });
-}
-
-/** The encoder would silently wrap any other number. The broker checks the ranges. */
-function requireInt32(options: Record<string, number | undefined>): void {
-  for (const [name, value] of Object.entries(options)) {
-    if (value !== undefined && !(Number.isInteger(value) && value >= 0 && value <= MAX_INT32)) {
-      throw new RangeError(`${name} must be an integer from 0 to ${MAX_INT32}, not ${value}`);
-    }
-  }
 }
 
 function toQueueRecord(group: string, record: Received): QueueRecord {

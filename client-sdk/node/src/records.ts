@@ -1,18 +1,21 @@
-export interface Partition {
+export interface TopicPartition {
   readonly topic: string;
+  readonly partition: number;
+}
+
+export interface Partition extends TopicPartition {
   /** A topic that is deleted and created again has another one. */
   readonly topicId: Buffer;
-  readonly partition: number;
 }
 
 export function partitionKey({ topicId, partition }: Partition): string {
   return `${topicId.toString('hex')}-${partition}`;
 }
 
-export interface RecordContent {
-  readonly key: Buffer | null;
+export interface RecordContent<K = Buffer, V = Buffer> {
+  readonly key: K | null;
   /** Null is a tombstone, which differs from an empty value. */
-  readonly value: Buffer | null;
+  readonly value: V | null;
   readonly headers: { name: string; value: Buffer }[];
   /** Create time, in milliseconds since the epoch. */
   readonly timestamp: number;
@@ -24,7 +27,7 @@ export interface RecordMetadata {
   readonly offset: bigint;
 }
 
-export interface ConsumerRecord extends RecordContent, RecordMetadata {}
+export interface ConsumerRecord<K = Buffer, V = Buffer> extends RecordContent<K, V>, RecordMetadata {}
 
 /** The next offset to read, and the leader epoch of the batch before it, if that is known. */
 export interface Position {

@@ -12,6 +12,7 @@ const QUESTION_MILLIS = 2_000;
 /**
  * Cancels the calls to a silent broker once another broker reports it as fenced, so that they are retried elsewhere.
  * Does the same for a broker that responds but knows no metadata leader, because it may be cut off from its peers.
+ * Closes the connection to a silent broker whose name has a new IP address, as after its pod was replaced.
  * Counts checks instead of time, because a blocked event loop has had no chance to receive a response.
  */
 export class SilenceMonitor {
@@ -19,7 +20,7 @@ export class SilenceMonitor {
   #checks = 0;
 
   constructor(
-    private readonly brokers: ReadonlyMap<string, Broker>,
+    private readonly brokers: Map<string, Broker>,
     private readonly metadataBeside: (silent: Broker, bound: Bound) => Promise<Metadata | undefined>,
   ) {}
 
@@ -38,6 +39,7 @@ export class SilenceMonitor {
     broker.silentChecks = broker.busy ? broker.silentChecks + 1 : 0;
     const due = broker.silentChecks % PING_AFTER_CHECKS === 0 || this.#checks % PING_ALL_EVERY_CHECKS === 0;
     if (broker.busy && due) void this.#ping(broker);
+    if (broker.silentChecks > PING_AFTER_CHECKS) void this.#closeIfMoved(broker);
     if (broker.silentChecks >= ASK_OTHERS_AFTER_CHECKS) void this.#cancelIfFenced(broker);
   }
 
@@ -49,6 +51,12 @@ export class SilenceMonitor {
     } catch (error) {
       if (!hasReason(error, 'TIMED_OUT')) broker.silentChecks = 0;
     }
+  }
+
+  async #closeIfMoved(silent: Broker): Promise<void> {
+    if (!(await silent.hasMoved()) || this.brokers.get(silent.address) !== silent) return;
+    this.brokers.delete(silent.address);
+    silent.close();
   }
 
   async #cancelIfFenced(silent: Broker): Promise<void> {

@@ -52,5 +52,5 @@ test('hashes keys as the page says', () => {
 });
 
 test('the page shows the example that is compiled', () => {
-  assert.ok(PAGE.includes(readFileSync('examples/orders.ts', 'utf8')));
+  assert.ok(readFileSync('../../docs/node.md', 'utf8').includes(readFileSync('examples/orders.ts', 'utf8')));
 });

@@ -4,7 +4,8 @@ import { once } from 'node:events';
 import { test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { Broker } from '../../src/broker.js';
-import { ThalwegClient, ThalwegError, type ClientOptions, type ConsumerRecord } from '../../src/index.js';
+import { Serdes, ThalwegClient, ThalwegError } from '../../src/index.js';
+import type { ClientOptions, ConsumerRecord, GroupConsumer, Serde } from '../../src/index.js';
 import { OPTIONS } from './options.js';
 
 function open(t: TestContext, options: Partial<ClientOptions> = {}): ThalwegClient {
@@ -238,4 +239,114 @@ test('warns of a topic that does not exist', async (t) => {
   const member = client.consume({ group: 'typo', topics: ['ordres'] }, () => {});
   assert.match(String(await warning), /group typo waits for topic ordres/);
   await Promise.all([client.close(), member]);
+});
+
+test('creates and describes a topic, and uses its partitions in turn', async (t) => {
+  const client = open(t);
+  const topic = { name: 'turns', partitions: 6, config: { 'retention.ms': '86400000' } };
+  const send = () => client.send({ topic: 'turns', value: 'v' });
+
+  const created = await client.createTopic(topic);
+  for (let count = 0; count < 6; count++) await send();
+  await Promise.all(numbers(6).map(send));
+
+  const { topicId, config, partitions } = await client.describeTopic('turns');
+  assert.deepEqual([topicId, Object.keys(config), created.partitions], [created.topicId, ['retention.ms'], 6]);
+  assert.deepEqual(
+    partitions,
+    numbers(6).map((_, partition) => ({
+      partition,
+      leader: 1,
+      replicas: [1],
+      inSync: [1],
+      logStart: 0n,
+      highWatermark: 2n,
+    })),
+  );
+  await assert.rejects(client.createTopic(topic), { reason: 'TOPIC_EXISTS' });
+  await assert.rejects(client.describeTopic('missing'), { reason: 'TOPIC_NOT_FOUND' });
+});
+
+test('creates a topic although the first answer is lost', async (t) => {
+  const { call } = Broker.prototype;
+  const lose = async function (this: Broker, ...rest: Parameters<typeof call>) {
+    await call.apply(this, rest);
+    throw new ThalwegError('CONNECTION_LOST', 'by the test');
+  };
+  t.mock.method(Broker.prototype, 'call', lose, { times: 1 });
+
+  assert.equal((await open(t).createTopic({ name: 'once', partitions: 2 })).partitions, 2);
+});
+
+test('gives a key the bytes and the partition that Java gives it', async (t) => {
+  const client = open(t, {
+    partitioner: ({ value }, partitions, defaultPartition) => (value ? defaultPartition() : partitions - 1),
+  });
+  const keys: [unknown, Serde<any>, boolean][] = [
+    ['Zürich 🚣', Serdes.string(), true],
+    [-42, Serdes.integers(), false],
+    [-9007199254740993n, Serdes.longs(), true],
+    ['123e4567-e89b-12d3-a456-426614174000', Serdes.uuids(), false],
+  ];
+
+  for (const [index, [key, keySerde, isDefault]] of keys.entries()) {
+    const topic = `key${index}`;
+    const { partitions } = await client.describeTopic(topic);
+    const { partition } = partitions.find(({ highWatermark }) => highWatermark) ?? assert.fail();
+    assert.equal((await client.read({ topic, partition, keySerde }).next()).value?.key, key);
+    const sent = await client.send({ topic, key, keySerde: isDefault ? undefined : keySerde, value: 'v' });
+    const records = client.read({ topic, partition });
+    assert.equal(sent.partition, partition);
+    assert.deepEqual((await records.next()).value?.key, (await records.next()).value?.key);
+  }
+  assert.equal((await client.send({ topic: 'key0', value: null })).partition, 3);
+});
+
+test('writes large values for Java to decompress', async (t) => {
+  for (const compression of ['snappy', 'lz4'] as const) {
+    await open(t, { compression }).send({ topic: 'compressed', value: numbers(20_000).join(' order ') });
+  }
+});
+
+test('seeks in a group, and commits the last seek when it stops', async (t) => {
+  const client = open(t);
+  const source = { topic: 'sought', partition: 0 };
+  const now = Date.now();
+  await Promise.all(numbers(6).map((value) => client.send({ ...source, value, timestamp: now + Number(value) })));
+  const [group, stop] = [{ group: 'sought', topics: ['sought'] }, new AbortController()];
+  const targets = [new Date(now + 2), 'earliest', 5n, 1n] as const;
+  const seen: string[] = [];
+
+  const first = client.consume(
+    { ...group, signal: stop.signal, onAssignment: () => first.seek(source, 4n) },
+    ({ value }) => {
+      first.seek(source, targets[seen.push(String(value)) - 1] ?? assert.fail());
+      if (seen.length === targets.length) stop.abort();
+    },
+  );
+  await first;
+  const second = client.consume(group, ({ value }) => {
+    seen.push(String(value));
+    second.seek(source, 1_000n);
+  });
+
+  await assert.rejects(second, { reason: 'OFFSET_OUT_OF_RANGE' });
+  assert.deepEqual(seen, ['4', '2', '0', '5', '1']);
+});
+
+test('lets onRevoke commit what a member has collected', async (t) => {
+  const client = open(t);
+  await Promise.all(numbers(3).map((value) => client.send({ topic: 'collected', partition: 0, value })));
+  const [group, stop] = [{ group: 'collected', topics: ['collected'] }, new AbortController()];
+
+  const first: GroupConsumer = client.consume(
+    { ...group, autoCommit: false, signal: stop.signal, onRevoke: () => first.commit() },
+    ({ offset }) => offset === 1n && stop.abort(),
+  );
+  await first;
+
+  await assert.rejects(
+    client.consume(group, ({ offset }) => assert.fail(`at ${offset}`)),
+    /at 2/,
+  );
 });

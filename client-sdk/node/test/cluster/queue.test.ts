@@ -205,6 +205,19 @@ describe('queues', { concurrency: true }, () => {
     assert.equal((await next(client, options)).attempt, 2);
   });
 
+  test('waits longer than the default back-off if failures would make a dead letter', async (t) => {
+    const client = open(t);
+    await client.send({ topic: 'patient', value: 'job' });
+    const times: number[] = [];
+
+    await client.work(queue('patient'), () => {
+      if (times.push(performance.now()) === 1) throw new Error('database down');
+      void client.close(Infinity);
+    });
+
+    assert.ok(Number(times[1]) - Number(times[0]) > 900, String(times));
+  });
+
   test('makes a rejected record a dead letter', async (t) => {
     const client = open(t);
     await client.send({ topic: 'rejected', value: 'job' });

@@ -12,16 +12,22 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
+import java.nio.file.Files;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
+import java.util.stream.Collectors;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -47,7 +53,7 @@ final class NodeClientIT {
         // Packing builds the client, so that a fresh checkout cannot yield a package without code.
         try (var npm = new NodeProcess("npm pack --dry-run", Map.of())) {
             npm.assertSuccess();
-            assertThat(npm.output()).contains("tsc", "target/src/index.js", "target/proto/client.proto");
+            assertThat(npm.output()).contains("tsc", "target/src/index.js", "target/src/generated/descriptors.js");
         }
     }
 
@@ -63,17 +69,18 @@ final class NodeClientIT {
         try (ThalwegCluster cluster =
                 ThalwegCluster.builder().brokers(1).secure().start()) {
             createTopics(cluster, "records", "failing", "shared", "frozen", "stuck", "renewed", "backlog");
+            createTopics(cluster, "sought", "collected", "key0", "key1", "key2", "key3");
+            cluster.client().admin().createTopic(NewTopic.named("compressed").partitions(1)).join();
             NewTopic compacted = NewTopic.named("compacted").config("cleanup.policy", "compact");
             cluster.client().admin().createTopic(compacted).join();
 
             createQueues(cluster);
             writeTransactions(cluster.client());
-            String tests = "node --test target/test/documents.test.js target/test/tls.test.js"
-                    + " target/test/silence-monitor.test.js target/test/long-link.test.js"
-                    + " target/test/cluster/client.test.js target/test/cluster/queue.test.js";
-            try (var node = new NodeProcess(tests, environment(cluster))) {
+            writeKeys(cluster.client());
+            try (var node = new NodeProcess("node --test " + compiledTests(), environment(cluster))) {
                 node.assertSuccess();
             }
+            assertCompressedValues(cluster.client());
         }
     }
 
@@ -103,6 +110,44 @@ final class NodeClientIT {
         }
     }
 
+    /** Derived from the sources, so that no new test is forgotten and no deleted one is run. */
+    private static String compiledTests() throws IOException {
+        Path node = Path.of("../node");
+        try (Stream<Path> files = Files.walk(node.resolve("test"))) {
+            return files.map(file -> node.relativize(file).toString())
+                    .filter(name -> name.endsWith(".test.ts"))
+                    .map(name -> "target/" + name.replace(".test.ts", ".test.js"))
+                    .collect(Collectors.joining(" "));
+        }
+    }
+
+    /** The Node.js tests send the same keys, and compare their bytes and partitions. */
+    private static void writeKeys(ThalwegClient client) {
+        writeKey(client, "key0", Serdes.string(), "Zürich 🚣");
+        writeKey(client, "key1", Serdes.integers(), -42);
+        writeKey(client, "key2", Serdes.longs(), -9007199254740993L);
+        writeKey(client, "key3", Serdes.uuids(), UUID.fromString("123e4567-e89b-12d3-a456-426614174000"));
+    }
+
+    private static <K> void writeKey(ThalwegClient client, String topic, Serde<K> serde, K key) {
+        try (var producer = client.producer(serde, Serdes.string()).build()) {
+            producer.send(topic, key, "from Java").join();
+        }
+    }
+
+    /** The Node.js tests have written one value of several blocks with snappy, and one with LZ4. */
+    private static void assertCompressedValues(ThalwegClient client) {
+        String expected = IntStream.range(0, 20_000).mapToObj(String::valueOf).collect(Collectors.joining(" order "));
+        List<Boolean> matches = new ArrayList<>();
+        try (var consumer = client.consumer(Serdes.string(), Serdes.string()).group("compressed").build()) {
+            consumer.subscribe(List.of("compressed"));
+            while (matches.size() < 2) {
+                consumer.poll(Duration.ofSeconds(1)).forEach(record -> matches.add(expected.equals(record.value())));
+            }
+        }
+        assertThat(matches).containsExactly(true, true);
+    }
+
     /** Commits, aborts and commits one record each in the topic "ledger". */
     private static void writeTransactions(ThalwegClient client) {
         client.admin().createTopic(NewTopic.named("ledger").partitions(1)).join();
@@ -119,7 +164,7 @@ final class NodeClientIT {
 
     private static void createQueues(ThalwegCluster cluster) {
         createTopics(cluster, "released", "retried", "slow", "lost", "unrenewed", "rejected", "kept");
-        createTopics(cluster, "outage", "ignored", "abandoned", "thrown", "unlogged", "suspects");
+        createTopics(cluster, "outage", "ignored", "abandoned", "thrown", "unlogged", "suspects", "patient");
         Admin admin = cluster.client().admin();
         for (String name : List.of("rejected.dead", "thrown.dead")) {
             admin.createTopic(NewTopic.named(name).config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true"))
@@ -133,6 +178,7 @@ final class NodeClientIT {
         admin.queues()
                 .create("rejected", Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "rejected.dead"))
                 .join();
+        admin.queues().create("patient", Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "rejected.dead")).join();
         admin.queues()
                 .create("suspects", Map.of("share.delivery.count.limit", "2"))
                 .join();

@@ -1,0 +1,41 @@
+// What an application sees of a consumer group.
+import type { ThalwegError } from './errors.js';
+import type { HandlerOptions } from './handler-monitor.js';
+import type { End, SeekTarget } from './partition-reader.js';
+import type { ConsumerRecord, Partition, RecordMetadata, TopicPartition } from './records.js';
+import type { Deserializers } from './serdes.js';
+
+export interface GroupOptions<K = Buffer, V = Buffer> extends HandlerOptions, Deserializers<K, V> {
+  group: string;
+  topics: string[];
+  /** Where to begin without a committed offset, or with one that is out of range. `earliest` by default. */
+  from?: End;
+  /** 10 000 by default. A handler must not block the event loop for so long. */
+  sessionTimeoutMillis?: number;
+  /** By default, finished records are committed every 200 ms and before a partition is given up. */
+  autoCommit?: boolean;
+  /** Hears of all partitions that the member owns from now on. */
+  onAssignment?: (partitions: Partition[]) => void;
+  /** Awaited after the handlers of these partitions have ended and before they are given up. It may commit. */
+  onRevoke?: (partitions: Partition[]) => unknown;
+  /**
+   * Called in place of a process warning when the member has lost its partitions, which others may own already. Their
+   * uncommitted records are handled again. The member rejoins.
+   */
+  onLost?: (partitions: Partition[], error: ThalwegError) => void;
+  signal?: AbortSignal;
+}
+
+/** `signal` is aborted if the partition is lost, the handler times out, or `close` stops waiting for it. */
+export type Handler<K = Buffer, V = Buffer> = (record: ConsumerRecord<K, V>, signal: AbortSignal) => unknown;
+
+/** Controls a member, also from its handler and callbacks. The promise settles when the member has ended. */
+export interface GroupConsumer extends Promise<void> {
+  /** Starts no more handlers for these partitions; by default for all, including those that are assigned later. */
+  pause(partitions?: readonly TopicPartition[]): void;
+  resume(partitions?: readonly TopicPartition[]): void;
+  /** Continues an assigned partition at an offset, an end of the log or a time, after its running handler. */
+  seek(partition: TopicPartition, to: SeekTarget): void;
+  /** Commits the finished records of all partitions, or the partition of `record` up to and including it. */
+  commit(record?: RecordMetadata): Promise<void>;
+}

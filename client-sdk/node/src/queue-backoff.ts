@@ -1,0 +1,43 @@
+import type { Cluster } from './cluster.js';
+import type { DescribeQueueResponse__Output as Queue } from './generated/thalweg/v1/DescribeQueueResponse.js';
+import type { QueueRecord } from './queue.js';
+
+/** Between the five deliveries that a queue with a dead-letter topic allows by default. */
+const DELAYS_MILLIS = [1_000, 4_000, 16_000, 45_000];
+const MAX_AGE_MILLIS = 30_000;
+const LOOKUP_MILLIS = 10_000;
+
+/**
+ * With the broker's default back-off, five deliveries take 1.5 s, so a short outage would make good records dead
+ * letters. A worker therefore asks for longer delays, unless the queue has its own back-off or delivery limit.
+ */
+export class QueueBackoff {
+  #hasDefaults = Promise.resolve(false);
+  #expires = -Infinity;
+
+  constructor(
+    private readonly cluster: Cluster,
+    private readonly group: string,
+  ) {}
+
+  /** Undefined for the queue's back-off. Never rejects. */
+  async delayMillis({ attempt }: QueueRecord): Promise<number | undefined> {
+    if (performance.now() > this.#expires) {
+      this.#expires = performance.now() + MAX_AGE_MILLIS;
+      const known = this.#hasDefaults;
+      this.#hasDefaults = this.#lookUp().catch(() => known);
+    }
+    return (await this.#hasDefaults) ? DELAYS_MILLIS[attempt - 1] : undefined;
+  }
+
+  async #lookUp(): Promise<boolean> {
+    const bound = { deadline: performance.now() + LOOKUP_MILLIS };
+    const request = { group: this.group, skipFigures: true };
+    const { storedSettings: stored } = await this.cluster.atAnyBroker(bound, (broker) =>
+      broker.call<Queue>(bound, (...rest) => broker.queueAdmin.describeQueue(request, ...rest)),
+    );
+    const hasBackoff = 'retry.backoff.ms' in stored || 'retry.backoff.max.ms' in stored;
+    const hasLimit = (stored['share.delivery.count.limit'] ?? 'auto') !== 'auto';
+    return Boolean(stored['errors.deadletterqueue.topic.name']) && !hasBackoff && !hasLimit;
+  }
+}
