@@ -36,8 +36,9 @@ export class QueueBackoff {
     const { storedSettings: stored } = await this.cluster.atAnyBroker(bound, (broker) =>
       broker.call<Queue>(bound, (...rest) => broker.queueAdmin.describeQueue(request, ...rest)),
     );
-    const hasBackoff = 'retry.backoff.ms' in stored || 'retry.backoff.max.ms' in stored;
-    const hasLimit = (stored['share.delivery.count.limit'] ?? 'auto') !== 'auto';
-    return Boolean(stored['errors.deadletterqueue.topic.name']) && !hasBackoff && !hasLimit;
+    // A native queue stores its defaults, 100 and auto. One that a Kafka client has created stores neither setting.
+    const limit = stored['share.delivery.count.limit'];
+    const hasDefaultLimit = limit === undefined || (limit === 'auto' && !!stored['errors.deadletterqueue.topic.name']);
+    return hasDefaultLimit && (stored['retry.backoff.ms'] ?? '100') === '100' && !('retry.backoff.max.ms' in stored);
   }
 }

@@ -217,10 +217,12 @@ test('spreads the default five deliveries over a minute, but respects the settin
     await Promise.all([client.close(Infinity), worker]);
     return broker.acks.reduce((sum, { delayMillis = 0 }) => sum + delayMillis, 0);
   };
-  const deadLetters = { 'errors.deadletterqueue.topic.name': 'dead' };
+  const native = { 'retry.backoff.ms': '100', 'share.delivery.count.limit': 'auto' };
+  const deadLetters = { ...native, 'errors.deadletterqueue.topic.name': 'dead' };
 
   assert.equal(await totalDelay(deadLetters), 66_000);
-  assert.equal(await totalDelay({}), 0);
-  assert.equal(await totalDelay({ ...deadLetters, 'retry.backoff.ms': '100' }), 0);
+  assert.equal(await totalDelay({}), 66_000);
+  assert.equal(await totalDelay(native), 0);
+  assert.equal(await totalDelay({ ...deadLetters, 'retry.backoff.ms': '200' }), 0);
   assert.equal(await totalDelay({ ...deadLetters, 'share.delivery.count.limit': '3' }), 0);
 });

@@ -251,7 +251,7 @@ test('creates and describes a topic, and uses its partitions in turn', async (t)
   await Promise.all(numbers(6).map(send));
 
   const { topicId, config, partitions } = await client.describeTopic('turns');
-  assert.deepEqual([topicId, Object.keys(config), created.partitions], [created.topicId, ['retention.ms'], 6]);
+  assert.deepEqual([topicId, 'retention.ms' in config, created.partitions], [created.topicId, true, 6]);
   assert.deepEqual(
     partitions,
     numbers(6).map((_, partition) => ({

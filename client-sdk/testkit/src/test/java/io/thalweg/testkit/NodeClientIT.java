@@ -70,7 +70,10 @@ final class NodeClientIT {
                 ThalwegCluster.builder().brokers(1).secure().start()) {
             createTopics(cluster, "records", "failing", "shared", "frozen", "stuck", "renewed", "backlog");
             createTopics(cluster, "sought", "collected", "key0", "key1", "key2", "key3");
-            cluster.client().admin().createTopic(NewTopic.named("compressed").partitions(1)).join();
+            cluster.client()
+                    .admin()
+                    .createTopic(NewTopic.named("compressed").partitions(1))
+                    .join();
             NewTopic compacted = NewTopic.named("compacted").config("cleanup.policy", "compact");
             cluster.client().admin().createTopic(compacted).join();
 
@@ -139,7 +142,9 @@ final class NodeClientIT {
     private static void assertCompressedValues(ThalwegClient client) {
         String expected = IntStream.range(0, 20_000).mapToObj(String::valueOf).collect(Collectors.joining(" order "));
         List<Boolean> matches = new ArrayList<>();
-        try (var consumer = client.consumer(Serdes.string(), Serdes.string()).group("compressed").build()) {
+        try (var consumer = client.consumer(Serdes.string(), Serdes.string())
+                .group("compressed")
+                .build()) {
             consumer.subscribe(List.of("compressed"));
             while (matches.size() < 2) {
                 consumer.poll(Duration.ofSeconds(1)).forEach(record -> matches.add(expected.equals(record.value())));
@@ -178,7 +183,9 @@ final class NodeClientIT {
         admin.queues()
                 .create("rejected", Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "rejected.dead"))
                 .join();
-        admin.queues().create("patient", Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "rejected.dead")).join();
+        admin.queues()
+                .create("patient", Map.of(QueueAdmin.DEAD_LETTER_TOPIC, "rejected.dead"))
+                .join();
         admin.queues()
                 .create("suspects", Map.of("share.delivery.count.limit", "2"))
                 .join();
