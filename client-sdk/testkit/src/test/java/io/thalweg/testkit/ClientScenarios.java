@@ -222,6 +222,27 @@ abstract class ClientScenarios {
     }
 
     @Test
+    void shouldPassOnThePartitionOfAHungMemberThatIsRemoved() throws IOException {
+        createTopic(1);
+        fill(0, 20, 1);
+        consume(driver, "a", LONG_SESSION, "hold:10");
+        awaitCommitted(10);
+        String hung = awaitMembersOwning(1).get(0).memberId();
+        consume(driver, "b", LONG_SESSION, "none");
+        await().atMost(TIMEOUT).until(() -> group().members().size() == 2);
+
+        cluster.client().admin().removeGroupMember(name, hung).join();
+
+        awaitCommitted(20);
+        assertThat(handled(driver, "b")).isEqualTo(numbers(10, 20));
+        driver.command("release " + member("a"));
+        await().atMost(TIMEOUT).until(() -> group().members().size() == 2);
+        stopMember("a");
+        stopMember("b");
+        assertThat(committed()).isEqualTo(20);
+    }
+
+    @Test
     void shouldLeaveTheRecordOfAFailedHandlerToTheNextMember() throws IOException {
         createTopic(1);
         fill(0, 20, 1);

@@ -29,6 +29,7 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
@@ -54,6 +55,14 @@ final class NodeClientIT {
         try (var npm = new NodeProcess("npm pack --dry-run", Map.of())) {
             npm.assertSuccess();
             assertThat(npm.output()).contains("tsc", "target/src/index.js", "target/src/generated/descriptors.js");
+        }
+    }
+
+    @Nested
+    final class Scenarios extends ClientScenarios {
+        @Override
+        List<String> driverCommand() {
+            return List.of("node", "../node/target/test/cluster/driver.js");
         }
     }
 
