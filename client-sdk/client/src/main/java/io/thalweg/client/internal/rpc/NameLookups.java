@@ -7,7 +7,6 @@ import io.thalweg.client.api.BrokerAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
-import java.util.Objects;
 import java.util.concurrent.Executor;
 
 /**
@@ -36,10 +35,12 @@ final class NameLookups extends NameResolverProvider {
         String authority = target.getPath().substring(1);
         BrokerAddress broker = BrokerAddress.parse(authority);
         Executor executor = args.getOffloadExecutor();
+        // Null if the channel belongs to a copy of these classes in another class loader, which shares gRPC's registry.
+        ProxyRoute route = args.getArg(ProxyRoute.KEY);
         return new NameLookup(
                 InetSocketAddress.createUnresolved(broker.host(), broker.port()),
                 authority,
-                Objects.requireNonNull(args.getArg(ProxyRoute.KEY)).detectedBy(args.getProxyDetector()),
+                route == null ? args.getProxyDetector() : route.detectedBy(args.getProxyDetector()),
                 executor == null ? task -> new Thread(task, "thalweg-names").start() : executor);
     }
 
