@@ -7,6 +7,7 @@ import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
@@ -59,7 +60,8 @@ final class ReadRightsTest {
         GroupShard shard = new GroupShard(byRole);
         for (String role : List.of("pay", "ship")) {
             var origin = new MemberOrigin("client", "host", 10_000, "ann", Set.of("staff", role), terms);
-            var member = GroupMember.joining(new MemberId(role), "", origin, subscription);
+            var member = GroupMember.joining(new MemberId(role), "", origin, subscription)
+                    .withAssignment(GroupMember.sorted(Map.of()), Set.of());
             shard.restore(GroupRows.memberKey(GROUP, member.id()), GroupRows.encode(member), 0);
         }
 
