@@ -198,6 +198,7 @@
                     <include>client-sdk/examples/**</include>
                     <include>client-sdk/node/**</include>
                     <include>client-sdk/spring-boot-examples/**</include>
+                    <include>client-sdk/testkit/src/test/java/io/thalweg/testkit/JavaDriver.java</include>
                   </includes>
                   <excludes>
                     <exclude>**/target/**</exclude>
