@@ -27,6 +27,12 @@ export function requireAmount(options: Record<string, number | undefined>): void
   }
 }
 
+/** Converts a bigint, or a number in a string, as from the environment. Leaves other values to a check. */
+export function numeric(value: unknown): number | undefined {
+  const isNumeric = typeof value === 'bigint' || (typeof value === 'string' && value.trim() && !Number.isNaN(+value));
+  return isNumeric ? Number(value) : (value as number | undefined);
+}
+
 /** An absent value passes. */
 export function requireType(type: 'boolean' | 'function', options: Record<string, unknown>): void {
   for (const [name, value] of Object.entries(options)) {
@@ -50,10 +56,15 @@ export function requireText(name: string, value: unknown): string {
   throw new TypeError(`${name} has half of a surrogate pair, which UTF-8 cannot encode; see String.toWellFormed`);
 }
 
+/** The name of a topic or group. The encoder writes a number as its digits. */
+export function requireName(name: string, value: unknown): void {
+  if (typeof value !== 'bigint' && !Number.isFinite(value)) requireText(name, value);
+}
+
 export function requireSubscription({ group, topics }: { group: string; topics: string[] }): void {
-  requireText('group', group);
+  requireName('group', group);
   if (!Array.isArray(topics)) throw new TypeError(`topics must be an array of names, not ${typeOf(topics)}`);
-  for (const topic of topics) requireText('a name in topics', topic);
+  for (const topic of topics) requireName('a name in topics', topic);
 }
 
 /** False for arrays, maps and other objects whose content is not in their properties. */

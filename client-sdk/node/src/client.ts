@@ -1,10 +1,10 @@
-import { requireSubscription, requireText } from './checks.js';
+import { requireName, requireSubscription } from './checks.js';
 import { Cluster, findPartition, type ClusterOptions } from './cluster.js';
 import { ThalwegError } from './errors.js';
 import { GroupMember } from './group-member.js';
-import type { GroupConsumer, GroupOptions, Handler } from './group.js';
+import type { GroupConsumer, GroupHandler, GroupOptions, Handler } from './group.js';
 import { PartitionReader, requireSeekTarget, type SeekTarget } from './partition-reader.js';
-import { Producer, type Bytes, type Key, type ProducerOptions, type ProducerRecord } from './producer.js';
+import { Producer, type Bytes, type Headers, type Key, type ProducerOptions, type ProducerRecord } from './producer.js';
 import {
   acknowledge,
   receiveAt,
@@ -47,7 +47,7 @@ export class ThalwegClient {
   }
 
   /** Resolves when all holders have the record. Records of a partition are stored once, in the order of the calls. */
-  send<K = Key, V = Bytes>(record: ProducerRecord<K, V>): Promise<RecordMetadata> {
+  send<K = Key, V = Bytes>(record: ProducerRecord<K, V, Headers>): Promise<RecordMetadata> {
     return this.#track(this.#producer.send(record));
   }
 
@@ -63,7 +63,7 @@ export class ThalwegClient {
   /** The records of one partition, without a group, until the signal comes or the client is closed. */
   async *read<K = Buffer, V = Buffer>(options: ReadOptions<K, V>): AsyncGenerator<ConsumerRecord<K, V>> {
     const { topic, partition, from = 'earliest', signal } = options;
-    requireText('topic', topic);
+    requireName('topic', topic);
     requireSeekTarget('from', from);
     requireDeserializers(options);
     const { stopped, release } = this.#until(signal);
@@ -95,7 +95,9 @@ export class ThalwegClient {
    * Is a member of a group until the signal comes, the client is closed, or the handler throws. Each record is handled
    * at least once: in order within a partition, partitions side by side.
    */
-  consume<K = Buffer, V = Buffer>(options: GroupOptions<K, V>, handler: Handler<K, V>): GroupConsumer {
+  consume<K = Buffer, V = Buffer>(options: GroupOptions<K, V>, handler: GroupHandler<K, V>): GroupConsumer;
+  consume<K = Buffer, V = Buffer>(options: GroupOptions<K, V>, handler: Handler<K, V>): GroupConsumer;
+  consume<K, V>(options: GroupOptions<K, V>, handler: GroupHandler<K, V>): GroupConsumer {
     const member = new GroupMember(this.#cluster, options, handler);
     const run = async () => {
       const { stopped, release } = this.#until(options.signal);

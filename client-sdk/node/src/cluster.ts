@@ -1,6 +1,6 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { addressOf, Broker, credentialsOf, type Bound, type Security } from './broker.js';
-import { requireAmount, requireText, requireType, typeOf } from './checks.js';
+import { numeric, requireAmount, requireText, requireType, typeOf } from './checks.js';
 import { hasReason, isRetriable, ThalwegError, warn } from './errors.js';
 import { TimeSlice } from './event-loop.js';
 import { FetchPool } from './fetch-size.js';
@@ -53,7 +53,7 @@ export class Cluster {
     const { bootstrap, timeoutMillis, onRetry, useProxy } = options;
     requireText('bootstrap', bootstrap);
     requireAmount({ timeoutMillis });
-    requireType('function', { onRetry });
+    requireType('function', { onRetry: onRetry || undefined });
     requireType('boolean', { useProxy });
     this.#options = options;
     this.#credentials = credentialsOf(options);
@@ -143,7 +143,7 @@ export class Cluster {
         // An attempt without time would hide the reason behind TIMED_OUT.
         if (!(error.retriable || renew) || performance.now() + 2 * pauseMillis > deadline) throw error;
         renewed = renew;
-        this.#options.onRetry?.(error);
+        if (this.#options.onRetry) this.#options.onRetry(error);
       }
       await sleep(pauseMillis * (0.5 + Math.random() / 2), undefined, { signal });
     }
@@ -252,7 +252,8 @@ export class Cluster {
   }
 }
 
-export function findPartition({ name, topicId, partitions }: Topic, partition: number): Partition {
+export function findPartition({ name, topicId, partitions }: Topic, index: number): Partition {
+  const partition = numeric(index);
   if (typeof partition !== 'number') throw new TypeError(`partition must be a number, not ${typeOf(partition)}`);
   if (partitions[partition]) return { topic: name, topicId, partition };
   const range = `0 to ${partitions.length - 1}`;

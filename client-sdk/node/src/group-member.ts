@@ -3,14 +3,14 @@ import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientDuplexStream, ServiceError } from '@grpc/grpc-js';
 import { Assignment, isLoss } from './assignment.js';
 import type { Broker } from './broker.js';
-import { requireInt32, requireOneOf, requireSubscription, requireType } from './checks.js';
+import { numeric, requireInt32, requireOneOf, requireSubscription, requireType } from './checks.js';
 import type { Cluster } from './cluster.js';
 import { fromStatus, hasReason, isRetriable, ThalwegError, warn } from './errors.js';
 import { waitAtMost } from './event-loop.js';
 import type { MemberAssignment__Output as Assigned } from './generated/thalweg/v1/MemberAssignment.js';
 import type { MemberCommand } from './generated/thalweg/v1/MemberCommand.js';
 import type { MemberEvent__Output as MemberEvent } from './generated/thalweg/v1/MemberEvent.js';
-import type { GroupConsumer, GroupOptions, Handler } from './group.js';
+import type { GroupConsumer, GroupHandler, GroupOptions, Handler } from './group.js';
 import { HandlerMonitor } from './handler-monitor.js';
 import { ENDS, requireSeekTarget } from './partition-reader.js';
 import type { ConsumerRecord, Partition, TopicPartition } from './records.js';
@@ -47,7 +47,7 @@ export class GroupMember<K, V> {
   constructor(
     private readonly cluster: Cluster,
     private readonly options: GroupOptions<K, V>,
-    private readonly handler: Handler<K, V>,
+    private readonly handler: GroupHandler<K, V>,
   ) {
     this.#monitor = new HandlerMonitor(options, (error) => this.#failed.abort(error));
     this.#assignment = this.#newAssignment();
@@ -92,14 +92,20 @@ export class GroupMember<K, V> {
   }
 
   #checkOptions(): void {
-    const { from, sessionTimeoutMillis, autoCommit, onAssignment, onRevoke, onLost } = this.options;
+    const { from, autoCommit, onAssignment, onRevoke, onLost } = this.options;
     requireSubscription(this.options);
     requireOneOf('from', from, ENDS);
-    requireInt32({ sessionTimeoutMillis });
+    requireInt32({ sessionTimeoutMillis: this.#sessionTimeoutMillis });
     requireType('boolean', { autoCommit });
     requireType('function', { onAssignment, onRevoke, onLost });
     requireDeserializers(this.options);
     HandlerMonitor.check(this.options, this.handler);
+  }
+
+  /** 0 for the default, which `Number` of an unset variable selects too. */
+  get #sessionTimeoutMillis(): number | undefined {
+    const millis = numeric(this.options.sessionTimeoutMillis || 0);
+    return typeof millis === 'number' ? Math.trunc(millis) : millis;
   }
 
   async #stayMember(): Promise<void> {
@@ -125,7 +131,8 @@ export class GroupMember<K, V> {
   /** One stream. Returns if it had joined and can be resumed, so that the next one begins without a pause. */
   async #attend(coordinator: Broker): Promise<void> {
     this.#left.signal.throwIfAborted();
-    const { group, topics, sessionTimeoutMillis } = this.options;
+    const { group, topics } = this.options;
+    const sessionTimeoutMillis = this.#sessionTimeoutMillis;
     const stream = (this.#stream = coordinator.track(coordinator.group.membership()));
     const send = (command: MemberCommand) => stream === this.#stream && stream.writable && stream.write(command);
     const owner = this.#assignment;
@@ -243,12 +250,17 @@ export class GroupMember<K, V> {
     if (this.#stopping.aborted) return false;
     const assignment = this.#assignment;
     try {
-      await this.#monitor.run(record, abort, () => this.handler(deserialize(record, this.options), abort.signal));
+      await this.#monitor.run(record, abort, () => this.#call(deserialize(record, this.options), abort.signal));
       return !abort.signal.aborted;
     } catch (error) {
       if (!assignment.isLost) this.#failed.abort(error);
       return false;
     }
+  }
+
+  /** In a handler such as `(record, attempt = 1)`, the signal must not replace the default value. */
+  #call(record: ConsumerRecord<K, V>, signal: AbortSignal): unknown {
+    return this.handler.length === 1 ? (this.handler as Handler<K, V>)(record) : this.handler(record, signal);
   }
 
   /** The next stream begins with the assignment, which starts new workers. */

@@ -26,8 +26,10 @@ export interface GroupOptions<K = Buffer, V = Buffer> extends HandlerOptions, De
   signal?: AbortSignal;
 }
 
+export type Handler<K = Buffer, V = Buffer> = (record: ConsumerRecord<K, V>) => unknown;
+
 /** `signal` is aborted if the partition is lost, the handler times out, or `close` stops waiting for it. */
-export type Handler<K = Buffer, V = Buffer> = (record: ConsumerRecord<K, V>, signal: AbortSignal) => unknown;
+export type GroupHandler<K = Buffer, V = Buffer> = (record: ConsumerRecord<K, V>, signal: AbortSignal) => unknown;
 
 /** Controls a member, also from its handler and callbacks. The promise settles when the member has ended. */
 export interface GroupConsumer extends Promise<void> {

@@ -4,7 +4,7 @@ import { removeGlobalRequire } from './bundle-require.js';
 export { ThalwegClient, type ClientOptions, type ReadOptions } from './client.js';
 export type { Compression } from './compression.js';
 export { ThalwegError } from './errors.js';
-export type { GroupConsumer, GroupOptions, Handler } from './group.js';
+export type { GroupConsumer, GroupHandler, GroupOptions, Handler } from './group.js';
 export type { HandlerOptions } from './handler-monitor.js';
 export type { KeylessRouting } from './keyless-router.js';
 export type { SeekTarget } from './partition-reader.js';

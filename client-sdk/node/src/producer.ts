@@ -1,4 +1,13 @@
-import { isRecord, requireAmount, requireOneOf, requireText, requireType, typeOf } from './checks.js';
+import {
+  isRecord,
+  numeric,
+  requireAmount,
+  requireName,
+  requireOneOf,
+  requireText,
+  requireType,
+  typeOf,
+} from './checks.js';
 import { findPartition, type Cluster } from './cluster.js';
 import { CODECS, type Compression } from './compression.js';
 import { ThalwegError } from './errors.js';
@@ -29,14 +38,16 @@ export type Key = Bytes | number | bigint;
 /** Makes the serde alone determine `T`, as `NoInfer` does from TypeScript 5.4 on. */
 type Serialized<T> = [T][T extends unknown ? 0 : never];
 
-export interface ProducerRecord<K = Key, V = Bytes> {
+/** By name, or as a consumed record has them. */
+export type Headers = Record<string, Bytes> | readonly { name: string; value: Bytes }[];
+
+export interface ProducerRecord<K = Bytes, V = Bytes, H extends Headers = Record<string, Bytes>> {
   topic: string;
   key?: Serialized<K> | null;
   value: Serialized<V> | null;
   keySerde?: Serializer<K>;
   valueSerde?: Serializer<V>;
-  /** By name, or as a consumed record has them. */
-  headers?: Record<string, Bytes> | readonly { name: string; value: Bytes }[];
+  headers?: H;
   partition?: number;
   /** Milliseconds since the epoch; now by default. */
   timestamp?: number;
@@ -49,6 +60,7 @@ interface Unrouted extends Pending {
 
 const RECORD_OVERHEAD_BYTES = 64;
 const MAX_RECORD_BYTES = 8 << 20;
+const COMPRESSIONS = CODECS.filter((codec) => codec !== 'zstd');
 
 /** Bounds what waits, and hands each record to the writer of its partition. */
 export class Producer {
@@ -62,20 +74,18 @@ export class Producer {
     private readonly cluster: Cluster,
     private readonly options: ProducerOptions,
   ) {
-    const { compression, bufferBytes, keyless, partitioner } = options;
-    requireOneOf(
-      'compression',
-      compression,
-      CODECS.filter((codec) => codec !== 'zstd'),
-    );
-    requireAmount({ bufferBytes });
+    const { bufferBytes, keyless, partitioner } = options;
+    // NaN, as `Number` makes of an unset variable, sets no limit.
+    requireAmount({ bufferBytes: Number.isNaN(bufferBytes) ? Infinity : numeric(bufferBytes) });
     requireOneOf('keyless', keyless, KEYLESS_ROUTINGS);
     requireType('function', { partitioner });
   }
 
-  async send<K, V>(record: ProducerRecord<K, V>): Promise<RecordMetadata> {
+  async send<K, V>(record: ProducerRecord<K, V, Headers>): Promise<RecordMetadata> {
     const { topic, partition } = record;
-    requireText('topic', topic);
+    requireName('topic', topic);
+    // Not in the constructor: a client that only reads may name any codec.
+    requireOneOf('compression', this.options.compression, COMPRESSIONS);
     const content = contentOf(record);
     const bytes = sizeOf(content);
     if (bytes > MAX_RECORD_BYTES) throw new ThalwegError('RECORD_TOO_LARGE', `${bytes} bytes exceed the 8 MiB limit`);
@@ -129,14 +139,14 @@ export class Producer {
   }
 }
 
-function contentOf<K, V>(record: ProducerRecord<K, V>): RecordContent {
-  const { topic, key = null, value, keySerde, valueSerde, headers = {}, timestamp = Date.now() } = record;
+function contentOf<K, V>(record: ProducerRecord<K, V, Headers>): RecordContent {
+  const { topic, key = null, value, keySerde, valueSerde, headers, timestamp = Date.now() } = record;
   if (!Number.isSafeInteger(timestamp))
     throw new TypeError(`timestamp ${timestamp} is not a whole number of milliseconds`);
   return {
     key: serializeKey(topic, key as K | null, keySerde),
     value: serialize(topic, 'value', value as V | null, valueSerde),
-    headers: listOf(headers).map(({ name, value }) => ({
+    headers: listOf(headers || {}).map(({ name, value }) => ({
       name: requireText('the name of a header', name),
       value: bytesOf(`the header ${name}`, value),
     })),

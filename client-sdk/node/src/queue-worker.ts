@@ -77,7 +77,7 @@ export class QueueWorker<K, V> {
     }
     requireSubscription(this.options);
     requireDeserializers(this.options);
-    requireType('function', { onError: this.options.onError });
+    requireType('function', { onError: this.options.onError || undefined });
     HandlerMonitor.check(this.options, this.handler);
     while (!this.#stopping.aborted) {
       const free = this.#concurrency - this.#running.size;
@@ -175,7 +175,7 @@ export class QueueWorker<K, V> {
 
   #report(error: unknown, record: QueueRecord): void {
     try {
-      this.options.onError?.(error, record);
+      if (this.options.onError) this.options.onError(error, record);
     } catch (thrown) {
       this.#failed.abort(thrown);
     }

@@ -1,5 +1,5 @@
 import { isUtf8 } from 'node:buffer';
-import { isAnyArrayBuffer, isUint8Array } from 'node:util/types';
+import { isAnyArrayBuffer, isTypedArray, isUint8Array } from 'node:util/types';
 import { requireText, requireType, typeOf } from './checks.js';
 import { ThalwegError } from './errors.js';
 import { parseJson, stringifyJson } from './json.js';
@@ -90,7 +90,28 @@ export function bytesOf(name: string, value: unknown, remedy = 'convert it'): Bu
   if (typeof value === 'string') return Buffer.from(requireText(name, value));
   if (isUint8Array(value)) return Buffer.from(value);
   if (isAnyArrayBuffer(value)) return Buffer.from(new Uint8Array(value));
+  const content = contentOf(value);
+  if (typeof content === 'string') return Buffer.from(requireText(name, content));
+  if (content) return Buffer.from(content);
   throw new TypeError(`${name} must be a string or a Uint8Array, not ${typeOf(value)}; ${remedy}`);
+}
+
+/** The bytes or text of the other objects that `Buffer.from` converts without a loss, such as a Buffer's JSON. */
+function contentOf(value: unknown): string | number[] | undefined {
+  if (typeof value !== 'object' || value === null) return undefined;
+  const list = 'type' in value && value.type === 'Buffer' && 'data' in value ? value.data : value;
+  if (Array.isArray(list) || (isTypedArray(list) && list.BYTES_PER_ELEMENT === 1)) {
+    const items = Array.from<unknown>(list);
+    return items.every(isByte) ? items : undefined;
+  }
+  const object = value as { valueOf?(): unknown; [Symbol.toPrimitive]?(hint: string): unknown };
+  const text = [object.valueOf?.(), object[Symbol.toPrimitive]?.('string')];
+  return text.find((each) => typeof each === 'string');
+}
+
+/** Signed, as in Java, or unsigned. */
+function isByte(value: unknown): value is number {
+  return typeof value === 'number' && Number.isInteger(value) && value >= -128 && value <= 255;
 }
 
 export function serializeKey<T>(topic: string, key: T | null, serde?: Serializer<T>): Buffer | null {
@@ -121,6 +142,7 @@ export function deserialize<R extends ConsumerRecord, K, V>(
   record: R,
   { keySerde, valueSerde }: Deserializers<K, V>,
 ): Omit<R, 'key' | 'value'> & ConsumerRecord<K, V> {
+  if (!keySerde && !valueSerde) return record as unknown as Omit<R, 'key' | 'value'> & ConsumerRecord<K, V>;
   const read = <T>(part: 'key' | 'value', serde?: Deserializer<T>) => {
     const bytes = record[part];
     try {

@@ -14,7 +14,16 @@ test('rejects a record that would be changed silently', async (t) => {
   const client = await open(t);
   const send = (fields: object) => client.send({ ...LOG, value: 'v', ...fields } as ProducerRecord);
 
-  for (const wrong of [[{ item: 'tea' }], [1, 2], { length: 2 }, new Uint16Array([256]), true, 'half \ud83d']) {
+  for (const wrong of [
+    [{ item: 'tea' }],
+    [1, 256],
+    [0.5],
+    ['1'],
+    { length: 2 },
+    new Uint16Array([256]),
+    true,
+    'half \ud83d',
+  ]) {
     await assert.rejects(send({ key: wrong }), /TypeError: the key/);
     await assert.rejects(send({ value: wrong }), /TypeError: the value/);
     await assert.rejects(send({ headers: { to: wrong } }), /TypeError: the header to/);
@@ -35,13 +44,14 @@ test('rejects options that would be misread', async (t) => {
   const client = await open(t);
   const group = { group: 'billing', topics: [LOG.topic] };
 
-  for (const wrong of [{ timeoutMillis: '5000' }, { compression: 'zstd' }, { keyless: 'sticky' }, { useProxy: 'no' }]) {
+  for (const wrong of [{ timeoutMillis: '5000' }, { bufferBytes: '32MB' }, { keyless: 'sticky' }, { useProxy: 'no' }]) {
     const options = { bootstrap: '127.0.0.1:1', ...wrong } as ClientOptions;
     assert.throws(() => new ThalwegClient(options), new RegExp(`${Object.keys(wrong)} must be`));
   }
   for (const wrong of [
     { topics: 'events' },
     { from: 'LATEST' },
+    { sessionTimeoutMillis: '30s' },
     { handlerTimeoutMillis: 0 },
     { valueSerde: Serdes.json },
   ]) {
