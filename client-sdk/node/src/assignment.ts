@@ -92,16 +92,26 @@ export class Assignment {
     if (partitions !== undefined && !Array.isArray(partitions)) {
       throw new TypeError(`expected an array of { topic, partition }, not ${typeOf(partitions)}`);
     }
-    const workers = partitions?.map((partition) => this.workerOf(partition)) ?? this.#workers.values();
+    // A pause ends with the ownership, and a timer that resumes later could not catch an error.
+    const owned = paused ? partitions : partitions?.filter((partition) => this.#find(partition));
+    const workers = owned?.map((partition) => this.workerOf(partition)) ?? this.#workers.values();
     for (const worker of workers) worker.setPaused(paused);
   }
 
   workerOf({ topic, partition }: TopicPartition): PartitionWorker {
-    for (const worker of this.#workers.values()) {
-      if (worker.source.topic === topic && worker.source.partition === partition) return worker;
-    }
+    const worker = this.#find({ topic, partition });
+    if (worker) return worker;
     const message = `${topic}-${partition} is not assigned to this member of group ${this.options.group}`;
     throw new ThalwegError('FENCED_MEMBER', `${message}; onAssignment lists its partitions`);
+  }
+
+  #find({ topic, partition }: TopicPartition): PartitionWorker | undefined {
+    if (typeof topic !== 'string' || typeof partition !== 'number') {
+      throw new TypeError(
+        `expected { topic: string, partition: number }, not ${typeOf(topic)} and ${typeOf(partition)}`,
+      );
+    }
+    return [...this.#workers.values()].find(({ source }) => source.topic === topic && source.partition === partition);
   }
 
   async commit(record?: RecordMetadata): Promise<void> {

@@ -187,6 +187,8 @@ test('pauses within a fetch, and without autoCommit commits only on request', LI
 
   assert.equal(broker.committed, 5);
   await assert.rejects(consumer.commit(), { reason: 'CLOSED' });
+  assert.doesNotThrow(() => consumer.resume([LOG]));
+  assert.throws(() => consumer.resume([{ topic: LOG.topic, partitions: [0] } as never]), TypeError);
 });
 
 test('releases the record of a handler that times out, and goes on', LIMIT, async (t) => {
