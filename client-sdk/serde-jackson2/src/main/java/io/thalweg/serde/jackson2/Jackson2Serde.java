@@ -4,6 +4,7 @@ import com.fasterxml.jackson.core.JsonParser;
 import com.fasterxml.jackson.core.type.TypeReference;
 import com.fasterxml.jackson.databind.DeserializationFeature;
 import com.fasterxml.jackson.databind.JavaType;
+import com.fasterxml.jackson.databind.JsonMappingException;
 import com.fasterxml.jackson.databind.ObjectMapper;
 import com.fasterxml.jackson.databind.ObjectWriter;
 import com.fasterxml.jackson.databind.SerializationFeature;
@@ -19,6 +20,7 @@ import java.io.UncheckedIOException;
 import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.List;
+import org.jspecify.annotations.Nullable;
 
 /**
  * A JSON serde for one type, based on Jackson 2. Thread-safe.
@@ -41,6 +43,9 @@ public final class Jackson2Serde<T> implements Serde<T> {
     private final ObjectMapper reader;
     private final JavaType type;
     private final boolean generic;
+
+    /** Whether a record was readable only without restoring its fields. Jackson does not cache that failure. */
+    private volatile boolean triesPlainFirst;
 
     private Jackson2Serde(ObjectMapper mapper, ObjectMapper reader, Type type) {
         this(mapper, reader, mapper.constructType(type), !(type instanceof Class));
@@ -129,23 +134,51 @@ public final class Jackson2Serde<T> implements Serde<T> {
     public T deserialize(String topic, ByteBuffer data) {
         try {
             if (data.hasArray()) {
-                return read(data.array(), data.arrayOffset() + data.position(), data.remaining());
+                return read(topic, data.array(), data.arrayOffset() + data.position(), data.remaining());
             }
             byte[] copy = new byte[data.remaining()];
             data.get(copy);
-            return read(copy, 0, copy.length);
+            return read(topic, copy, 0, copy.length);
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
         }
     }
 
-    /** {@code FAIL_ON_TRAILING_TOKENS} would also apply to nested reads, and so reject Kotlin's value classes. */
-    private T read(byte[] bytes, int offset, int length) throws IOException {
-        if (!mapper.equals(DEFAULT)) {
-            return reader.readValue(bytes, offset, length, type);
+    /** A property that cannot be set is harmless if the class computes the same value, as a constructor may. */
+    private T read(String topic, byte[] bytes, int offset, int length) throws IOException {
+        boolean plainFirst = triesPlainFirst;
+        T value = plainFirst ? readPlainly(topic, bytes, offset, length) : null;
+        try {
+            return value != null ? value : readWith(reader, bytes, offset, length);
+        } catch (JsonMappingException e) {
+            value = plainFirst || reader.equals(mapper) ? null : readPlainly(topic, bytes, offset, length);
+            if (value == null) {
+                throw e;
+            }
+            triesPlainFirst = true;
+            return value;
         }
-        try (JsonParser json = reader.createParser(bytes, offset, length)) {
-            T value = reader.readValue(json, type);
+    }
+
+    /** Reads without restoring fields. Returns null if that fails or loses anything. */
+    private @Nullable T readPlainly(String topic, byte[] bytes, int offset, int length) {
+        try {
+            T value = readWith(mapper, bytes, offset, length);
+            return value != null && LossCheck.isLossless(mapper, bytes, offset, length, serialize(topic, value))
+                    ? value
+                    : null;
+        } catch (IOException | UncheckedIOException e) {
+            return null;
+        }
+    }
+
+    /** {@code FAIL_ON_TRAILING_TOKENS} would also apply to nested reads, and so reject Kotlin's value classes. */
+    private T readWith(ObjectMapper chosen, byte[] bytes, int offset, int length) throws IOException {
+        if (!mapper.equals(DEFAULT)) {
+            return chosen.readValue(bytes, offset, length, type);
+        }
+        try (JsonParser json = chosen.createParser(bytes, offset, length)) {
+            T value = chosen.readValue(json, type);
             if (json.nextToken() != null) {
                 throw MismatchedInputException.from(
                         json, type, "Trailing token after the value; write one JSON value per record");

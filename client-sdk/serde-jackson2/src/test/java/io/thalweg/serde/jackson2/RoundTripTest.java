@@ -177,6 +177,36 @@ final class RoundTripTest {
         }
     }
 
+    /** The getter is computed, and only has the name of an unrelated field. */
+    static final class Response {
+        public int status;
+        private String error = "";
+
+        public boolean isError() {
+            return status >= 400;
+        }
+    }
+
+    /** Jackson cannot construct the derived value. */
+    static final class Priced {
+        public final long cents;
+        private final Price _price;
+
+        @JsonCreator
+        Priced(@JsonProperty("cents") long cents) {
+            this.cents = cents;
+            this._price = () -> cents / 100.0;
+        }
+
+        public Price getPrice() {
+            return _price;
+        }
+    }
+
+    interface Price {
+        double getEuros();
+    }
+
     static final class Shared {
         private static final Shared EURO = new Shared();
         private String _name = "euro";
@@ -276,8 +306,26 @@ final class RoundTripTest {
     }
 
     @Test
+    void shouldReadAPropertyThatCannotBeSetIfItHasTheWrittenValue() {
+        var responses = Jackson2Serde.of(new TypeReference<List<Response>>() {});
+        Response response = new Response();
+        response.status = 500;
+
+        assertRoundTrip(responses, List.of(response));
+        assertRoundTrip(responses, List.of(new Response()));
+        assertThat(read(Priced.class, "{'cents':1950,'price':{'euros':19.50}}").cents)
+                .isEqualTo(1950);
+        assertThatThrownBy(() -> responses.deserialize("t", UTF_8.encode("[{\"error\":true}]")))
+                .hasMessageContaining("'error'");
+        assertThatThrownBy(() -> read(Priced.class, "{'cents':1950,'price':{'euros':20}}"))
+                .hasMessageContaining("Price");
+    }
+
+    @Test
     void shouldWriteButNotReadAPropertyThatCannotBeSet() {
-        byte[] json = Jackson2Serde.of(Converted.class).serialize("t", new Converted());
+        Converted paid = new Converted();
+        paid.isPaid = 1;
+        byte[] json = Jackson2Serde.of(Converted.class).serialize("t", paid);
 
         assertThatThrownBy(() -> read(Converted.class, new String(json, UTF_8)))
                 .hasMessageContainingAll("'paid'", "Converted", "the field isPaid has another type", "add a setter");

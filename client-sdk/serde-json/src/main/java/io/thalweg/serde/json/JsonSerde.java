@@ -9,7 +9,10 @@ import java.lang.reflect.Type;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.ServiceLoader;
+import org.jspecify.annotations.Nullable;
+import tools.jackson.core.JacksonException;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JacksonModule;
 import tools.jackson.databind.JavaType;
 import tools.jackson.databind.ObjectMapper;
@@ -27,17 +30,21 @@ public final class JsonSerde<T> implements Serde<T> {
             JsonMapper.builder().addModule(EmptyObjectCheck.module()).build();
 
     /** Only the reader has Kotlin's module, because modules change the names and formats that are written. */
-    private static final ObjectMapper DEFAULT_READER = JsonMapper.builder()
+    private static final ObjectMapper DEFAULT_PLAIN_READER = JsonMapper.builder()
             .addModules(kotlinModule())
-            .addModule(FieldRestorer.module(DEFAULT.serializationConfig()))
             .addModule(NumberCheck.module())
             .disable(DateTimeFeature.ADJUST_DATES_TO_CONTEXT_TIME_ZONE)
             .build();
+
+    private static final ObjectMapper DEFAULT_READER = restoring(DEFAULT_PLAIN_READER, DEFAULT);
 
     private final ObjectMapper mapper;
     private final ObjectMapper reader;
     private final JavaType type;
     private final boolean generic;
+
+    /** Whether a record was readable only without restoring its fields. Jackson does not cache that failure. */
+    private volatile boolean triesPlainFirst;
 
     private JsonSerde(ObjectMapper mapper, ObjectMapper reader, Type type) {
         this(mapper, reader, mapper.constructType(type), !(type instanceof Class));
@@ -48,6 +55,16 @@ public final class JsonSerde<T> implements Serde<T> {
         this.reader = reader;
         this.type = type;
         this.generic = generic;
+    }
+
+    private static ObjectMapper restoring(ObjectMapper reader, ObjectMapper writer) {
+        return reader.rebuild()
+                .addModule(FieldRestorer.module(writer.serializationConfig()))
+                .build();
+    }
+
+    private ObjectMapper plainReader() {
+        return mapper.equals(DEFAULT) ? DEFAULT_PLAIN_READER : mapper;
     }
 
     private static List<JacksonModule> kotlinModule() {
@@ -91,10 +108,7 @@ public final class JsonSerde<T> implements Serde<T> {
      * reads with a copy of the mapper. A serde with the default mapper does this already.
      */
     public JsonSerde<T> restoreFields() {
-        ObjectMapper restoring = reader.rebuild()
-                .addModule(FieldRestorer.module(mapper.serializationConfig()))
-                .build();
-        return new JsonSerde<>(mapper, restoring, type, generic);
+        return new JsonSerde<>(mapper, restoring(plainReader(), mapper), type, generic);
     }
 
     /**
@@ -125,10 +139,38 @@ public final class JsonSerde<T> implements Serde<T> {
     @Override
     public T deserialize(String topic, ByteBuffer data) {
         if (data.hasArray()) {
-            return reader.readValue(data.array(), data.arrayOffset() + data.position(), data.remaining(), type);
+            return read(topic, data.array(), data.arrayOffset() + data.position(), data.remaining());
         }
         byte[] copy = new byte[data.remaining()];
         data.get(copy);
-        return reader.readValue(copy, type);
+        return read(topic, copy, 0, copy.length);
+    }
+
+    /** A property that cannot be set is harmless if the class computes the same value, as a constructor may. */
+    private T read(String topic, byte[] bytes, int offset, int length) {
+        boolean plainFirst = triesPlainFirst;
+        T value = plainFirst ? readPlainly(topic, bytes, offset, length) : null;
+        try {
+            return value != null ? value : reader.readValue(bytes, offset, length, type);
+        } catch (DatabindException e) {
+            value = plainFirst || reader.equals(mapper) ? null : readPlainly(topic, bytes, offset, length);
+            if (value == null) {
+                throw e;
+            }
+            triesPlainFirst = true;
+            return value;
+        }
+    }
+
+    /** Reads without restoring fields. Returns null if that fails or loses anything. */
+    private @Nullable T readPlainly(String topic, byte[] bytes, int offset, int length) {
+        try {
+            T value = plainReader().readValue(bytes, offset, length, type);
+            return value != null && LossCheck.isLossless(mapper, bytes, offset, length, serialize(topic, value))
+                    ? value
+                    : null;
+        } catch (JacksonException e) {
+            return null;
+        }
     }
 }

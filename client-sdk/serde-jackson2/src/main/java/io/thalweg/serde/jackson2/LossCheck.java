@@ -1,0 +1,38 @@
+package io.thalweg.serde.jackson2;
+
+import com.fasterxml.jackson.databind.DeserializationFeature;
+import com.fasterxml.jackson.databind.JsonNode;
+import com.fasterxml.jackson.databind.ObjectMapper;
+import com.fasterxml.jackson.databind.ObjectReader;
+import java.io.IOException;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.stream.IntStream;
+
+/** Checks that a value has lost nothing of the JSON from which it was read, by comparing that with what it writes. */
+final class LossCheck {
+    private LossCheck() {}
+
+    static boolean isLossless(ObjectMapper mapper, byte[] data, int offset, int length, byte[] rewritten)
+            throws IOException {
+        ObjectReader trees = mapper.readerFor(JsonNode.class).with(DeserializationFeature.USE_BIG_DECIMAL_FOR_FLOATS);
+        return contains(trees.readValue(rewritten), trees.readValue(data, offset, length));
+    }
+
+    /** An unknown property counts as lost, because the writer may also omit a property that has kept its default. */
+    private static boolean contains(JsonNode rewritten, JsonNode read) {
+        if (read.isObject() && rewritten.isObject()) {
+            List<String> names = new ArrayList<>();
+            read.fieldNames().forEachRemaining(names::add);
+            return names.stream().allMatch(name -> contains(rewritten.path(name), read.get(name)));
+        }
+        if (read.isArray() && rewritten.isArray()) {
+            return read.size() == rewritten.size()
+                    && IntStream.range(0, read.size()).allMatch(i -> contains(rewritten.get(i), read.get(i)));
+        }
+        if (read.isNumber() && rewritten.isNumber()) {
+            return read.decimalValue().compareTo(rewritten.decimalValue()) == 0;
+        }
+        return read.equals(rewritten) || (read.isNull() && rewritten.isMissingNode());
+    }
+}
