@@ -226,6 +226,21 @@ final class StallTest {
     }
 
     @Test
+    void shouldNotJoinAgainWhileAllWorkersHang() {
+        rig.send(0, "a1");
+        rig.listener().concurrency(1).start(hangingOnce());
+        until(() -> rig.seen.size() == 1);
+
+        rig.cluster.evictMembers();
+
+        until(() -> !logged("the handler was interrupted").isEmpty());
+        staysTrue(() -> rig.cluster.memberCount() == 0);
+        until(() -> !logged("joins again only when a handler returns").isEmpty());
+        release.countDown();
+        until(() -> rig.committed(0) == 1);
+    }
+
+    @Test
     void shouldNotOverlapOrCommitAHandlerThatIgnoresItsTimeout() {
         rig.send(0, "a1", "a2");
         rig.listener().exactlyOnce().handlerTimeout(LIMIT).start(hangingOnce());

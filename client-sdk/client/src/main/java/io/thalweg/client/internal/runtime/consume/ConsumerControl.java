@@ -9,6 +9,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -29,6 +30,11 @@ public final class ConsumerControl {
     /** Adds the listener's stalled handlers to the heartbeats. The client's loop calls the supplier. */
     public void reportStalls(Supplier<@Nullable MemberStall> handlers) {
         group.watchdog().include(handlers);
+    }
+
+    /** After the membership has ended, the consumer joins again at the first poll at which the condition holds. */
+    public void rejoinOnlyIf(BooleanSupplier condition) {
+        group.rejoinOnlyIf(condition);
     }
 
     /** The positions that are known, without waiting for the others. */

@@ -25,6 +25,7 @@ import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
 import java.util.concurrent.TimeoutException;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -53,6 +54,10 @@ final class GroupCoordination {
     private RebalanceListener listener = new RebalanceListener() {};
     private AwaitedTopics awaited = new AwaitedTopics(Set.of());
     private @Nullable ThalwegException refusal;
+    /** The end of the membership, until the consumer joins again. */
+    private @Nullable GroupChange end;
+
+    private BooleanSupplier mayRejoin = () -> true;
     private boolean leaving;
     private long nextCommitNanos;
     private long nextLookNanos;
@@ -81,6 +86,10 @@ final class GroupCoordination {
 
     void attach(RecordReader<?, ?> to) {
         reader = to;
+    }
+
+    void rejoinOnlyIf(BooleanSupplier condition) {
+        mayRejoin = condition;
     }
 
     PollWatchdog watchdog() {
@@ -116,6 +125,7 @@ final class GroupCoordination {
     void join(Set<String> topics, String pattern, RebalanceListener to) {
         listener = to;
         refusal = null;
+        end = null;
         awaited = new AwaitedTopics(topics);
         nextLookNanos = core.clocks().nowNanos() + LOOK_NANOS;
         topics.forEach(topic -> core.watch().watch(topic, core.knownIndex()));
@@ -135,6 +145,9 @@ final class GroupCoordination {
         }
         if (member == null || !member.isEndPending()) {
             commitIfDue(records);
+        }
+        if (member != null) {
+            rejoin(member);
         }
         GroupChange change = member == null ? null : member.takeChange();
         while (change != null && member != null) {
@@ -177,20 +190,23 @@ final class GroupCoordination {
             refusal = refused.cause();
             lose(records);
         } else {
+            end = change;
             try {
                 lose(records);
             } finally {
-                rejoin(change, member);
+                rejoin(member);
             }
         }
     }
 
-    private void rejoin(GroupChange end, GroupMembership member) {
-        if (!isCurrent(member)) {
+    private void rejoin(GroupMembership member) {
+        GroupChange ended = end;
+        if (ended == null || !isCurrent(member) || !mayRejoin.getAsBoolean()) {
             return;
         }
+        end = null;
         liveness.polled(core.clocks().nowNanos()); // The time in onLost does not count against the new member.
-        if (end instanceof GroupChange.Abandoned) {
+        if (ended instanceof GroupChange.Abandoned) {
             membership = member.successor();
         } else {
             member.rejoin();

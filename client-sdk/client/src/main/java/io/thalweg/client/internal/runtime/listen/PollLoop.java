@@ -23,6 +23,8 @@ final class PollLoop implements RebalanceListener {
     private static final Logger LOG = LoggerFactory.getLogger(PollLoop.class);
     private static final Duration TICK = Duration.ofMillis(100);
     private static final Duration CREDENTIAL_BACKOFF = Duration.ofMillis(500);
+    /** Handlers that were just interrupted usually return within fewer polls. */
+    private static final int POSTPONED_JOINS_BEFORE_WARNING = 5;
 
     private final ListenerSettings<?, ?> settings;
     private final Consumer<?, ?> consumer;
@@ -33,6 +35,7 @@ final class PollLoop implements RebalanceListener {
     private final ListenerStatus status;
     private final Clocks clocks;
     private final Set<TopicPartition> owned = new HashSet<>();
+    private int postponedJoins;
 
     PollLoop(
             ListenerSettings<?, ?> settings,
@@ -56,6 +59,7 @@ final class PollLoop implements RebalanceListener {
     void run() {
         Duration tick = Collections.min(List.of(TICK, settings.commitInterval()));
         try {
+            control.rejoinOnlyIf(this::hasFreeWorker);
             consumer.subscribe(settings.topics(), this);
             while (!status.isStopping()) {
                 poll(tick);
@@ -77,6 +81,19 @@ final class PollLoop implements RebalanceListener {
         } finally {
             consumer.close(status.timeToEnd());
         }
+    }
+
+    /** A listener whose workers all hang would block the partitions again that it has just lost. */
+    private boolean hasFreeWorker() {
+        boolean free = queue.abandonedWorkers() < settings.concurrency();
+        postponedJoins = free ? 0 : postponedJoins + 1;
+        if (postponedJoins == POSTPONED_JOINS_BEFORE_WARNING) {
+            LOG.warn(
+                    "group {}: all handlers have ignored their interrupt, so this listener joins again only when a"
+                            + " handler returns; give blocking calls a timeout, or restart the application",
+                    settings.group());
+        }
+        return free;
     }
 
     /** Outlasts a rejected credential: the client recovers when it is renewed, and then the listener rejoins. */

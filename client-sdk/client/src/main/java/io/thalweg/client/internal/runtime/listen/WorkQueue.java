@@ -219,6 +219,12 @@ final class WorkQueue implements Dispatcher {
         });
     }
 
+    /** Returns the number of workers that still have a record of a partition that was given up. */
+    int abandonedWorkers() {
+        return ask(tasks ->
+                (int) running.values().stream().filter(Task::isAbandoned).count());
+    }
+
     boolean hasIdleWorker() {
         return ask(tasks -> idle > 0);
     }
