@@ -38,7 +38,8 @@ record CodecLibrary(Codec codec, @Nullable String failure, boolean replaced) {
         if (usual == null) {
             return new CodecLibrary(codec, null, false);
         }
-        boolean replaced = JavaCodecs.supports(codec) && failureOf(() -> roundTripInJava(codec)) == null;
+        boolean replaced =
+                (codec == Codec.SNAPPY || codec == Codec.ZSTD) && failureOf(() -> roundTripInJava(codec)) == null;
         String failure = "the " + codec + " library cannot be loaded (" + usual + ")";
         String effect = replaced
                 ? "the client uses a slower implementation in Java"

@@ -19,10 +19,6 @@ import java.util.Arrays;
 final class JavaCodecs {
     private JavaCodecs() {}
 
-    static boolean supports(Codec codec) {
-        return codec == Codec.SNAPPY || codec == Codec.ZSTD;
-    }
-
     /** As {@link Codec#compressRange}. */
     static byte[] compress(Codec codec, byte[] data, int offset, int length) {
         Compressor compressor = codec == Codec.SNAPPY ? new SnappyCompressor() : new ZstdCompressor();
