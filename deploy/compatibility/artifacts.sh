@@ -7,6 +7,7 @@ japicmp=$cache/japicmp-$japicmp_version-jar-with-dependencies.jar
 
 # japicmp takes a new annotation attribute for an abstract method, even if it has a default. 0.3.0 added these.
 attributes_with_defaults='io.thalweg.spring.ThalwegListener#queue();io.thalweg.spring.ThalwegListener#scheduled()'
+attributes_since_060='io.thalweg.spring.ThalwegListener#handlerTimeout()'
 
 fetch_japicmp() {
   [ ! -f "$japicmp" ] || return 0
@@ -20,6 +21,7 @@ fetch_japicmp() {
 compare_artifact() { # MODULE
   local jar excluded=io.thalweg.client.internal
   since 0.3.0 || excluded+=";$attributes_with_defaults"
+  since 0.6.0 || excluded+=";$attributes_since_060"
   jar=$(artifact "$home" "$1")
   [ -f "$jar" ] || fail "thalweg-$1 was published, but this build has no $jar"
   java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$japicmp" --old "$released/artifacts/$1.jar" --new "$jar" \
