@@ -73,14 +73,11 @@ interface ConsumeGroupCases {
 
             run("group remove-member holders pod-0").ended(0);
 
-            pollUntil(
-                    () -> group.get().members().size() == 2
-                            && healthy.assignment().size() == 2,
-                    healthy);
+            pollUntil(() -> healthy.assignment().size() == 2, healthy);
             assertThat(group.get().members())
                     .extracting(member ->
                             member.staticId() + " owns " + member.owned().size())
-                    .containsExactlyInAnyOrder("pod-0 owns 0", " owns 2");
+                    .containsExactly(" owns 2");
             pollUntil(
                     () -> stuck.assignment().size() == 1 && healthy.assignment().size() == 1, stuck, healthy);
         }
