@@ -5,11 +5,14 @@ import io.thalweg.broker.log.LogSlice;
 import io.thalweg.broker.record.RecordBatch;
 import java.nio.ByteBuffer;
 import java.util.Objects;
+import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Follows how much a cleaning of one log would gain, and says when one is due. It reads the index only, and each row of
- * it once. Good for one leader epoch; not thread-safe.
+ * Follows how much a cleaning of one log would gain, and says when one is due. It reads the index only, and takes the
+ * size of most dirty batches from the index's running totals. With a minimum lag, it must read each of their rows
+ * once. Good for one leader epoch; not thread-safe.
  */
 public final class Backlog {
 
@@ -34,6 +37,54 @@ public final class Backlog {
     /** A cleaning cuts behind the last one's closing batch, so it copies these even if they are young. */
     private long bytesBeforeClosing;
 
+    /** No record below this offset is young. It stays valid when the log start or the cut moves. */
+    private long oldEnd;
+
+    private @Nullable SectionFigures section;
+
+    /**
+     * What a look needs of the directory, which therefore need not stay in the heap.
+     *
+     * @param youngMillis the newest append time of the first dirty part that is young, or {@link #NO_TIME}
+     * @param tombstonesMillis the end of the cleaning if it kept tombstones, or {@link #NO_TIME}
+     */
+    private record SectionFigures(
+            long logStart,
+            long liveBytes,
+            long trimmedBytes,
+            long dirtyBytes,
+            long firstDirtyMillis,
+            long youngMillis,
+            long tombstonesMillis) {
+
+        static SectionFigures of(Directory directory, long logStart, CleaningRules rules) {
+            long dirtyBytes = 0;
+            long firstDirtyMillis = NO_TIME;
+            long youngMillis = NO_TIME;
+            for (Part part : directory.partsFrom(Math.max(directory.cleanedTo(), logStart))) {
+                firstDirtyMillis = firstDirtyMillis == NO_TIME ? part.times().oldestAppendMillis() : firstDirtyMillis;
+                if (rules.isYoung(part.times().newestAppendMillis())) {
+                    youngMillis = part.times().newestAppendMillis();
+                    break;
+                }
+                dirtyBytes += part.bytes();
+            }
+            long liveBytes = directory.bytesFrom(logStart);
+            return new SectionFigures(
+                    logStart,
+                    liveBytes,
+                    directory.bytesFrom(0) - liveBytes,
+                    dirtyBytes,
+                    firstDirtyMillis,
+                    youngMillis,
+                    directory.tombstones().isEmpty() ? NO_TIME : directory.cleanedMillis());
+        }
+
+        boolean isCurrent(long start, CleaningRules rules) {
+            return start == logStart && (youngMillis == NO_TIME || rules.isYoung(youngMillis));
+        }
+    }
+
     /**
      * How a log stands.
      *
@@ -51,30 +102,19 @@ public final class Backlog {
      */
     public Finding look(LogicalLog log, CleaningRules rules, boolean catchingUp, boolean requested) {
         restartIfChanged(log, rules);
-        Directory directory = log.directory();
-        long liveBytes = directory.bytesFrom(log.layout().logStart());
-        long dirty = 0;
-        long oldestMillis = NO_TIME;
-        boolean young = false;
-        for (Part part :
-                directory.partsFrom(Math.max(directory.cleanedTo(), log.layout().logStart()))) {
-            long partMillis = part.times().oldestAppendMillis();
-            oldestMillis = oldestMillis == NO_TIME && !rules.isYoung(partMillis) ? partMillis : oldestMillis;
-            young = rules.isYoung(part.times().newestAppendMillis());
-            if (young) {
-                break;
-            }
-            dirty += part.bytes();
+        long logStart = log.layout().logStart();
+        if (section == null || !section.isCurrent(logStart, rules)) {
+            section = SectionFigures.of(log.directory(), logStart, rules);
         }
-        if (!young) {
-            long recordsEnd = log.layout().recordsEnd();
-            long end = log.cleanableEnd();
-            log.outline(scannedTo, batch -> batch.baseOffset() < end && scan(batch, recordsEnd, rules));
+        SectionFigures parts = section;
+        long oldestMillis = rules.isYoung(parts.firstDirtyMillis()) ? NO_TIME : parts.firstDirtyMillis();
+        if (parts.youngMillis() == NO_TIME) {
+            scan(log, rules);
             oldestMillis = Math.min(oldestMillis, firstDirtyMillis);
         }
-        long garbage = directory.bytesFrom(0) - liveBytes + garbageBytes;
-        long gain = dirty + dirtyBytes + garbage;
-        long copyBytes = liveBytes + Math.max(dirtyBytes, bytesBeforeClosing);
+        long garbage = parts.trimmedBytes() + garbageBytes;
+        long gain = parts.dirtyBytes() + dirtyBytes + garbage;
+        long copyBytes = parts.liveBytes() + Math.max(dirtyBytes, bytesBeforeClosing);
         double ratio = gain == 0 ? 0 : (double) gain / (copyBytes + garbage);
         long dirtyMillis = oldestMillis == NO_TIME ? -1 : rules.ageOf(oldestMillis);
 
@@ -85,7 +125,7 @@ public final class Backlog {
                 rules.config().minDirtyRatio() / (requested ? 2 : 1), catchingUp ? RATIO_WHILE_CATCHING_UP : 0);
         boolean due = (gain > 0 && worth && ratio >= leastRatio)
                 || dirtyMillis >= rules.config().maxLagMillis()
-                || hasOnlyExpiredTombstones(directory, copyBytes, rules);
+                || hasOnlyExpiredTombstones(parts, copyBytes, rules);
         boolean possible = due && log.isCleanable() && (requested || !endsWithCopy(log));
         return new Finding(possible, gain, ratio, Math.max(0, dirtyMillis), copyBytes);
     }
@@ -99,6 +139,8 @@ public final class Backlog {
                 && rules.config().minLagMillis() == minLagMillis) {
             return;
         }
+        oldEnd = rules.config().minLagMillis() == minLagMillis ? Math.max(oldEnd, scannedTo) : 0;
+        section = null;
         cleanSection = newest;
         minLagMillis = rules.config().minLagMillis();
         from = start;
@@ -106,13 +148,23 @@ public final class Backlog {
         dirtyBytes = 0;
         garbageBytes = 0;
         firstDirtyMillis = NO_TIME;
-        bytesBeforeClosing = 0;
-        if (newest != null) {
-            log.outline(start, batch -> {
-                boolean before = batch.baseOffset() < newest.offset();
-                bytesBeforeClosing += before && !batch.withheld() ? batch.length() : 0;
-                return before;
-            });
+        bytesBeforeClosing = newest == null ? 0 : log.visibleBytes(start, newest.offset() + 1);
+    }
+
+    private void scan(LogicalLog log, CleaningRules rules) {
+        long recordsEnd = log.layout().recordsEnd();
+        long end = log.cleanableEnd();
+        long skipEnd = Math.min(Math.min(end, recordsEnd), minLagMillis > 0 ? oldEnd : Long.MAX_VALUE);
+        // The rows show the withheld batches, and the first append time that is not from a wrong clock.
+        BooleanSupplier maySkip = () -> scannedTo < skipEnd
+                && scannedTo >= log.layout().withheldEnd()
+                && firstDirtyMillis <= rules.latestMillis();
+        Predicate<BatchOutline> row = batch -> batch.baseOffset() < end && scan(batch, recordsEnd, rules);
+        log.outline(scannedTo, batch -> !maySkip.getAsBoolean() && row.test(batch));
+        if (maySkip.getAsBoolean()) {
+            dirtyBytes += log.visibleBytes(scannedTo, skipEnd);
+            scannedTo = skipEnd;
+            log.outline(scannedTo, row);
         }
     }
 
@@ -132,9 +184,9 @@ public final class Backlog {
     }
 
     /** Not as soon as the first has expired: each cleaning would then cause another one, a delay later. */
-    private static boolean hasOnlyExpiredTombstones(Directory directory, long copyBytes, CleaningRules rules) {
+    private static boolean hasOnlyExpiredTombstones(SectionFigures parts, long copyBytes, CleaningRules rules) {
         long delay = Math.max(rules.config().deleteRetentionMillis(), copyBytes / TOMBSTONE_BYTES_PER_MILLI);
-        return !directory.tombstones().isEmpty() && rules.nowMillis() - directory.cleanedMillis() >= delay;
+        return parts.tombstonesMillis() != NO_TIME && rules.nowMillis() - parts.tombstonesMillis() >= delay;
     }
 
     /** A restore or a mirror may be writing. The offsets that a cleaning takes would shift its records off theirs. */

@@ -6,7 +6,9 @@ import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
+import java.lang.ref.SoftReference;
 import java.nio.ByteBuffer;
+import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -22,7 +24,10 @@ public final class CleanSection {
     private final long logStart;
     private final long cut;
     private final long recordsEnd;
-    private volatile @Nullable Directory directory;
+    /** A directory takes up to 12 MB, so a broker cannot keep those of all its partitions. */
+    private volatile @Nullable SoftReference<Directory> directory;
+
+    private volatile long visibleBytes = -1;
 
     private CleanSection(long offset, ByteBuffer head) {
         this.offset = offset;
@@ -76,10 +81,21 @@ public final class CleanSection {
         return recordsEnd;
     }
 
+    /** The size of the batches between the cut and the closing batch that are not withheld. Counted once. */
+    long visibleBytes(LongSupplier count) {
+        long known = visibleBytes;
+        if (known < 0) {
+            known = count.getAsLong();
+            visibleBytes = known;
+        }
+        return known;
+    }
+
     /** May read from the disk. Null if the log start has passed the closing batch. */
     @Nullable
     Directory directory(LogStore store, LogId log) {
-        Directory known = directory;
+        SoftReference<Directory> cached = directory;
+        Directory known = cached == null ? null : cached.get();
         if (known != null) {
             return known;
         }
@@ -89,7 +105,7 @@ public final class CleanSection {
                 : CompactionRecords.content(RecordBatch.wrap(slice.batches()), CompactionRecords.Kind.CLEAN_SECTION);
         if (content != null) {
             known = Directory.read(content.position(HEAD_BYTES));
-            directory = known;
+            directory = new SoftReference<>(known);
         }
         return known;
     }

@@ -147,6 +147,40 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
         return boundary[0];
     }
 
+    /**
+     * The size of the batches behind the cut that are not withheld, from the one that holds an offset up to a batch
+     * boundary. Reads only the index rows among which unknown withheld batches may be. If the store drops batches
+     * meanwhile, the result is too low, never too high.
+     */
+    long visibleBytes(long offset, long end) {
+        long from = Math.max(offset, layout.cut());
+        CleanSection section = layout.cleanSection();
+        long bytes = 0;
+        if (section != null && from == section.cut() && end > section.offset()) {
+            bytes = section.visibleBytes(() -> sumOfRows(section.cut(), section.offset()));
+            from = section.offset() + 1;
+        }
+        long rowsEnd = Math.min(end, layout.withheldEnd());
+        if (from < rowsEnd) {
+            bytes += sumOfRows(from, rowsEnd);
+            from = rowsEnd;
+        }
+        if (from < end) {
+            long below = store.bytesBelow(id, from);
+            bytes += Math.max(0, store.bytesBelow(id, end) - below);
+        }
+        return bytes;
+    }
+
+    private long sumOfRows(long from, long end) {
+        long[] bytes = {0};
+        store.outline(id, from, end, batch -> {
+            bytes[0] += batch.withheld() ? 0 : batch.length();
+            return true;
+        });
+        return bytes[0];
+    }
+
     /** Visits the committed batches behind the cut, from the one that holds an offset. */
     void outline(long offset, Predicate<BatchOutline> visitor) {
         store.outline(id, Math.max(offset, layout.cut()), layout.highWatermark(), visitor);

@@ -56,11 +56,8 @@ final class LogicalRetention {
             return;
         }
         if (log.store().sizeBytes(log.id()) >= limits.keepBytes()) {
-            bytesLeft = directory.bytesFrom(from);
-            log.outline(from, batch -> {
-                bytesLeft += batch.withheld() ? 0 : batch.length();
-                return true;
-            });
+            bytesLeft = directory.bytesFrom(from)
+                    + log.visibleBytes(from, log.layout().highWatermark());
         }
         for (Part part : directory.partsFrom(from)) {
             if (!passes(part)) {

@@ -223,6 +223,15 @@ final class CompactionModelTest {
             return kafka.build();
         }
 
+        private static void checkVisibleBytes(LogicalLog log, long from) {
+            long[] bytes = {0};
+            log.outline(from, batch -> {
+                bytes[0] += batch.withheld() ? 0 : batch.length();
+                return true;
+            });
+            assertThat(log.visibleBytes(from, log.layout().highWatermark())).isEqualTo(bytes[0]);
+        }
+
         private void check() {
             LogicalLog log = partition.log();
             long start = log.layout().logStart();
@@ -244,6 +253,8 @@ final class CompactionModelTest {
             assertThat(ModelPartition.read(log, from, 1 << 20))
                     .isEqualTo(
                             read.stream().filter(each -> each.offset() >= from).toList());
+            checkVisibleBytes(log, start);
+            checkVisibleBytes(log, from);
             long time = partition.nowMillis - random.nextInt(2_000);
             long found = log.offsetForTime(time);
             assertThat(found).isGreaterThanOrEqualTo(start);
