@@ -20,6 +20,10 @@ import org.jspecify.annotations.Nullable;
  * the first batch of a producer ends the scan; for a log that is no copy, that is the only read. Gaps are visible in
  * the index, but sparse batches are not. A span is therefore read if it may contain a gap or the topic is compacted.
  *
+ * <p>Neither the scan nor the cache may grow with the log, so long ranges are estimated. A count that is far from the
+ * next known span reads one span, and takes it as a sample for up to an eighth of that distance. A full cache joins
+ * spans up to an eighth of their distance from the end, and a count that starts in such a span interpolates.
+ *
  * <p>Valid for one leader epoch, in which committed batches do not change. Thread-safe: concurrent scans may leave
  * overlapping spans, each of which is correct.
  */
@@ -35,24 +39,50 @@ final class CopyHoles {
 
     private static final int MAX_GAP_BYTES = 256;
 
-    /** Whole batches, from one offset to below the other. */
-    private record Span(long first, long next, long bytes, long holes) {}
+    /** Up to this distance, every span is read. */
+    private static final long DEFAULT_EXACT_BYTES = 128L << 20;
+
+    /** An estimated span covers at most one of so many parts of its distance from the end. */
+    private static final int DISTANCE_PARTS = 8;
+
+    /** A sample stands for a range only if their bytes per offset differ by at most this fraction. */
+    private static final double SAMPLE_TOLERANCE = 0.2;
+
+    private static final int MAX_SPANS = 256;
+
+    /** Whole batches, from one offset to below the other; an estimate may end inside a batch. */
+    private record Span(long first, long next, long bytes, long holes, boolean estimated) {
+
+        Span with(Span after) {
+            return new Span(first, after.next, bytes + after.bytes, holes + after.holes, estimated || after.estimated);
+        }
+
+        Span asEstimate() {
+            return new Span(first, next, bytes, holes, true);
+        }
+
+        long offsets() {
+            return next - first;
+        }
+    }
 
     private final long leaderEpoch;
     private final long maxScanBytes;
+    private final long exactBytes;
     private final ConcurrentNavigableMap<Long, Span> spans = new ConcurrentSkipListMap<>();
 
     /** No batch at or above this offset is a copy. */
     private final AtomicLong producedFrom = new AtomicLong(Long.MAX_VALUE);
 
     CopyHoles(long leaderEpoch) {
-        this(leaderEpoch, DEFAULT_SCAN_BYTES);
+        this(leaderEpoch, DEFAULT_SCAN_BYTES, DEFAULT_EXACT_BYTES);
     }
 
     /** @param maxScanBytes limit for one count; the next count continues the scan */
-    CopyHoles(long leaderEpoch, long maxScanBytes) {
+    CopyHoles(long leaderEpoch, long maxScanBytes, long exactBytes) {
         this.leaderEpoch = leaderEpoch;
         this.maxScanBytes = maxScanBytes;
+        this.exactBytes = exactBytes;
     }
 
     long leaderEpoch() {
@@ -82,11 +112,37 @@ final class CopyHoles {
                 offset = limit;
                 continue;
             }
-            boolean whole = span.first() == offset && span.next() <= to;
-            holes += whole || span.holes() == 0 ? span.holes() : scan.read(offset, Math.min(to, span.next()));
+            long next = Math.min(to, span.next());
+            if (span.holes() == 0 || (span.first() == offset && span.next() == next)) {
+                holes += span.holes();
+            } else {
+                holes += span.estimated() ? scan.interpolate(span, offset, next) : scan.read(offset, next);
+            }
             offset = span.next();
         }
+        if (spans.size() > MAX_SPANS) {
+            joinDistantSpans();
+        }
         return holes;
+    }
+
+    /** Leaves a number of spans that is logarithmic in their bytes. */
+    private void joinDistantSpans() {
+        long distanceBytes = 0;
+        Span later = null;
+        for (Span span : spans.descendingMap().values()) {
+            if (later != null
+                    && span.next() == later.first()
+                    && span.bytes() + later.bytes() <= distanceBytes / DISTANCE_PARTS) {
+                Span joined = span.with(later).asEstimate();
+                spans.put(joined.first(), joined);
+                spans.remove(later.first(), later);
+                later = joined;
+            } else {
+                distanceBytes += later == null ? 0 : later.bytes();
+                later = span;
+            }
+        }
     }
 
     /** Joins adjacent spans if they are small or have no holes, so that a growing log does not grow the cache. */
@@ -94,9 +150,7 @@ final class CopyHoles {
         Map.Entry<Long, Span> lower = spans.lowerEntry(span.first());
         Span kept = span;
         if (lower != null && lower.getValue().next() == span.first()) {
-            Span before = lower.getValue();
-            Span joined =
-                    new Span(before.first(), span.next(), before.bytes() + span.bytes(), before.holes() + span.holes());
+            Span joined = lower.getValue().with(span);
             kept = joined.holes() == 0 || joined.bytes() <= SPAN_BYTES ? joined : span;
         }
         spans.put(kept.first(), kept);
@@ -132,15 +186,45 @@ final class CopyHoles {
             if (incomplete || first > offset) {
                 return null;
             }
-            Span span = new Span(
-                    first,
-                    next,
-                    batches.stream().mapToLong(BatchOutline::length).sum(),
-                    holes);
+            long bytes = batches.stream().mapToLong(BatchOutline::length).sum();
+            Span span = new Span(first, next, bytes, holes, false);
             if (first < producedFrom.get()) {
+                span = extrapolated(span, limit);
                 remember(span);
             }
             return span;
+        }
+
+        /** Extends a full span over a range that resembles it. A long gap resembles nothing, so it is read. */
+        private Span extrapolated(Span sample, long limit) {
+            long end = Math.min(limit, producedFrom.get());
+            long distanceBytes = sample.bytes() < SPAN_BYTES ? 0 : bytesBetween(sample.next(), end);
+            if (distanceBytes <= exactBytes) {
+                return sample;
+            }
+            for (long times = distanceBytes / DISTANCE_PARTS / sample.bytes(); times > 0; times /= 2) {
+                if (sample.offsets() > (end - sample.next()) / times) {
+                    continue;
+                }
+                long next = sample.next() + times * sample.offsets();
+                long bytes = bytesBetween(sample.next(), next);
+                if (Math.abs(bytes - times * sample.bytes()) <= SAMPLE_TOLERANCE * bytes) {
+                    return sample.with(new Span(sample.next(), next, bytes, times * sample.holes(), true));
+                }
+            }
+            return sample;
+        }
+
+        /** Estimates the holes in a part of a span. Records are spread more evenly over bytes than over offsets. */
+        long interpolate(Span span, long from, long to) {
+            double records = (double) (span.offsets() - span.holes()) * bytesBetween(from, to) / span.bytes();
+            return Math.max(0, Math.min(span.holes(), to - from - Math.round(records)));
+        }
+
+        private long bytesBetween(long from, long to) {
+            costBytes += 2 * INDEX_ROW_COST_BYTES;
+            long below = log.store().bytesBelow(log.id(), from);
+            return Math.max(0, log.store().bytesBelow(log.id(), to) - below);
         }
 
         private List<BatchOutline> outline(long offset, long limit) {

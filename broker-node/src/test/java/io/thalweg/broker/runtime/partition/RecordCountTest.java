@@ -204,7 +204,7 @@ final class RecordCountTest {
     void shouldContinueALimitedScanAtTheNextCount() {
         // given: several spans
         compacted = true;
-        holes = new CopyHoles(1, CopyHoles.SPAN_BYTES);
+        holes = new CopyHoles(1, CopyHoles.SPAN_BYTES, Long.MAX_VALUE);
         leaderChanges();
         for (int batch = 0; batch < 600; batch++) {
             copy(end(), end() + 9);
