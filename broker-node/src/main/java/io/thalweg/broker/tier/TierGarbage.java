@@ -38,6 +38,9 @@ public record TierGarbage(TierStore store, TierKeys keys, Map<PartitionUid, List
     /** Usually only a few segments have expired, and the rest of the page is wasted. */
     private static final int EXPIRED_PAGE_KEYS = 100;
 
+    /** About how many of the newest segments {@link #skipMiddle} leaves to be listed. */
+    private static final int NEWEST_SEGMENTS = 256;
+
     /**
      * The result of one page.
      *
@@ -59,6 +62,21 @@ public record TierGarbage(TierStore store, TierKeys keys, Map<PartitionUid, List
     /** Deletes all garbage of a partition, but nothing in the range of a lost directory. */
     public Progress sweep(PartitionUid uid, TierRoot root, TierRoot kept, String afterKey) {
         return sweepBelow(Long.MAX_VALUE, uid, root, kept, afterKey, PAGE_KEYS);
+    }
+
+    /**
+     * Returns where a listing continues that is only for recent changes. Deleted records are in objects that begin
+     * below the end of the first segment, and failed uploads are near the tier end.
+     */
+    public String skipMiddle(PartitionUid uid, TierRoot root, String afterKey) {
+        TierKeys.SegmentName listed = keys.parse(afterKey);
+        TierSegment first = root.first();
+        TierSegment last = root.last();
+        if (listed == null || first == null || last == null || listed.baseOffset() < first.nextOffset()) {
+            return afterKey;
+        }
+        long offset = last.baseOffset() - NEWEST_SEGMENTS * (last.nextOffset() - last.baseOffset());
+        return offset > listed.baseOffset() ? keys.segment(new TierKeys.SegmentName(uid, offset, 0, 0)) : afterKey;
     }
 
     /** Deletes the objects of deleted partitions, and returns where to continue, or null at the end. */

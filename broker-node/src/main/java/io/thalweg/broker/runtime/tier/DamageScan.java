@@ -12,24 +12,36 @@ import org.slf4j.LoggerFactory;
 final class DamageScan {
     private static final Logger LOG = LoggerFactory.getLogger(DamageScan.class);
     private static final long RECHECK_PASSES = 600;
+    private static final long SCAN_PASSES = TierSweeper.PERIOD_PASSES / 7;
+
+    /** The multiplier of Fibonacci hashing. */
+    private static final long GOLDEN_RATIO = 0x9E3779B97F4A7C15L;
 
     private final long passMillis;
-    private long nextScanMillis = Long.MIN_VALUE;
+    private long nextScanMillis;
     private long nextRecheckMillis;
     private @Nullable DamagedSegment damage;
 
-    DamageScan(long passMillis) {
+    /** The first scan is due at an arbitrary time of the next day, so elections neither add scans nor prevent them. */
+    DamageScan(Partition partition, long passMillis, long nowMillis) {
         this.passMillis = passMillis;
+        long term = ((long) partition.uid().value() << Integer.SIZE)
+                + partition.leaderEpoch().value();
+        nextScanMillis = nowMillis + ((term * GOLDEN_RATIO) >>> Integer.SIZE) % SCAN_PASSES * passMillis;
     }
 
-    /** Whether a day has passed since the last listing, or its finding has been resolved. */
+    /** A listing has covered the whole prefix. */
+    void onCompleteListing(long nowMillis) {
+        nextScanMillis = nowMillis + SCAN_PASSES * passMillis;
+    }
+
+    /** Whether a day has passed since the last complete listing, or its finding has been resolved. */
     boolean isDue(SweepStep step, Partition partition) {
         return !partition.tier().isEmpty() && step.nowMillis() >= nextScanMillis;
     }
 
     void compare(SweepStep step, Partition partition, String afterKey, TierGarbage.Progress page) {
         DamagedSegment found = segments(step, partition).lastIn(afterKey, page);
-        nextScanMillis = step.nowMillis() + TierSweeper.PERIOD_PASSES / 7 * passMillis;
         if (found != null) {
             LOG.warn("{} Check the bucket's lifecycle rules, and run `thalweg backup verify`", found.problem());
             damage = found;

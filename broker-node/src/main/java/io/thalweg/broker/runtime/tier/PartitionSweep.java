@@ -14,6 +14,9 @@ import org.jspecify.annotations.Nullable;
  * epoch, after a failed upload, and once a day, or once a week if the root is empty. If that finds objects that may
  * still be committed, it is repeated once when the root has reached their version. If it finds garbage that is kept for
  * an undo, it is repeated when the oldest catalog has caught up.
+ *
+ * <p>Only the daily listing includes the middle of a long prefix, so the cost of the others does not grow with the
+ * partition.
  */
 final class PartitionSweep {
 
@@ -27,6 +30,8 @@ final class PartitionSweep {
     private @Nullable String expiredAfterKey;
     private @Nullable String afterKey;
     private boolean repeating;
+    private boolean daily;
+    private boolean skipped;
 
     /** The highest version that a listing had to spare; 0 for none. */
     private long awaitedVersion;
@@ -39,7 +44,7 @@ final class PartitionSweep {
     PartitionSweep(Partition partition, boolean uploads, long passMillis, SweepStep step) {
         epoch = partition.leaderEpoch();
         timer = new SweepTimer(passMillis, TierSweeper.PERIOD_PASSES);
-        scan = new DamageScan(passMillis);
+        scan = new DamageScan(partition, passMillis, step.nowMillis());
         sweptTo = expiredTo(step, partition);
         if (!uploads && partition.tier().version() == 0) {
             timer.take(step.nowMillis());
@@ -99,11 +104,13 @@ final class PartitionSweep {
             }
             deferredVersion = Long.MAX_VALUE;
             awaitedVersion = decided ? 0 : awaitedVersion;
+            daily = scan.isDue(step, partition);
+            skipped = false;
             afterKey = "";
         }
         TierGarbage.Progress progress = step.garbage().sweep(partition.uid(), partition.tier(), kept, afterKey);
         scan.compare(step, partition, afterKey, progress);
-        afterKey = progress.afterKey();
+        continueAfter(progress.afterKey(), step, partition);
         defer(progress, step, partition);
         if (progress.undecided() && scan.damage() == null) {
             // The scan could read the directories, so the fault was transient.
@@ -115,6 +122,17 @@ final class PartitionSweep {
             awaitedSinceIndex = step.current().index();
         }
         return true;
+    }
+
+    /** @param lastKey null at the end of the prefix */
+    private void continueAfter(@Nullable String lastKey, SweepStep step, Partition partition) {
+        afterKey = lastKey == null || daily
+                ? lastKey
+                : step.garbage().skipMiddle(partition.uid(), partition.tier(), lastKey);
+        skipped |= !Objects.equals(afterKey, lastKey);
+        if (afterKey == null && !skipped) {
+            scan.onCompleteListing(step.nowMillis());
+        }
     }
 
     /** Whether spared objects have had time to be committed, and only a commit without segments can free them. */

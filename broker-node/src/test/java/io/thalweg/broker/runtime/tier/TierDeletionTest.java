@@ -217,6 +217,59 @@ final class TierDeletionTest {
         assertThat(node.objectOffsets()).isEmpty();
     }
 
+    @Test
+    void shouldListOnlyBothEndsOfALongPartitionAfterAnElectionOrAFailedUpload() {
+        Node node = Node.withSegments(5_000);
+        node.plant(1, 5, 1);
+        node.plant(1, 25_000, 1);
+        node.plant(1, 49_950, 1);
+
+        node.settle(0);
+
+        assertThat(node.broker.bucket.requests(MemoryTierStore.Request.LIST)).isEqualTo(2);
+        assertThat(node.objectOffsets())
+                .hasSize(5_001)
+                .filteredOn(offset -> offset == 25_000)
+                .hasSize(2);
+
+        node.plant(1, 49_990, 1);
+        node.sweeper.request(node.log.partition().uid());
+        node.settle(0);
+
+        assertThat(node.broker.bucket.requests(MemoryTierStore.Request.LIST)).isEqualTo(4);
+        assertThat(node.objectOffsets()).hasSize(5_001);
+    }
+
+    @Test
+    void shouldScanTheMiddleOfALongPartitionDailyWhileUploadsKeepFailing() {
+        Node node = Node.withSegments(2_000);
+        node.plant(1, 12_000, 1);
+        var objects = node.broker.bucket.objects();
+        String missing = List.copyOf(objects.keySet()).get(1_500);
+        objects.remove(missing);
+
+        for (int part = 0; part < 5; part++) {
+            node.sweeper.request(node.log.partition().uid());
+            node.settle(DAY / 4);
+        }
+
+        assertThat(node.objectOffsets()).doesNotHaveDuplicates();
+        assertThat(node.sweeper.damage().values())
+                .singleElement()
+                .satisfies(damage -> assertThat(damage.problem()).contains(missing));
+    }
+
+    @Test
+    void shouldDeleteAllTrimmedSegmentsOfALongPartitionAfterAnElection() {
+        Node node = Node.withSegments(2_000);
+        node.log.trim(12_000);
+        node.broker.run(10);
+
+        node.settle(0);
+
+        assertThat(node.objectOffsets()).hasSize(800);
+    }
+
     /** A broker with one partition and a sweeper. */
     private static final class Node {
         final TieredBroker broker;
@@ -234,6 +287,17 @@ final class TierDeletionTest {
                     .toString());
             sweeper = new TierSweeper(
                     new BrokerId(1), broker.bucket, Runnable::run, broker.settings, broker.pass::requestCommit);
+        }
+
+        /** The sweeper has not run yet, as on a new leader. */
+        static Node withSegments(int segments) {
+            Node node = new Node(Map.of("retention.ms", "-1", "local.retention.ms", "0"), null);
+            for (int segment = 0; segment < segments; segment += 5) {
+                node.log.append(5 * TieredBroker.SEGMENT_BATCHES);
+                node.broker.run(4);
+            }
+            assertThat(node.objectOffsets()).hasSize(segments);
+            return node;
         }
 
         void settle(long skippedMillis) {
