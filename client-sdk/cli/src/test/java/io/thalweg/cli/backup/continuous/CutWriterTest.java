@@ -11,7 +11,9 @@ import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.harness.ReleaseOnly;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Random;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -65,6 +67,39 @@ final class CutWriterTest {
         assertThat(bucket.count("pack bytes")).isLessThan(2 * 20 * 1_000 * ModelLog.BATCH_BYTES);
         assertThat(bucket.count("cut bytes") / 20).isLessThan(1_000 + 200L * partitions);
         assertRestorable();
+    }
+
+    @Test
+    void shouldWriteTheSameCutAndCatalogForAHundredTimesTheSegments() throws InterruptedException {
+        Map<String, Long> small = costOfATakeover(10);
+        Map<String, Long> large = costOfATakeover(1_000);
+
+        // Larger offsets take more bytes.
+        assertThat(large.remove("cut bytes")).isLessThan(requireNonNull(small.remove("cut bytes")) + 100);
+        assertThat(large.remove("catalog bytes")).isLessThan(requireNonNull(small.remove("catalog bytes")) + 100);
+        assertThat(large).isEqualTo(small);
+    }
+
+    private static Map<String, Long> costOfATakeover(int segments) throws InterruptedException {
+        var tiered = new ModelCluster(new CutSettings(DAY_MILLIS, DAY_MILLIS, 8 << 20, 1, 1 << 30), new Random(1));
+        tiered.create("t", 1, false);
+        ModelLog log = tiered.logs.values().iterator().next();
+        for (int segment = 0; segment < segments; segment++) {
+            log.append(segment, ++tiered.values, null);
+            tiered.upload(log);
+        }
+        tiered.cycle(tiered.writer());
+        tiered.bucket.counts.clear();
+        log.append(0, ++tiered.values, null);
+
+        tiered.cycle(tiered.writer());
+        tiered.runTier();
+
+        List<String> catalogs = tiered.bucket.keys("catalogs/");
+        Map<String, Long> cost = new HashMap<>(tiered.bucket.counts);
+        cost.put("catalog bytes", (long) tiered.bucket.get(catalogs.get(catalogs.size() - 1)).length);
+        cost.put("log reads", tiered.reads);
+        return cost;
     }
 
     @Test
