@@ -78,18 +78,18 @@ start_thalweg_load() {
 
 watch_pauses() { # READER
   touch "$work"/{"$1.read",pauses}
-  tail --follow --pid="${writers[$1]}" "$work/$1.read" | record_pauses &
+  tail --follow --pid="${writers[$1]}" "$work/$1.read" | record_pauses "$1" &
 }
 
 # Records the seconds between consecutive records of one writer and key, so that the outage of a single partition shows.
-record_pauses() {
+record_pauses() { # READER
   local writer number stream pause
   local -A received
   while read -r writer number; do
     stream=$writer-$((number % keys))
     pause=$((SECONDS - ${received[$stream]:-$SECONDS}))
     received[$stream]=$SECONDS
-    [ $pause -le 1 ] || printf '%s %s until %(%T)T\n' $pause "$stream" -1 >>"$work/pauses"
+    [ $pause -le 1 ] || printf '%s %s at the reader %s until %(%T)T\n' $pause "$stream" "$1" -1 >>"$work/pauses"
   done
 }
 
