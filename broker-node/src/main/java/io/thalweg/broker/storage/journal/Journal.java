@@ -284,7 +284,8 @@ public final class Journal implements AutoCloseable {
     /** Takes a table into the database, durably, and leaves its file in place. */
     @FunctionalInterface
     public interface Ingester<E extends Exception> {
-        void take(Path table) throws E;
+        /** The table has the batches from position {@code first} to {@code last}. */
+        void take(Path table, long first, long last) throws E;
     }
 
     /**
@@ -301,7 +302,10 @@ public final class Journal implements AutoCloseable {
                 return;
             }
             if (!full.batches().isEmpty()) {
-                database.take(full.endAsTable());
+                database.take(
+                        full.endAsTable(),
+                        full.batches().first(),
+                        full.batches().next() - 1);
             }
             synchronized (lock) {
                 untaken = List.copyOf(untaken.subList(1, untaken.size()));

@@ -13,6 +13,7 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.util.List;
 import org.jspecify.annotations.Nullable;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -28,7 +29,7 @@ final class DataReader implements AutoCloseable {
 
     DataReader(Database database, DiskReads disk) {
         this.database = database;
-        this.tables = new TableFiles(database.rocks(), database.data());
+        this.tables = new TableFiles(database.rocks(), database.families());
         this.opener = new BatchOpener(database, tables);
         this.loader = new BatchLoader(database, tables, disk);
     }
@@ -109,21 +110,23 @@ final class DataReader implements AutoCloseable {
 
     private int readBatch(long position, ByteBuffer target) throws RocksDBException {
         byte[] key = key(position);
+        ColumnFamilyHandle family = database.families().handleAt(position);
         int room = target.remaining();
         if (target.hasArray()) {
             int at = target.arrayOffset() + target.position();
-            int length = database.rocks().get(database.data(), options, key, 0, key.length, target.array(), at, room);
+            int length = database.rocks().get(family, options, key, 0, key.length, target.array(), at, room);
             target.position(target.position() + Math.max(0, Math.min(length, room)));
             return length;
         }
         byte[] batch = new byte[room];
-        int length = database.rocks().get(database.data(), options, key, 0, key.length, batch, 0, room);
+        int length = database.rocks().get(family, options, key, 0, key.length, batch, 0, room);
         target.put(batch, 0, Math.max(0, Math.min(length, room)));
         return length;
     }
 
     private int readRun(long position, ByteBuffer target) throws RocksDBException {
-        try (RocksIterator runs = database.rocks().newIterator(database.handle(Family.RUNS), options)) {
+        ColumnFamilyHandle family = database.families().handleAt(position);
+        try (RocksIterator runs = database.rocks().newIterator(family, options)) {
             runs.seekForPrev(key(position));
             runs.status();
             if (!runs.isValid()) {
@@ -149,6 +152,11 @@ final class DataReader implements AutoCloseable {
     /** Closes the open tables, so that deleted ones free their space. */
     void closeFiles() {
         tables.close();
+    }
+
+    /** {@link TableFiles#closeDeleted}. */
+    void closeDeletedFiles() {
+        tables.closeDeleted();
     }
 
     @CanIgnoreReturnValue

@@ -13,6 +13,7 @@ import org.jspecify.annotations.Nullable;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.BackgroundErrorReason;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.ExternalFileIngestionInfo;
 import org.rocksdb.FlushJobInfo;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -56,8 +57,10 @@ final class Database implements AutoCloseable {
         journal = new DatabaseJournal(directory, files, ingester, settings, direct, faults);
         events.beforeFlush = journal::syncBeforeFlush;
         events.flushed = journal::wake;
+        events.ingested = ingester::onIngested;
         try {
             replayed = journal.replay(unlogged);
+            files.families().listAfterReplay();
         } catch (RuntimeException e) {
             close();
             throw e;
@@ -134,9 +137,18 @@ final class Database implements AutoCloseable {
         return journal.rangeOf(position);
     }
 
-    /** Makes a finished table file part of a family, durably. The file keeps its own name too. */
-    void ingest(Family family, Path table) throws RocksDBException {
-        ingester.ingest(family, table);
+    /** {@link TableIngester#ingest}. */
+    void ingest(Path table, long first, long last) throws RocksDBException {
+        ingester.ingest(table, first, last);
+    }
+
+    /** Returns the tables of batches, without asking RocksDB. */
+    TableList tables() {
+        return files.families().tables();
+    }
+
+    TableFamilies families() {
+        return files.families();
     }
 
     /** Returns the directory of the database. */
@@ -300,14 +312,16 @@ final class Database implements AutoCloseable {
         return RocksFiles.areIn(directory);
     }
 
-    /** Hears of failed compactions, which no call reports, and of flushes. */
+    /** Hears of failed compactions, which no call reports, and of flushes and ingestions. */
     private final class RocksEvents extends AbstractEventListener {
         private volatile Runnable beforeFlush = () -> {};
         private volatile Runnable flushed = () -> {};
+        private volatile Consumer<String> ingested = path -> {};
 
         RocksEvents() {
             super(
                     EnabledEventCallback.ON_BACKGROUND_ERROR,
+                    EnabledEventCallback.ON_EXTERNAL_FILE_INGESTED,
                     EnabledEventCallback.ON_FLUSH_BEGIN,
                     EnabledEventCallback.ON_FLUSH_COMPLETED);
         }
@@ -315,6 +329,11 @@ final class Database implements AutoCloseable {
         @Override
         public void onFlushBegin(RocksDB rocks, FlushJobInfo flush) {
             beforeFlush.run();
+        }
+
+        @Override
+        public void onExternalFileIngested(RocksDB rocks, ExternalFileIngestionInfo file) {
+            ingested.accept(file.getInternalFilePath());
         }
 
         @Override

@@ -249,7 +249,7 @@ final class DatabaseJournal implements AutoCloseable {
     private void tidy() {
         woken.set(false);
         try {
-            begun().ingestFullFiles(table -> tables.ingest(Family.DATA, table));
+            begun().ingestFullFiles(tables::ingest);
             long flushed = flushed();
             begun().release(flushed);
             if (begun().bytes() > settings.maxJournalBytes() && flushed >= askedUpTo) {

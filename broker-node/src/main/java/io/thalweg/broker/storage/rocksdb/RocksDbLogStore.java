@@ -100,7 +100,7 @@ public final class RocksDbLogStore implements LogStore {
                 disk,
                 beforeRemoval,
                 freeBytes,
-                data::closeFiles);
+                data::closeDeletedFiles);
         collector = new GarbageCollector(database, heads, writer, collection, surroundings);
     }
 

@@ -9,11 +9,13 @@ import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.ArrayList;
-import java.util.Arrays;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import org.rocksdb.AbstractEventListener;
 import org.rocksdb.ColumnFamilyDescriptor;
 import org.rocksdb.ColumnFamilyHandle;
+import org.rocksdb.Options;
 import org.rocksdb.ReadOptions;
 import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
@@ -23,9 +25,10 @@ import org.rocksdb.RocksIterator;
  * RocksDB opened on its files, with the handles of its families.
  *
  * @param handles of the default family and of each {@link Family}, by their codes
+ * @param families those with tables of batches, including the numbered ones
  * @param natives what is to be closed, in reverse
  */
-record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, List<AutoCloseable> natives) {
+record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, TableFamilies families, List<AutoCloseable> natives) {
 
     /**
      * Opens or creates the database.
@@ -43,14 +46,42 @@ record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, List<AutoClos
         }
         List<ColumnFamilyHandle> handles = new ArrayList<>();
         try {
+            int fixed = families.size();
+            for (TableFamily.Name name : numberedFamilies(directory)) {
+                families.add(new ColumnFamilyDescriptor(name.title(), options.of(name.kind())));
+            }
             RocksDB opened = RocksDB.open(options.database(), directory.toString(), families, handles);
-            List<AutoCloseable> natives = new ArrayList<>(List.of(listener, options, opened));
+            Map<TableFamily.Name, ColumnFamilyHandle> withTables = new HashMap<>();
+            for (int i = 0; i < families.size(); i++) {
+                TableFamily.Name name = TableFamily.Name.parse(families.get(i).getName());
+                if (name != null) {
+                    withTables.put(name, handles.get(i));
+                }
+            }
+            TableFamilies tables = new TableFamilies(opened, options, directory, withTables);
+            List<AutoCloseable> natives = new ArrayList<>(List.of(listener, options, opened, tables));
             natives.addAll(handles);
-            return new RocksFiles(opened, List.copyOf(handles), natives);
+            return new RocksFiles(opened, List.copyOf(handles.subList(0, fixed)), tables, natives);
         } catch (RocksDBException e) {
             options.close();
             throw Faults.of("cannot open the database in " + directory, e);
         }
+    }
+
+    /** If the manifest is damaged, the list may be incomplete. Opening the database then reports the damage. */
+    private static List<TableFamily.Name> numberedFamilies(Path directory) throws RocksDBException {
+        List<TableFamily.Name> names = new ArrayList<>();
+        if (areIn(directory)) {
+            try (Options defaults = new Options()) {
+                for (byte[] title : RocksDB.listColumnFamilies(defaults, directory.toString())) {
+                    TableFamily.Name name = TableFamily.Name.parse(title);
+                    if (name != null && name.number() > 0) {
+                        names.add(name);
+                    }
+                }
+            }
+        }
+        return names;
     }
 
     ColumnFamilyHandle handle(Family family) {
@@ -63,6 +94,12 @@ record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, List<AutoClos
 
     /** Of the last batch in a table; -1 if there is none. */
     long lastPosition() {
+        Map.Entry<Long, DataTable> listed = families.tables().byFirst().lowerEntry(DataTable.FIRST_RUN_POSITION);
+        return Math.max(listed == null ? -1 : listed.getValue().last(), lastPositionInData());
+    }
+
+    /** The tables of this family are listed only after the replay. */
+    private long lastPositionInData() {
         try (ReadOptions options = new ReadOptions().setFillCache(false);
                 RocksIterator batches = rocks.newIterator(handle(Family.DATA), options)) {
             batches.seekToLast();
@@ -81,9 +118,8 @@ record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, List<AutoClos
 
     /** A damaged batch concerns its own log only, and is reported when it is read. It must not prevent a start. */
     private long lastPositionInManifest() {
-        byte[] family = Family.DATA.title().getBytes(StandardCharsets.UTF_8);
-        return rocks.getLiveFilesMetaData().stream()
-                .filter(file -> Arrays.equals(file.columnFamilyName(), family))
+        return rocks.getColumnFamilyMetaData(handle(Family.DATA)).levels().stream()
+                .flatMap(level -> level.files().stream())
                 .mapToLong(file -> StateRows.row(file.largestKey(), Long.BYTES).getLong())
                 .max()
                 .orElse(-1);

@@ -8,6 +8,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import org.jspecify.annotations.Nullable;
 import org.rocksdb.RocksDBException;
 
@@ -82,9 +83,8 @@ final class RunTableWriter {
         if (base > 0) {
             return Math.max(stored, base + DataTable.RUN_TABLE_POSITIONS);
         }
-        return DataTable.list(database.rocks()).stream()
-                .mapToLong(table -> table.last() + 1)
-                .reduce(stored, Math::max);
+        Map.Entry<Long, DataTable> newest = database.tables().byFirst().lastEntry();
+        return newest == null ? stored : Math.max(stored, newest.getValue().last() + 1);
     }
 
     /**
@@ -125,7 +125,7 @@ final class RunTableWriter {
 
     private void ingest() throws IOException {
         try {
-            database.ingest(Family.RUNS, path);
+            database.ingest(path, base, base + DataTable.RUN_TABLE_POSITIONS - 1);
         } catch (RocksDBException e) {
             // Without hard links RocksDB copies the file, and removes a copy that does not fit.
             if (Faults.isNoSpace(e)) {

@@ -15,10 +15,7 @@ import java.nio.file.StandardOpenOption;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
-import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.Range;
 import org.rocksdb.RocksDB;
 import org.rocksdb.SizeApproximationFlag;
@@ -38,14 +35,11 @@ final class TableFiles implements AutoCloseable {
     private static final int END_BYTES = 4 << 10;
 
     private final RocksDB rocks;
-    private final ColumnFamilyHandle dataFamily;
-    private final Object listing = new Object();
+    private final TableFamilies families;
+    private final TableList tables;
 
     @GuardedBy("this")
-    private final Map<Path, OpenTable> open = new LinkedHashMap<>(MAX_OPEN, 0.75f, true);
-
-    /** Tables by their first position. */
-    private volatile NavigableMap<Long, DataTable> tables = new TreeMap<>();
+    private final Map<DataTable, OpenTable> open = new LinkedHashMap<>(MAX_OPEN, 0.75f, true);
 
     private static final class OpenTable {
         private final FileChannel channel;
@@ -76,9 +70,10 @@ final class TableFiles implements AutoCloseable {
         }
     }
 
-    TableFiles(RocksDB rocks, ColumnFamilyHandle dataFamily) {
+    TableFiles(RocksDB rocks, TableFamilies families) {
         this.rocks = rocks;
-        this.dataFamily = dataFamily;
+        this.families = families;
+        this.tables = families.tables();
     }
 
     /**
@@ -101,7 +96,6 @@ final class TableFiles implements AutoCloseable {
             target.position(begin);
             return UNKNOWN;
         } catch (NoSuchFileException deleted) {
-            tables = new TreeMap<>();
             return UNKNOWN;
         }
     }
@@ -171,11 +165,9 @@ final class TableFiles implements AutoCloseable {
     private FileRange estimateRange(DataTable table, long position, int length) {
         try (Slice first = new Slice(DataReader.key(table.first()));
                 Slice key = new Slice(DataReader.key(position))) {
-            long from = Math.min(
-                    table.bytes(),
-                    rocks.getApproximateSizes(
-                                    dataFamily, List.of(new Range(first, key)), SizeApproximationFlag.INCLUDE_FILES)[
-                            0]);
+            long[] sizes = rocks.getApproximateSizes(
+                    families.of(table).handle(), List.of(new Range(first, key)), SizeApproximationFlag.INCLUDE_FILES);
+            long from = Math.min(table.bytes(), sizes[0]);
             return new FileRange(
                     table.path(), from, Math.min(table.bytes(), from + RocksOptions.DATA_BLOCK_BYTES + length));
         }
@@ -198,44 +190,33 @@ final class TableFiles implements AutoCloseable {
 
     @Nullable
     DataTable find(long position) {
-        NavigableMap<Long, DataTable> listed = tables;
-        DataTable known = find(listed, position);
-        Long later = known == null ? listed.higherKey(position) : null;
-        // Tables of a kind are added in ascending order, so a gap means a deleted one.
-        if (known != null || (later != null && DataTable.isInRun(later) == DataTable.isInRun(position))) {
-            return known;
-        }
-        // Listing takes long in a large store, so one reader does it for all.
-        synchronized (listing) {
-            NavigableMap<Long, DataTable> current = tables;
-            if (find(current, position) == null) {
-                current = new TreeMap<>();
-                for (DataTable table : DataTable.list(rocks)) {
-                    current.put(table.first(), table);
-                }
-                tables = current;
-            }
-            return find(current, position);
-        }
-    }
-
-    private static @Nullable DataTable find(NavigableMap<Long, DataTable> tables, long position) {
-        Map.Entry<Long, DataTable> floor = tables.floorEntry(position);
-        return floor == null || !floor.getValue().contains(position) ? null : floor.getValue();
+        return tables.find(position);
     }
 
     private synchronized OpenTable open(DataTable table) throws IOException {
-        OpenTable known = open.get(table.path());
+        OpenTable known = open.get(table);
         if (known != null && known.channel.isOpen()) {
             return known;
         }
+        // RocksDB may still have the file, but nobody would close it again after closeDeleted.
+        if (isDeleted(table)) {
+            throw new NoSuchFileException(table.path().toString());
+        }
         OpenTable file = new OpenTable(FileChannel.open(table.path(), StandardOpenOption.READ));
-        open.put(table.path(), file);
+        open.put(table, file);
         if (open.size() > MAX_OPEN) {
-            Path eldest = open.keySet().iterator().next();
-            close(open.remove(eldest));
+            close(open.remove(open.keySet().iterator().next()));
         }
         return file;
+    }
+
+    private boolean isDeleted(DataTable table) {
+        return !table.equals(tables.byFirst().get(table.first()));
+    }
+
+    /** Closes the files of deleted tables, which frees their space. */
+    synchronized void closeDeleted() {
+        open.keySet().stream().filter(this::isDeleted).toList().forEach(table -> close(open.remove(table)));
     }
 
     private static void close(@Nullable OpenTable file) {
@@ -253,6 +234,5 @@ final class TableFiles implements AutoCloseable {
     public synchronized void close() {
         open.values().forEach(TableFiles::close);
         open.clear();
-        tables = new TreeMap<>();
     }
 }

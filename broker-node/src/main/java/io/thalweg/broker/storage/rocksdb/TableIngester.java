@@ -4,6 +4,7 @@ import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.IngestExternalFileOptions;
 import org.rocksdb.RocksDBException;
 import org.slf4j.Logger;
@@ -19,6 +20,7 @@ final class TableIngester implements AutoCloseable {
             new IngestExternalFileOptions().setMoveFiles(true).setWriteGlobalSeqno(false);
     private final IngestExternalFileOptions copied = new IngestExternalFileOptions().setWriteGlobalSeqno(false);
     private boolean copies;
+    private volatile long ingestedFile;
 
     /** @param folder of the journal */
     TableIngester(RocksFiles files, Path folder) {
@@ -31,13 +33,30 @@ final class TableIngester implements AutoCloseable {
         Files.deleteIfExists(second);
     }
 
-    /** On return the database has the table durably, and the file is still there under its own name. */
-    synchronized void ingest(Family family, Path table) throws RocksDBException {
+    /**
+     * On return the database has the table durably, and the file is still there under its own name.
+     *
+     * @param first {@link DataTable#first}
+     * @param last {@link DataTable#last}
+     */
+    synchronized void ingest(Path table, long first, long last) throws RocksDBException {
+        long bytes = table.toFile().length();
+        Family kind = DataTable.isInRun(first) ? Family.RUNS : Family.DATA;
+        files.families().withRoom(kind).add(first, last, bytes, family -> ingest(family, table));
+    }
+
+    private long ingest(ColumnFamilyHandle family, Path table) throws RocksDBException {
         if (!copies && hasSecondName(table)) {
-            files.rocks().ingestExternalFile(files.handle(family), List.of(second.toString()), named);
+            files.rocks().ingestExternalFile(family, List.of(second.toString()), named);
         } else {
-            files.rocks().ingestExternalFile(files.handle(family), List.of(table.toString()), copied);
+            files.rocks().ingestExternalFile(family, List.of(table.toString()), copied);
         }
+        return ingestedFile;
+    }
+
+    /** RocksDB reports the new name of a file to its listener, on the ingesting thread. */
+    void onIngested(String path) {
+        ingestedFile = DataTable.numberOf(path);
     }
 
     private boolean hasSecondName(Path table) {

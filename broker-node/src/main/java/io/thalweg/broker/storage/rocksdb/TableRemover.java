@@ -1,7 +1,9 @@
 package io.thalweg.broker.storage.rocksdb;
 
-import java.util.ArrayList;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.stream.Collectors;
+import org.rocksdb.ColumnFamilyHandle;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.RocksDBException;
 
@@ -26,11 +28,9 @@ final class TableRemover {
         owesFlush = !database.prepareToDeleteTables();
         sync.run();
         pass.step();
-        for (Family family : List.of(Family.DATA, Family.RUNS)) {
-            delete(
-                    family,
-                    dead.stream().filter(table -> table.family() == family).toList());
-        }
+        dead.stream()
+                .collect(Collectors.groupingBy(database.families()::of, LinkedHashMap::new, Collectors.toList()))
+                .forEach(this::delete);
     }
 
     /**
@@ -50,24 +50,16 @@ final class TableRemover {
                     .setAllowWriteStall(true)
                     .setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kSkip);
             byte[] first = DataReader.key(table.first());
-            database.rocks()
-                    .compactRange(database.handle(table.family()), first, DataReader.key(table.last()), options);
+            ColumnFamilyHandle family = database.families().of(table).handle();
+            database.rocks().compactRange(family, first, DataReader.key(table.last()), options);
         } catch (RocksDBException e) {
             throw database.fail("moving a table out of level 0", e);
         }
     }
 
-    /** Deletes only files that lie entirely within the positions of a dead table. */
-    private void delete(Family family, List<DataTable> dead) {
-        List<byte[]> ranges = new ArrayList<>();
-        for (DataTable table : dead) {
-            ranges.add(DataReader.key(table.first()));
-            ranges.add(DataReader.key(table.last()));
-        }
+    private void delete(TableFamily family, List<DataTable> dead) {
         try {
-            if (!ranges.isEmpty()) {
-                database.rocks().deleteFilesInRanges(database.handle(family), ranges, true);
-            }
+            family.delete(dead);
         } catch (RocksDBException e) {
             throw database.fail("deleting files", e);
         }
