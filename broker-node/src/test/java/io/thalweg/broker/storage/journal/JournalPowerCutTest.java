@@ -110,7 +110,7 @@ final class JournalPowerCutTest {
             }
         }
 
-        private void take(Path table) throws IOException {
+        private void take(Path table, long first, long last) throws IOException {
             if (random.nextInt(PARTS_TAKEN) == 0) {
                 throw new PowerCut();
             }

@@ -31,16 +31,16 @@ final class JournalTablesTest {
         List<String> taken = new ArrayList<>();
         try (Journal journal = begin()) {
             TestFrames.append(journal, 1, 8, VALUE);
-            journal.ingestFullFiles(table -> taken.add(name(table)));
+            journal.ingestFullFiles((table, first, last) -> taken.add(name(table)));
             assertThat(taken).as("none is full").isEmpty();
 
             TestFrames.append(journal, 9, 20, VALUE);
             journal.sync();
             journal.release(20);
             assertThat(firsts()).as("none is taken").containsExactly(1L, 10L, 19L);
-            journal.ingestFullFiles(table -> taken.add(name(table)));
+            journal.ingestFullFiles((table, first, last) -> taken.add(name(table)));
             assertThat(taken).containsExactly(name(1), name(10));
-            journal.ingestFullFiles(table -> taken.add(name(table)));
+            journal.ingestFullFiles((table, first, last) -> taken.add(name(table)));
             assertThat(taken).as("each once").hasSize(2);
             assertThat(firsts()).containsExactly(1L, 10L, 19L);
 
@@ -61,7 +61,7 @@ final class JournalTablesTest {
             assertThat(read(journal, 0)).isEqualTo(Journal.TAKEN);
             assertThat(read(journal, 21)).isEqualTo(Journal.TAKEN);
 
-            journal.ingestFullFiles(table -> assertRead(journal, name(table).equals(name(1)) ? 1 : 10));
+            journal.ingestFullFiles((table, first, last) -> assertRead(journal, name(table).equals(name(1)) ? 1 : 10));
 
             assertThat(read(journal, 18)).isEqualTo(Journal.TAKEN);
             assertRead(journal, 19);
@@ -101,7 +101,7 @@ final class JournalTablesTest {
             CompletableFuture<Void> takes = CompletableFuture.runAsync(() -> {
                 while (appended.get() < frames) {
                     checked(() -> {
-                        journal.ingestFullFiles(table -> taken.addAndGet(9));
+                        journal.ingestFullFiles((table, first, last) -> taken.addAndGet(9));
                         journal.release(appended.get());
                     });
                 }
@@ -150,7 +150,7 @@ final class JournalTablesTest {
             TestFrames.append(journal, 1, 12, VALUE);
             Path first = TestFrames.file(folder);
             int frames = (int) Files.size(first);
-            journal.ingestFullFiles(table -> {});
+            journal.ingestFullFiles((table, first, last) -> {});
             byte[] table = Files.readAllBytes(first);
             assertThat(table.length).isGreaterThan(frames);
             for (int length = frames; length <= table.length; length++) {

@@ -93,7 +93,7 @@ final class JournalTest {
     void shouldRemoveFilesThatAreFlushedButNeverTheLast() throws Exception {
         try (Journal journal = begin(1)) {
             TestFrames.append(journal, 1, 20, VALUE);
-            journal.ingestFullFiles(table -> {});
+            journal.ingestFullFiles((table, first, last) -> {});
 
             journal.release(8);
             assertThat(firsts()).containsExactly(1L, 10L, 19L);
@@ -103,7 +103,7 @@ final class JournalTest {
             journal.release(20);
             assertThat(firsts()).containsExactly(19L);
             TestFrames.append(journal, 21, 30, VALUE);
-            journal.ingestFullFiles(table -> {});
+            journal.ingestFullFiles((table, first, last) -> {});
             journal.release(30);
             assertThat(firsts()).containsExactly(28L);
         }
@@ -167,7 +167,7 @@ final class JournalTest {
             TestFrames.append(journal, 12, 20, VALUE);
             assertThat(firsts()).as("without a spare one, a file grows").containsExactly(1L, 2L, 11L, 20L);
             assertThat(journal.sync()).isEqualTo(20);
-            journal.ingestFullFiles(table -> {});
+            journal.ingestFullFiles((table, first, last) -> {});
             journal.release(10);
             assertThat(firsts()).containsExactly(11L, 20L);
         }
@@ -320,7 +320,7 @@ final class JournalTest {
             assertThatThrownBy(journal::sync).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> journal.append(TestFrames.frame(16, VALUE)))
                     .isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> journal.ingestFullFiles(table -> {})).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> journal.ingestFullFiles((table, first, last) -> {})).isInstanceOf(IOException.class);
         }
         assertThat(TestFrames.replay(journals, 0)).isEqualTo(new JournalReplay.Outcome(15, null));
     }
