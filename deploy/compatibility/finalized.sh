@@ -64,6 +64,9 @@ check_finalized_directory() {
   local topics=("${topics[@]}")
   if can_roll_back; then quietly old local stop 1; fi
   quietly new local start 1
-  if misreads_level_5; then check_refused_start 5 repaired run_0_5_0; fi
+  if misreads_level_5; then
+    check_refused_start 5 repaired run_0_5_0
+    check_refused_start 5 guarded
+  fi
   check_refused_start "$newest_level" finalized
 }

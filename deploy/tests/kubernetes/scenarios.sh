@@ -24,7 +24,7 @@ scenario_upgrade() { # VERSION
   deploy
   [ "$(k get pods thalweg-{1,2,3} -o 'jsonpath={.items[*].spec.containers[0].image}')" = "$image $image $image" ] ||
     fail "not all pods run the new image"
-  quietly thalweg cluster features --finalise 5
+  quietly thalweg cluster features --finalise 6
   start_kafka_load
 }
 

@@ -29,7 +29,7 @@
     - "ApiVersions v# | list | apiKeys[AlterReplicaLogDirs]: present -> absent"
     - "ApiVersions v# | list | supportedFeatures[*]: present -> absent"
     - "ApiVersions v# | list | finalizedFeatures[*]: present -> absent"
-    - "ApiVersions v# | list | finalizedFeaturesEpoch: # -> 5"
+    - "ApiVersions v# | list | finalizedFeaturesEpoch: # -> 6"
 
 - reason: Thalweg reports Kafka 4.2, the first release with stable share groups, to tools that enable features by it.
   differences:

@@ -9,6 +9,7 @@ import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.storage.folder.OldDirectory;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -49,8 +50,7 @@ final class DirectoryUpgradeIT {
         cluster.begin(1);
         cluster.awaitReady(1);
 
-        assertThat(directory.format()).isEqualTo(5);
-        assertThat(data.resolve("node.json")).content().contains("needs version 0.5.0 or later");
+        assertThat(directory.format()).isEqualTo(FeatureLevel.SUPPORTED);
     }
 
     @ParameterizedTest

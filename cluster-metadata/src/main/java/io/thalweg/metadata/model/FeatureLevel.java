@@ -118,8 +118,11 @@ public final class FeatureLevel {
     /** ACLs of roles, and the roles that are stored with group members and dead-letter settings. */
     public static final int ROLES = 5;
 
+    /** The log store spreads its tables over column families of bounded size. */
+    public static final int TABLE_FAMILIES = 6;
+
     /** The highest level that this software supports. A new cluster starts at it. */
-    public static final int SUPPORTED = 5;
+    public static final int SUPPORTED = 6;
 
     private FeatureLevel() {}
 }

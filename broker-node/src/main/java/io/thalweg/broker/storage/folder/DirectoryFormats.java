@@ -22,7 +22,7 @@ record DirectoryFormats(int newestLevel) {
     static final int GUARDED_LEVEL = 5;
 
     /** A test keeps the level equal to that of the metadata, which this package does not import. */
-    static final DirectoryFormats SUPPORTED = new DirectoryFormats(5);
+    static final DirectoryFormats SUPPORTED = new DirectoryFormats(6);
 
     private static final int BASE_LEVEL = 4;
 

@@ -114,6 +114,18 @@ final class DirectoryFormatsTest {
         assertThat(fields("node.copy.json")).containsEntry("broker", "1").containsEntry("generation", "9");
     }
 
+    @Test
+    void shouldReplaceTheGuardWithFormat6() throws IOException {
+        try (DataFolder folder = open(DirectoryFormats.SUPPORTED)) {
+            folder.beforeUsingLevel(5);
+            folder.beforeUsingLevel(6);
+            folder.beforeUsingLevel(5);
+        }
+
+        assertThat(fields("node.json")).containsEntry("format", "6").containsEntry("broker", "1");
+        assertThatThrownBy(() -> open(new DirectoryFormats(5))).hasMessageContaining("has format 6");
+    }
+
     @ParameterizedTest
     @ValueSource(strings = {"node.json", "node.copy.json"})
     void shouldRestoreAGuardedIdentityFromEitherFile(String lost) throws IOException {

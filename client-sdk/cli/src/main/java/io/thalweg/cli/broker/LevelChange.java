@@ -90,7 +90,8 @@ record LevelChange(String name, String before, String after, String note) {
                             "min.insync.replicas of __coordinator after growth from one broker",
                             "1",
                             "2",
-                            "As in a cluster that began with three brokers, commits need two in-sync replicas.")));
+                            "As in a cluster that began with three brokers, commits need two in-sync replicas.")),
+            6, List.of());
 
     /** The brokers may be newer than this command line, which must not claim that their level changes nothing. */
     static final LevelChange UNKNOWN = new LevelChange(
