@@ -150,7 +150,7 @@ final class JournalTablesTest {
             TestFrames.append(journal, 1, 12, VALUE);
             Path first = TestFrames.file(folder);
             int frames = (int) Files.size(first);
-            journal.ingestFullFiles((table, first, last) -> {});
+            journal.ingestFullFiles((table, from, to) -> {});
             byte[] table = Files.readAllBytes(first);
             assertThat(table.length).isGreaterThan(frames);
             for (int length = frames; length <= table.length; length++) {
