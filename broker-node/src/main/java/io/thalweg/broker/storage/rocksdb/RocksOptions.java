@@ -31,6 +31,10 @@ import org.rocksdb.WriteBufferManager;
  *   <li>Nothing is flushed at shutdown, because the journal has the data.
  *   <li>A background error is fatal, so RocksDB never resumes after one.
  *   <li>RocksDB may use a quarter of the process's open files; the rest is for connections.
+ *   <li>A start reads no table for statistics, which would take 20 tables of each family.
+ *   <li>The manifest is rewritten when it has doubled, which bounds what a start replays.
+ *   <li>Only a start searches the directory for obsolete files, because that holds RocksDB's mutex. The files that become
+ *       obsolete later are deleted without a search.
  * </ul>
  */
 final class RocksOptions implements AutoCloseable {
@@ -38,6 +42,12 @@ final class RocksOptions implements AutoCloseable {
     private static final int OPEN_FILES_PART = 4;
 
     private static final long LEAST_OPEN_FILES = 64;
+
+    /** RocksDB keeps every table open that it has ingested, up to its limit, and each takes native memory. */
+    private static final long MAX_OPEN_FILES = 16_384;
+
+    private static final long MIN_MANIFEST_BYTES = 8 << 20;
+    private static final long NEVER_MICROS = Long.MAX_VALUE;
     private static final long SYNC_STEP_BYTES = 1 << 20;
 
     private static final long FILE_BYTES = 64 << 20;
@@ -66,7 +76,13 @@ final class RocksOptions implements AutoCloseable {
         // The Java API requires a cache to charge write buffers to. In the block cache they would evict every block.
         Cache accounting = own(new LRUCache(settings.writeBufferLimitBytes(), 0));
         WriteBufferManager buffers = own(new WriteBufferManager(settings.writeBufferLimitBytes(), accounting));
-        database = own(new DBOptions())
+        // The Java API has no setter for this option.
+        Properties manifest = new Properties();
+        manifest.setProperty("max_manifest_space_amp_pct", "100");
+        database = own(DBOptions.getDBOptionsFromProps(manifest))
+                .setMaxManifestFileSize(MIN_MANIFEST_BYTES)
+                .setSkipStatsUpdateOnDbOpen(true)
+                .setDeleteObsoleteFilesPeriodMicros(NEVER_MICROS)
                 .setCreateIfMissing(true)
                 .setCreateMissingColumnFamilies(true)
                 .setMaxOpenFiles(openFiles())
@@ -110,7 +126,7 @@ final class RocksOptions implements AutoCloseable {
     private static int openFiles() {
         UnixOperatingSystemMXBean system = ManagementFactory.getPlatformMXBean(UnixOperatingSystemMXBean.class);
         long allowed = system == null ? Long.MAX_VALUE : system.getMaxFileDescriptorCount();
-        return (int) Math.max(LEAST_OPEN_FILES, Math.min(Integer.MAX_VALUE, allowed) / OPEN_FILES_PART);
+        return (int) Math.max(LEAST_OPEN_FILES, Math.min(MAX_OPEN_FILES, allowed / OPEN_FILES_PART));
     }
 
     DBOptions database() {
