@@ -19,6 +19,7 @@ import io.thalweg.broker.storage.rocksdb.RocksDbLogStore;
 import io.thalweg.broker.storage.rocksdb.StorageSettings;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.VoterPeer;
@@ -347,6 +348,9 @@ final class NodeStorage {
     /** Marks the directory with the format of a finalized level. Writes to the disk only if the format changes. */
     void beforeUsingLevel(int featureLevel) {
         folder.beforeUsingLevel(featureLevel);
+        if (featureLevel >= FeatureLevel.TABLE_FAMILIES) {
+            rocks.useTableFamilies();
+        }
     }
 
     /** Syncs, closes the store and marks an orderly stop. */

@@ -6,9 +6,11 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.storage.folder.OldDirectory;
+import io.thalweg.broker.storage.rocksdb.TinyTables;
 import io.thalweg.metadata.model.FeatureLevel;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -65,6 +67,31 @@ final class DirectoryUpgradeIT {
         } finally {
             storage.abandon();
         }
+    }
+
+    @ParameterizedTest
+    @CsvSource({"5, 0", "6, 1"})
+    void shouldCreateColumnFamiliesOnlyFromLevel6(int level, int families) throws Exception {
+        OldDirectory directory = directory(5);
+        TinyTables.createFullFamily(data.resolve("logs"));
+        NodeStorage storage = open();
+        try {
+            storage.beforeUsingLevel(level);
+            TestLog log = TestLog.created(storage.store());
+            log.valueBytes(1 << 20);
+            for (int i = 0; i < 65; i++) {
+                log.append(1);
+            }
+            // A pass waits until the full journal file is a table.
+            storage.store().reclaim();
+        } finally {
+            storage.abandon();
+        }
+
+        assertThat(TinyTables.numberedFamilies(data.resolve("logs"))).isEqualTo(families);
+        assertThat(directory.format()).isEqualTo(level);
+        assertThat(Files.readString(data.resolve("node.json")).contains("needs version 0.5.0 or later"))
+                .isEqualTo(level == 5);
     }
 
     @Test

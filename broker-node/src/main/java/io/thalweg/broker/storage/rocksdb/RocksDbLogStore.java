@@ -151,6 +151,14 @@ public final class RocksDbLogStore implements LogStore {
         database.beforeEachWrite(action);
     }
 
+    /**
+     * Lets the store create {@linkplain TableFamilies further column families}. Call it only when the data directory has
+     * format 6, because earlier releases cannot open such a store.
+     */
+    public void useTableFamilies() {
+        database.families().limitTo(TableFamilies.MAX_TABLES);
+    }
+
     @Override
     public List<StoredLog> recover() {
         return whileOpen(() -> {

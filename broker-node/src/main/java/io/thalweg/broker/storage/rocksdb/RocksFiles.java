@@ -28,7 +28,8 @@ import org.rocksdb.RocksIterator;
  * @param families those with tables of batches, including the numbered ones
  * @param natives what is to be closed, in reverse
  */
-record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, TableFamilies families, List<AutoCloseable> natives) {
+record RocksFiles(
+        RocksDB rocks, List<ColumnFamilyHandle> handles, TableFamilies families, List<AutoCloseable> natives) {
 
     /**
      * Opens or creates the database.
@@ -109,7 +110,7 @@ record RocksFiles(RocksDB rocks, List<ColumnFamilyHandle> handles, TableFamilies
             batches.status();
             return -1;
         } catch (RocksDBException e) {
-            if (Faults.isCorruption(e)) {
+            if (Faults.isCorruption(e) || Faults.isUnreadable(e)) {
                 return lastPositionInManifest();
             }
             throw Faults.of("cannot find the last batch", e);

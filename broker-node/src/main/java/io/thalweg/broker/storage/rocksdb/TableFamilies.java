@@ -21,8 +21,11 @@ import org.rocksdb.RocksDBException;
  * Thread-safe.
  */
 final class TableFamilies implements AutoCloseable {
-    /** Creating a family rewrites RocksDB's options file, which has about 6 KiB for each family. */
-    private static final long MIN_FREE_BYTES_PER_FAMILY = 64 << 10;
+    /** 64 GiB of tables. An ingestion into a full family takes a few milliseconds, and 20 TB need 300 families. */
+    static final int MAX_TABLES = 1_024;
+
+    /** Creating a family rewrites RocksDB's options file, with about 6 KiB for each family, and a failure is fatal. */
+    static final long MIN_FREE_BYTES = 16 << 20;
 
     private final RocksDB rocks;
     private final RocksOptions options;
@@ -78,7 +81,7 @@ final class TableFamilies implements AutoCloseable {
     }
 
     /** Returns the family for the next table of a kind. On a full disk, the last family exceeds the limit instead. */
-    synchronized TableFamily withRoom(Family kind) throws RocksDBException {
+    synchronized TableFamily withRoom(Family kind, long freeBytes) throws RocksDBException {
         NavigableMap<TableFamily.Name, TableFamily> ofKind = families.subMap(
                 new TableFamily.Name(kind, 0), true, new TableFamily.Name(kind, Integer.MAX_VALUE), true);
         for (TableFamily family : ofKind.values()) {
@@ -86,11 +89,12 @@ final class TableFamilies implements AutoCloseable {
                 return family;
             }
         }
-        if (directory.toFile().getUsableSpace() < MIN_FREE_BYTES_PER_FAMILY * families.size()) {
+        if (freeBytes < MIN_FREE_BYTES) {
             return ofKind.lastEntry().getValue();
         }
         TableFamily.Name name = new TableFamily.Name(kind, ofKind.lastKey().number() + 1);
-        ColumnFamilyHandle handle = rocks.createColumnFamily(new ColumnFamilyDescriptor(name.title(), options.of(kind)));
+        ColumnFamilyHandle handle =
+                rocks.createColumnFamily(new ColumnFamilyDescriptor(name.title(), options.of(kind)));
         TableFamily created = new TableFamily(rocks, name, handle, directory, tables);
         families.put(name, created);
         return created;

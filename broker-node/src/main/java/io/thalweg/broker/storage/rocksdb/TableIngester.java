@@ -42,7 +42,8 @@ final class TableIngester implements AutoCloseable {
     synchronized void ingest(Path table, long first, long last) throws RocksDBException {
         long bytes = table.toFile().length();
         Family kind = DataTable.isInRun(first) ? Family.RUNS : Family.DATA;
-        files.families().withRoom(kind).add(first, last, bytes, family -> ingest(family, table));
+        TableFamily family = files.families().withRoom(kind, table.toFile().getUsableSpace());
+        family.add(first, last, bytes, handle -> ingest(handle, table));
     }
 
     private long ingest(ColumnFamilyHandle family, Path table) throws RocksDBException {

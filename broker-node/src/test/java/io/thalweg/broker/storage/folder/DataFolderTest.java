@@ -116,7 +116,8 @@ class DataFolderTest {
     @Test
     void shouldRefuseANewerFormat() throws Exception {
         open("boot-1").close();
-        Files.writeString(path.resolve("node.json"), "{\"format\": " + (FolderIdentity.FORMAT + 1) + ", \"unknown\": \"x\"}");
+        Files.writeString(
+                path.resolve("node.json"), "{\"format\": " + (FolderIdentity.FORMAT + 1) + ", \"unknown\": \"x\"}");
 
         assertRefused(3, CLUSTER, DataFolderException.Reason.NEWER_FORMAT, "newer");
     }

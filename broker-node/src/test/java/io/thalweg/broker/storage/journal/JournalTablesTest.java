@@ -61,7 +61,8 @@ final class JournalTablesTest {
             assertThat(read(journal, 0)).isEqualTo(Journal.TAKEN);
             assertThat(read(journal, 21)).isEqualTo(Journal.TAKEN);
 
-            journal.ingestFullFiles((table, first, last) -> assertRead(journal, name(table).equals(name(1)) ? 1 : 10));
+            journal.ingestFullFiles(
+                    (table, first, last) -> assertRead(journal, name(table).equals(name(1)) ? 1 : 10));
 
             assertThat(read(journal, 18)).isEqualTo(Journal.TAKEN);
             assertRead(journal, 19);

@@ -320,7 +320,8 @@ final class JournalTest {
             assertThatThrownBy(journal::sync).isInstanceOf(IOException.class);
             assertThatThrownBy(() -> journal.append(TestFrames.frame(16, VALUE)))
                     .isInstanceOf(IOException.class);
-            assertThatThrownBy(() -> journal.ingestFullFiles((table, first, last) -> {})).isInstanceOf(IOException.class);
+            assertThatThrownBy(() -> journal.ingestFullFiles((table, first, last) -> {}))
+                    .isInstanceOf(IOException.class);
         }
         assertThat(TestFrames.replay(journals, 0)).isEqualTo(new JournalReplay.Outcome(15, null));
     }

@@ -7,9 +7,11 @@ import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.record.RecordBatch;
 import java.nio.ByteBuffer;
+import java.nio.file.Files;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
+import java.util.function.Function;
 
 /**
  * The rules that {@link StoreModel} checks between its steps.
@@ -61,6 +63,20 @@ final class ModelInvariants {
         assertThat(DataTable.list(database.rocks()))
                 .as("tables after a pass")
                 .noneMatch(table -> dead.stream().anyMatch(gone -> gone.first() == table.first()));
+    }
+
+    /** The shared list has RocksDB's files. Its levels may be out of date. */
+    static void listsWhatRocksDbHas(Database database) {
+        database.ingestFullFiles();
+        List<DataTable> files = DataTable.list(database.rocks());
+        TableList listed = database.tables();
+        Function<DataTable, List<Object>> fields =
+                table -> List.of(table.first(), table.last(), table.bytes(), table.familyNumber(), table.path());
+        assertThat(listed.byFirst().values().stream().map(fields))
+                .containsExactlyElementsOf(files.stream().map(fields).toList());
+        assertThat(files).hasSize(listed.count()).allMatch(table -> Files.exists(table.path()));
+        assertThat(listed.bytes())
+                .isEqualTo(files.stream().mapToLong(DataTable::bytes).sum());
     }
 
     /** A start without damage reports the logs with their positions. */

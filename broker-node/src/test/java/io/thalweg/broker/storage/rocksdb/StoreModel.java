@@ -32,6 +32,10 @@ final class StoreModel implements AutoCloseable {
 
     private final boolean hasSurvivor;
     private final PageCache cache;
+
+    /** Some seeds have the layout below feature level 6. */
+    private final int tablesPerFamily;
+
     private OpenStore current;
     private long syncedSequence;
     private int directories;
@@ -51,7 +55,9 @@ final class StoreModel implements AutoCloseable {
         collection = new CollectorSettings(seed % 3 == 1 ? Duration.ofMinutes(3) : null, 0, true, seed % 3 == 2);
         hasSurvivor = seed % 6 == 0 || seed % 6 == 4;
         cache = seed % 5 < 2 ? new SimulatedPageCache(4L * OpenStore.MEBIBYTE) : new KernelPageCache();
+        tablesPerFamily = seed % 4 == 3 ? Integer.MAX_VALUE : 1 + (int) (seed % 2);
         current = OpenStore.in(root.resolve("first"), OpenStore.SMALL, collection, () -> freeBytes, cache);
+        current.database().families().limitTo(tablesPerFamily);
     }
 
     private List<Step> steps() {
@@ -129,6 +135,7 @@ final class StoreModel implements AutoCloseable {
         if (stepsLeft[0] > 0) {
             ModelInvariants.hasDeleted(current.database(), dead);
         }
+        ModelInvariants.listsWhatRocksDbHas(current.database());
         ModelInvariants.holdsExactly(current.store(), workload.logs());
     }
 
@@ -142,6 +149,7 @@ final class StoreModel implements AutoCloseable {
             List<ModelLog> logs = workload.logsAfter(sequence);
             ModelInvariants.recoveredExactly(crashed, logs);
             List<DataTable> dead = ModelInvariants.deadTables(crashed.database(), logs);
+            crashed.database().families().limitTo(tablesPerFamily);
             crashed.store().reclaim();
             ModelInvariants.hasDeleted(crashed.database(), dead);
             ModelInvariants.holdsExactly(crashed.store(), logs);
@@ -167,6 +175,8 @@ final class StoreModel implements AutoCloseable {
     /** The store must hold a prefix of the writes that includes {@code minSequence}. */
     private void open(Path directory, long minSequence) {
         current = OpenStore.in(directory, OpenStore.SMALL, collection, () -> freeBytes, cache);
+        current.database().families().limitTo(tablesPerFamily);
+        ModelInvariants.listsWhatRocksDbHas(current.database());
         syncedSequence = current.store().writtenSequence();
         assertThat(syncedSequence).isBetween(minSequence, workload.sequence());
         workload.rollBackTo(syncedSequence);
