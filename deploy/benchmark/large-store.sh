@@ -3,6 +3,7 @@
 #   --terabytes N    the size that the store appears to have (20)
 #   --partitions N   that share this size (1000)
 #   --batches N      in each table of 64 MiB, up to 1000; each has an index row and an extent (64)
+#   --families KIND  `bounded` column families, or a `single` one as in a store from before feature level 6 (bounded)
 #   --load MB        written and read in each try (4096)
 #   --tries N        after one more to warm up (3)
 #   --heap SIZE      (512m)
@@ -14,14 +15,14 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 lib=$home/client-sdk/cli/target/thalweg/lib
 jdk=${THALWEG_JAVA_HOME:-${JAVA_HOME:-}}
 jdk=${jdk:+$jdk/bin/}
-terabytes=20 partitions=1000 batches=64 load=4096 tries=3 heap=512m directory=${TMPDIR:-/tmp}
+terabytes=20 partitions=1000 batches=64 families=bounded load=4096 tries=3 heap=512m directory=${TMPDIR:-/tmp}
 
 usage() { sed -n '2,/^set /s/^# \{0,1\}//p' "${BASH_SOURCE[0]}"; }
 fail() { echo "large-store.sh: $*" >&2; exit 1; }
 
 while [ $# -gt 0 ]; do
   case $1 in
-    --terabytes | --partitions | --batches | --load | --tries | --heap | --directory)
+    --terabytes | --partitions | --batches | --families | --load | --tries | --heap | --directory)
       [ $# -ge 2 ] || fail "$1 needs a value"
       printf -v "${1#--}" %s "$2"
       shift 2 ;;
@@ -32,6 +33,7 @@ done
 for option in partitions batches load tries; do
   [[ ${!option} =~ ^[1-9][0-9]*$ ]] || fail "--$option must be a positive integer"
 done
+[[ $families =~ ^(bounded|single)$ ]] || fail "--families must be bounded or single"
 [ "$batches" -le 1000 ] || fail "--batches must be at most 1000"
 tables=$(awk -v size="$terabytes" 'BEGIN { printf "%d", size * 1e12 / 2 ^ 26 }')
 [ $((tables * batches)) -ge "$partitions" ] || fail "--terabytes is too small for a batch in each partition"
@@ -142,7 +144,7 @@ fill() {
   "${jdk}javac" -proc:none -d "$work/classes" -cp "$lib/*" "$sources"/io/thalweg/broker/record/SparseBatch.java \
     "$sources"/io/thalweg/broker/storage/rocksdb/{SparseTable,LargeStore}.java
   "${jdk}java" -XX:+UseSerialGC -Xmx$((512 + tables * batches / 150000))m -cp "$work/classes:$lib/*" \
-    io.thalweg.broker.storage.rocksdb.LargeStore "$work/data/logs" "$1" "$tables" "$batches"
+    io.thalweg.broker.storage.rocksdb.LargeStore "$work/data/logs" "$1" "$tables" "$batches" "${families^^}"
   echo "added $tables tables in $(seconds_since "$began") s; the store takes $(du -sm "$work/data" | cut -f1) MiB of disk"
 }
 

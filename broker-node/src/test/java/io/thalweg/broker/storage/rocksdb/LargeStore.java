@@ -31,7 +31,7 @@ import org.rocksdb.RocksDBException;
  */
 final class LargeStore {
     private static final long HISTORY_MILLIS = Duration.ofDays(7).toMillis();
-    private static final int TABLES_PER_INGESTION = 2_000;
+    private static final int TABLES_PER_INGESTION = 5_000;
     private static final int ROWS_PER_WRITE = 4_096;
 
     private final Database database;
@@ -50,7 +50,14 @@ final class LargeStore {
      * @param batchesPerTable also the extents of a table, unless there are fewer logs
      * @param endMillis the time of the last batch
      */
-    record Shape(int tables, int batchesPerTable, long endMillis) {}
+    record Shape(int tables, int batchesPerTable, long endMillis, Families families) {}
+
+    /** The column families that get the tables. */
+    enum Families {
+        /** As below feature level 6. */
+        SINGLE,
+        BOUNDED
+    }
 
     private static final class Log {
         private final StoredLog stored;
@@ -77,13 +84,17 @@ final class LargeStore {
         crcs = new int[Math.multiplyExact(shape.tables(), shape.batchesPerTable())];
     }
 
-    /** Arguments: the directory {@code logs} of a stopped broker, a topic id, tables, and batches per table. */
+    /** Arguments: the directory {@code logs} of a stopped broker, a topic id, tables, batches per table, families. */
     public static void main(String[] args) throws IOException, RocksDBException {
         UUID topic = UUID.fromString(args[1]);
         fill(
                 Path.of(args[0]),
                 StorageSettings.defaults(),
-                new Shape(Integer.parseInt(args[2]), Integer.parseInt(args[3]), System.currentTimeMillis()),
+                new Shape(
+                        Integer.parseInt(args[2]),
+                        Integer.parseInt(args[3]),
+                        System.currentTimeMillis(),
+                        Families.valueOf(args[4])),
                 log -> log.seed().topicIdHigh() == topic.getMostSignificantBits()
                         && log.seed().topicIdLow() == topic.getLeastSignificantBits());
     }
@@ -138,17 +149,22 @@ final class LargeStore {
         return firstPosition + (long) table * layout.positions();
     }
 
+    /** Ingests many tables at once, because each ingestion rebuilds the file list of its family. */
     private void addTables() throws IOException, RocksDBException {
-        List<String> files = new ArrayList<>();
+        int limit = shape.families() == Families.BOUNDED ? TableFamilies.MAX_TABLES : Integer.MAX_VALUE;
+        database.families().limitTo(limit);
         try (IngestExternalFileOptions moved = new IngestExternalFileOptions()) {
             moved.setMoveFiles(true).setWriteGlobalSeqno(false);
-            for (int table = 0; table < shape.tables(); table++) {
-                files.add(writeTable(table).toString());
-                addExtents(table);
-                if (files.size() == TABLES_PER_INGESTION || table == shape.tables() - 1) {
-                    database.rocks().ingestExternalFile(database.data(), files, moved);
-                    files.clear();
+            for (int table = 0; table < shape.tables(); ) {
+                TableFamily family = database.families().withRoom(Family.DATA, Long.MAX_VALUE);
+                int room = Math.min(TABLES_PER_INGESTION, limit - family.count());
+                List<String> files = new ArrayList<>();
+                for (; table < shape.tables() && files.size() < room; table++) {
+                    files.add(writeTable(table).toString());
+                    addExtents(table);
                 }
+                database.rocks().ingestExternalFile(family.handle(), files, moved);
+                family.list();
             }
         }
     }

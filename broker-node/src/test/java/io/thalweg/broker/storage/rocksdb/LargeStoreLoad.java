@@ -19,12 +19,12 @@ import java.util.ArrayList;
 import java.util.EnumMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import org.rocksdb.RocksDBException;
 
 /** Uses a {@link LargeStore} with tables of 1 MiB as a broker does, and counts the work of each kind of operation. */
 final class LargeStoreLoad implements ReclaimControl {
-    static final int BATCHES_PER_TABLE = 16;
-
+    private static final int BATCHES_PER_TABLE = 16;
     private static final int LOGS = 32;
     private static final int BATCH_BYTES = OpenStore.MEBIBYTE / BATCHES_PER_TABLE;
     private static final int MEBIBYTES_PER_ROUND = LOGS / BATCHES_PER_TABLE;
@@ -60,6 +60,13 @@ final class LargeStoreLoad implements ReclaimControl {
         METRICS
     }
 
+    /** @param familyTables the length of the file list that RocksDB has rebuilt for the last ingestion */
+    record Result(Map<Operation, Work> work, long familyTables) {
+        Work of(Operation operation) {
+            return Objects.requireNonNull(work.get(operation));
+        }
+    }
+
     private static final class Log {
         private final LogId id;
         private long start;
@@ -79,20 +86,34 @@ final class LargeStoreLoad implements ReclaimControl {
         meter = new WorkMeter(opened.database().rocks());
     }
 
-    static Map<Operation, Work> run(Path directory, int tables) throws IOException, RocksDBException {
+    static Result run(Path directory, int tables, LargeStore.Families families) throws IOException, RocksDBException {
         LargeStoreLoad load = new LargeStoreLoad(directory);
         try {
-            load.fill(tables);
+            load.fill(new LargeStore.Shape(tables, BATCHES_PER_TABLE, load.nowMillis, families));
             load.restart();
             load.rounds();
-            return load.work;
+            return new Result(load.work, load.tablesBesideNewest());
         } finally {
             load.opened.close();
         }
     }
 
     private OpenStore open() {
-        return OpenStore.in(directory, OpenStore.SMALL, CollectorSettings.DEFAULTS, () -> 1L << 40);
+        OpenStore next = OpenStore.in(directory, OpenStore.SMALL, CollectorSettings.DEFAULTS, () -> 1L << 40);
+        next.store().useTableFamilies();
+        return next;
+    }
+
+    private long tablesBesideNewest() {
+        DataTable newest = opened.database()
+                .tables()
+                .byFirst()
+                .lowerEntry(DataTable.FIRST_RUN_POSITION)
+                .getValue();
+        return opened.database()
+                .rocks()
+                .getColumnFamilyMetaData(opened.database().families().of(newest).handle())
+                .fileCount();
     }
 
     @Override
@@ -100,13 +121,12 @@ final class LargeStoreLoad implements ReclaimControl {
         return nowMillis;
     }
 
-    private void fill(int tables) throws IOException, RocksDBException {
+    private void fill(LargeStore.Shape shape) throws IOException, RocksDBException {
         for (int log = 0; log < LOGS; log++) {
             TestLog.created(opened.store(), new LogId(log));
         }
         opened.close();
-        LargeStore.fill(
-                directory, OpenStore.SMALL, new LargeStore.Shape(tables, BATCHES_PER_TABLE, nowMillis), log -> true);
+        LargeStore.fill(directory, OpenStore.SMALL, shape, log -> true);
     }
 
     private void restart() {

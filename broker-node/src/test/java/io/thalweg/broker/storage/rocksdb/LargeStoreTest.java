@@ -34,7 +34,8 @@ class LargeStoreTest {
             }
         }
 
-        LargeStore.Shape shape = new LargeStore.Shape(TABLES, batchesPerTable, 1_790_000_000_000L);
+        LargeStore.Shape shape =
+                new LargeStore.Shape(TABLES, batchesPerTable, 1_790_000_000_000L, LargeStore.Families.BOUNDED);
         LargeStore.fill(directory, OpenStore.SMALL, shape, log -> true);
 
         try (OpenStore opened =
