@@ -130,7 +130,7 @@ measure() {
   note "$1" "/metrics, s" "$(http /metrics -o /dev/null -w '%{time_total}')"
   note "$1" "open files" "$(find "/proc/$pid/fd" -mindepth 1 | wc -l)"
   note "$1" "resident memory, MiB" "$(awk '/^VmRSS/ { printf "%d", $2 / 1024 }' "/proc/$pid/status")"
-  note "$1" "live heap, MiB" "$("${jdk}jcmd" "$pid" GC.class_histogram | awk '/^Total/ { printf "%d", $3 / 2 ^ 20 }')"
+  note "$1" "live heap, MiB" "$("${jdk}jcmd" "$pid" GC.class_histogram | awk '/^Total/ { printf "%.1f", $3 / 2 ^ 20 }')"
   end_broker KILL
   began=$(now_millis)
   start_broker
@@ -143,7 +143,7 @@ fill() {
   began=$(now_millis)
   "${jdk}javac" -proc:none -d "$work/classes" -cp "$lib/*" "$sources"/io/thalweg/broker/record/SparseBatch.java \
     "$sources"/io/thalweg/broker/storage/rocksdb/{SparseTable,LargeStore}.java
-  "${jdk}java" -XX:+UseSerialGC -Xmx$((512 + tables * batches / 150000))m -cp "$work/classes:$lib/*" \
+  "${jdk}java" -XX:+UseSerialGC -Xmx$((1024 + tables * batches / 150000))m -cp "$work/classes:$lib/*" \
     io.thalweg.broker.storage.rocksdb.LargeStore "$work/data/logs" "$1" "$tables" "$batches" "${families^^}"
   echo "added $tables tables in $(seconds_since "$began") s; the store takes $(du -sm "$work/data" | cut -f1) MiB of disk"
 }
@@ -175,8 +175,11 @@ start_broker
 await has_scrubbed 2
 note large "start until the first scrub, s" "$(seconds_since "$began")"
 measure large
-note large "read of the oldest records, MB/s" "$(thalweg bench consume --topic history --output json \
-  --records $((load / 64 < tables / 2 ? load * batches / 64 + 1 : tables * batches / 2 + 1)) | field megabytesPerSecond)"
+# Retention must not overtake the reader, which reads the size of a load or half of the store.
+thalweg topic alter history --config retention.ms=-1 --timeout 120s >/dev/null
+oldest=$(thalweg bench consume --topic history --output json \
+  --records $((load / 64 < tables / 2 ? load * batches / 64 + 1 : tables * batches / 2 + 1)))
+note large "read of the oldest records, MB/s" "$(field megabytesPerSecond <<<"$oldest")"
 ! grep -i -m 3 'damaged' "$work/broker.log" || fail "the broker has reported damage"
 
 printf '\n| | Empty | %s TB |\n|---|---:|---:|\n' "$terabytes"
