@@ -6,6 +6,7 @@ import io.thalweg.broker.record.LogId;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.Map;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Estimates how long the batches of logs will live, from their retention settings and from their past, which also
@@ -20,7 +21,7 @@ final class Lifetimes {
 
     private final Database database;
     private final Heads heads;
-    private final Map<LogId, Long> lifetimes = new HashMap<>();
+    private final Map<LogId, Estimate> lifetimes = new HashMap<>();
     private ReclaimControl settings = ReclaimControl.UNLIMITED;
     private Map<LogId, Progress> progress = Map.of();
 
@@ -40,6 +41,9 @@ final class Lifetimes {
      */
     private record Progress(long startBytes, long advance, long steadyAdvance) {}
 
+    /** An estimate takes two lookups in the index, so it is kept while its inputs stay the same. */
+    private record Estimate(@Nullable LogHead head, ReclaimControl.Retention retention, long millis) {}
+
     Lifetimes(Database database, Heads heads) {
         this.database = database;
         this.heads = heads;
@@ -51,7 +55,7 @@ final class Lifetimes {
 
     /** Observes the log starts; once in each pass. */
     void observe() {
-        lifetimes.clear();
+        lifetimes.entrySet().removeIf(known -> isOutdated(known.getKey(), known.getValue()));
         Map<LogId, Progress> next = new HashMap<>();
         heads.all().forEach((log, head) -> {
             Progress before = progress.getOrDefault(log, new Progress(head.startBytes(), 0, 0));
@@ -59,6 +63,13 @@ final class Lifetimes {
             next.put(log, new Progress(head.startBytes(), advance, Math.min(advance, before.advance())));
         });
         progress = next;
+    }
+
+    private boolean isOutdated(LogId log, Estimate estimate) {
+        LogHead head = heads.head(log);
+        return head == null
+                || !head.equals(estimate.head())
+                || !settings.retention(log).equals(estimate.retention());
     }
 
     boolean expiresSoon(Extent extent) {
@@ -76,12 +87,16 @@ final class Lifetimes {
 
     /** Returns {@link Long#MAX_VALUE} if no end is in sight. */
     long millis(LogId log) {
-        return lifetimes.computeIfAbsent(log, this::estimate);
+        return lifetimes.computeIfAbsent(log, this::estimate).millis();
     }
 
-    private long estimate(LogId log) {
+    private Estimate estimate(LogId log) {
         LogHead head = heads.head(log);
         ReclaimControl.Retention retention = settings.retention(log);
+        return new Estimate(head, retention, estimateMillis(log, head, retention));
+    }
+
+    private long estimateMillis(LogId log, @Nullable LogHead head, ReclaimControl.Retention retention) {
         if (head == null || (head.startBytes() == 0 && retention.bytes() == Long.MAX_VALUE)) {
             return retention.millis();
         }
