@@ -27,6 +27,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     private @Nullable HeadDraft draft;
     private long nextPosition;
     private long appendedBytes;
+    private long cutCount;
 
     ChangeWriter(Database database) {
         this.database = database;
@@ -79,6 +80,11 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         return appendedBytes;
     }
 
+    /** Grows with each of the {@link CutNotes}, also if its write is rejected. */
+    long cutCount() {
+        return cutCount;
+    }
+
     /** The position that the next write begins with. */
     long nextPosition() {
         return nextPosition;
@@ -87,7 +93,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
     @Override
     public void create(LogChange.Create change) {
         rewrittenFrom.put(change.log(), 0L);
-        CutNotes.add(rows, change.log(), 0, nextPosition);
+        noteCut(change.log(), 0);
         putLog(change.log(), draft().create(change));
     }
 
@@ -121,7 +127,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
                     RunRows.endRowAt(cursor, rows, log, change.fromOffset());
                 }
             }
-            CutNotes.add(rows, log, change.fromOffset(), nextPosition);
+            noteCut(log, change.fromOffset());
             timeMarks.cut(log, change.fromOffset());
             rows.deleteRange(
                     Family.INDEX,
@@ -136,7 +142,7 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         LogId log = change.log();
         LogHead before = draft().head(log);
         LogHead after = draft().reset(change);
-        CutNotes.add(rows, log, 0, nextPosition);
+        noteCut(log, 0);
         deleteContent(log, change.keptTable());
         putEpochs(log, before == null ? List.of() : before.epochs(), after.epochs());
         putLog(log, after);
@@ -199,6 +205,11 @@ final class ChangeWriter implements LogChange.Handler, AutoCloseable {
         deleteContent(log, LogChanges.NO_TABLE);
         putEpochs(log, last.epochs(), List.of());
         rows.delete(Family.STATE, StateRows.logKey(log));
+    }
+
+    private void noteCut(LogId log, long fromOffset) {
+        CutNotes.add(rows, log, fromOffset, nextPosition);
+        cutCount++;
     }
 
     private void deleteContent(LogId log, byte keptTable) {

@@ -67,6 +67,12 @@ final class CollectionPolicy {
     /** Reading scattered batches takes up to about this many times their bytes. */
     private static final int READ_PER_LIVE_BYTE = 64;
 
+    /** Of equally empty tables the newest come first, whose batches will live the longest. */
+    static final Comparator<TableUsage> EMPTIEST_FIRST = Comparator.comparingInt(
+                    (TableUsage table) -> (int) (table.garbageShare() * GARBAGE_GRADES))
+            .thenComparingLong(TableUsage::first)
+            .reversed();
+
     private final long tableBytes;
 
     /**
@@ -76,6 +82,15 @@ final class CollectionPolicy {
      * @param usableBytes free space that a flush does not need
      */
     record Space(long spareBytes, long usableBytes) {}
+
+    /**
+     * The garbage that jobs can free.
+     *
+     * @param emptiest some tables, in the order of {@link #EMPTIEST_FIRST}
+     * @param garbageBytes of the whole store
+     * @param liveBytes of the whole store
+     */
+    record Garbage(List<TableUsage> emptiest, long garbageBytes, long liveBytes) {}
 
     /**
      * Tables to copy.
@@ -94,18 +109,15 @@ final class CollectionPolicy {
         this.tableBytes = tableBytes;
     }
 
-    /** Frees space: the emptiest tables first, and of equal ones the newest, whose batches will live the longest. */
-    Job toFreeSpace(List<TableUsage> tables, Space space) {
-        long garbage = tables.stream().mapToLong(TableUsage::garbageBytes).sum();
+    /** Frees space, the emptiest tables first. */
+    Job toFreeSpace(Garbage found, Space space) {
+        long garbage = found.garbageBytes();
         long byDisk = allowedByDisk(garbage, space);
-        long byLive = (long) (GARBAGE_PER_LIVE_BYTE * (double) live(tables)) + TOLERATED_TABLES * tableBytes;
+        long byLive = (long) (GARBAGE_PER_LIVE_BYTE * (double) found.liveBytes()) + TOLERATED_TABLES * tableBytes;
         long allowed = Math.min(byDisk, byLive);
         double minShare = garbage > byDisk ? MIN_GARBAGE_ON_FULL_DISK : MIN_GARBAGE;
-        List<TableUsage> candidates = tables.stream()
+        List<TableUsage> candidates = found.emptiest().stream()
                 .filter(table -> table.garbageShare() >= minShare && (!table.expiring() || space.spareBytes() < 0))
-                .sorted(Comparator.comparingInt((TableUsage table) -> (int) (table.garbageShare() * GARBAGE_GRADES))
-                        .thenComparingLong(table -> table.table().first())
-                        .reversed())
                 .toList();
         List<TableUsage> chosen = new ArrayList<>();
         long left = garbage;
@@ -169,8 +181,7 @@ final class CollectionPolicy {
     /** Merges small tables of similar size, so that a batch is copied a logarithmic number of times. */
     Job toMerge(List<TableUsage> tables, Space space) {
         Map<Integer, List<TableUsage>> bySize = tables.stream()
-                .filter(table -> table.table().bytes() < tableBytes / (hasShortRuns(table) ? 2 : SMALL_TABLES_IN_ONE)
-                        && !table.expiring())
+                .filter(this::isSmall)
                 .collect(Collectors.groupingBy(
                         table -> Long.numberOfLeadingZeros(table.table().bytes()) / BITS_OF_SIZE_CLASS));
         return bySize.values().stream()
@@ -178,6 +189,11 @@ final class CollectionPolicy {
                 .filter(job -> job.sources().size() >= MERGED_TABLES)
                 .findFirst()
                 .orElse(Job.NONE);
+    }
+
+    boolean isSmall(TableUsage table) {
+        return table.table().bytes() < tableBytes / (hasShortRuns(table) ? 2 : SMALL_TABLES_IN_ONE)
+                && !table.expiring();
     }
 
     /**
@@ -190,8 +206,6 @@ final class CollectionPolicy {
         if (space.spareBytes() < JOBS_IN_SPARE * tableBytes) {
             return Job.NONE;
         }
-        List<TableUsage> mixed =
-                tables.stream().filter(CollectionPolicy::isMixed).toList();
         List<TableUsage> scattered = tables.stream()
                 .filter(table -> isSortedWhole(table)
                         || (idle && table.longLived() && !table.expiring() && hasQuietLogs.test(table)))
@@ -199,8 +213,12 @@ final class CollectionPolicy {
         if (scattered.size() >= JOB_TABLES || (idle && !scattered.isEmpty())) {
             return toCopy(scattered, space);
         }
-        Job again = toCopy(mixed.stream().filter(this::hasShortRuns).toList(), space);
+        Job again = toCopy(tables.stream().filter(this::isSortedAgain).toList(), space);
         return again.liveBytes() >= 2 * WELL_SORTED_TABLES * tableBytes ? again : Job.NONE;
+    }
+
+    boolean isSortedAgain(TableUsage table) {
+        return isMixed(table) && hasShortRuns(table);
     }
 
     static boolean isSortedWhole(TableUsage table) {

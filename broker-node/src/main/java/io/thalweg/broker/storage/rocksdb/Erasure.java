@@ -2,8 +2,12 @@ package io.thalweg.broker.storage.rocksdb;
 
 import java.time.Duration;
 import java.util.Collection;
-import java.util.HashSet;
+import java.util.Iterator;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,12 +23,16 @@ final class Erasure {
     private final @Nullable Duration limit;
 
     /** Tables that the current sweep has yet to see deleted. */
-    private final Set<Long> pending = new HashSet<>();
+    private final Set<Long> pending = new TreeSet<>();
 
     /** All that died before this time is gone. */
     private long erasedAtMillis = NEVER;
 
     private long sweepBeganMillis = NEVER;
+
+    /** When the next sweep began to count the tables, which can take several passes; otherwise {@link #NEVER}. */
+    private long countBeganMillis = NEVER;
+
     private boolean foundTables;
 
     Erasure(Database database, SerialWriter writer, @Nullable Duration limit) {
@@ -42,34 +50,55 @@ final class Erasure {
     /** A clock that was set back makes a sweep due, because it is unknown how much time has passed. */
     boolean isDue(long nowMillis) {
         return limit != null
+                && !isCounting()
                 && (sweepBeganMillis == NEVER
                         || nowMillis < sweepBeganMillis
                         || nowMillis - sweepBeganMillis >= limit.toMillis() / 2);
     }
 
-    /** @param tables all that have a batch of before the time, counted after it */
-    void beginSweep(long nowMillis, Collection<TableUsage> tables) {
+    /** Begins a sweep. {@link #counted} follows when all tables have been counted after this time. */
+    void beginSweep(long nowMillis) {
         if (limit != null && pending.isEmpty()) {
             // The stored time is that of the last sweep with work, and the broker may have been down since.
             erasedAtMillis =
                     erasedAtMillis == NEVER ? nowMillis : Math.max(erasedAtMillis, nowMillis - limit.toMillis() / 2);
         }
-        sweepBeganMillis = nowMillis;
-        tables.stream()
-                .filter(TableUsage::hasDeadBatches)
-                .forEach(table -> pending.add(table.table().first()));
+        countBeganMillis = nowMillis;
+    }
+
+    boolean isCounting() {
+        return countBeganMillis != NEVER;
+    }
+
+    /** @param tables all that have a batch of before the sweep */
+    void counted(Collection<TableUsage> tables) {
+        sweepBeganMillis = countBeganMillis;
+        countBeganMillis = NEVER;
+        tables.stream().filter(TableUsage::hasDeadBatches).forEach(table -> pending.add(table.first()));
         foundTables |= !pending.isEmpty();
     }
 
-    boolean isPending(TableUsage table) {
-        return pending.contains(table.table().first());
+    /** Returns the first tables that the sweep has yet to copy. */
+    List<TableUsage> pending(Map<Long, TableUsage> tables) {
+        return pending.stream()
+                .limit(Candidates.WINDOW)
+                .map(tables::get)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     /** Ends the sweep if its tables are gone. A sweep that found nothing stores nothing, so an idle store is silent. */
     void remaining(Set<Long> tables) {
-        pending.retainAll(tables);
+        Iterator<Long> next = pending.iterator();
+        for (int kept = 0; kept < Candidates.WINDOW && next.hasNext(); ) {
+            if (tables.contains(next.next())) {
+                kept++;
+            } else {
+                next.remove();
+            }
+        }
         if (pending.isEmpty()) {
-            erasedAtMillis = sweepBeganMillis;
+            erasedAtMillis = isCounting() ? Math.max(erasedAtMillis, sweepBeganMillis) : sweepBeganMillis;
             if (foundTables) {
                 writer.note(StateRows.CollectorValue.ERASED_AT.key(), StateRows.number(erasedAtMillis));
             }
@@ -79,6 +108,8 @@ final class Erasure {
 
     /** Returns by how much the oldest record that may be left has exceeded the limit. */
     long overdueMillis(long nowMillis) {
-        return limit == null || pending.isEmpty() ? 0 : Math.max(0, nowMillis - erasedAtMillis - limit.toMillis());
+        return limit == null || (pending.isEmpty() && !isCounting())
+                ? 0
+                : Math.max(0, nowMillis - erasedAtMillis - limit.toMillis());
     }
 }

@@ -4,9 +4,7 @@ import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.record.LogId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
-import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -48,13 +46,17 @@ final class ExtentLists {
         this.database = database;
     }
 
-    /** Returns the first positions of all tables that have any row. */
-    Set<Long> tables() {
-        Set<Long> found = new HashSet<>();
-        StateReader.scan(database, StateRows.extentsPrefix(), (key, value) -> {
-            found.add(StateRows.row(key, KEY_BYTES).getLong(1));
-            return true;
-        });
+    /** Returns the first positions of the next tables that have any row. It reads one row for each. */
+    List<Long> tables(long from, int limit) {
+        List<Long> found = new ArrayList<>();
+        byte[] end = StateRows.after(StateRows.extentsPrefix());
+        for (int index = 0; index < limit && index == found.size(); index++) {
+            long next = index == 0 ? from : found.get(index - 1) + 1;
+            StateReader.scan(database, key(next, HEADER_PART), end, (key, value) -> {
+                found.add(StateRows.row(key, KEY_BYTES).getLong(1));
+                return false;
+            });
+        }
         return found;
     }
 

@@ -6,9 +6,7 @@ import io.thalweg.broker.log.StorageUsage;
 import io.thalweg.broker.storage.cache.DiskReads;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -18,9 +16,8 @@ import java.util.function.LongSupplier;
  * parts are described in docs/design/garbage-collection.md. For one thread at a time, except {@link #stop} and
  * {@link #usage}.
  *
- * <p>Only a few numbers for each table are in memory, including one live extent. A list is read again when that extent
- * dies. All lists are read when 1 KiB has died for each extent, after a truncation marker is stored, and every 20
- * passes (less often above two million extents). On a full disk and for erasure, any deletion is enough.
+ * <p>No pass or job visits all tables. {@link TableCatalog} counts the tables that may have changed, and jobs choose
+ * from {@link Candidates}.
  */
 final class GarbageCollector implements AutoCloseable {
     /** Batches are separated whenever so many tables have been written. */
@@ -58,15 +55,13 @@ final class GarbageCollector implements AutoCloseable {
     private final Lifetimes lifetimes;
     private final TableCatalog catalog;
     private final CollectionPolicy policy;
+    private final Candidates candidates;
     private final RunTableWriter output;
     private final TableRemover remover;
     private final Erasure erasure;
     private final Separation separation;
     private final Scrubber scrubber;
     private final TimeMarkFiller timeMarks;
-
-    /** Tables with a batch that cannot be copied, with their live bytes. They are left alone until that changes. */
-    private final Map<Long, Long> stuck = new HashMap<>();
 
     private long appendedAtPass;
     private long appendedAtListing;
@@ -82,6 +77,7 @@ final class GarbageCollector implements AutoCloseable {
     private long copiedBytes;
     private long reclaimedBytes;
     private volatile StorageUsage usage = StorageUsage.NONE;
+    private volatile boolean storesScrubPosition;
     private volatile boolean stopped;
 
     /**
@@ -116,11 +112,12 @@ final class GarbageCollector implements AutoCloseable {
         lifetimes = new Lifetimes(database, heads);
         catalog = new TableCatalog(database, heads, writer, lifetimes, () -> space().usableBytes());
         policy = new CollectionPolicy(surroundings.tableBytes());
+        candidates = new Candidates(catalog.index(), policy);
         output = new RunTableWriter(database, writer);
         remover = new TableRemover(database, surroundings.sync());
         erasure = new Erasure(database, writer, settings.eraseAfter());
         separation = new Separation(database, heads, catalog, lifetimes, surroundings);
-        scrubber = new Scrubber(database, heads, data, catalog, surroundings.tableBytes());
+        scrubber = new Scrubber(database, heads, writer, data, catalog, surroundings.tableBytes());
         timeMarks = new TimeMarkFiller(database, heads, writer);
     }
 
@@ -129,6 +126,11 @@ final class GarbageCollector implements AutoCloseable {
         catalog.begin();
         erasure.begin();
         positionAtRoll = writer.nextPosition();
+    }
+
+    /** From now on, the scrubber's position survives a restart. Needs directory format 6. From any thread. */
+    void storeScrubPosition() {
+        storesScrubPosition = true;
     }
 
     /** A pass that is under way ends soon. */
@@ -146,15 +148,25 @@ final class GarbageCollector implements AutoCloseable {
             collect(pass);
             BooleanSupplier hurry = diskIsFilling();
             pass.hurryWhile(hurry);
+            catchUp(pass, hurry);
             timeMarks.fill(pass);
-            if (settings.scrubs()) {
-                scrubber.scrub(pass, () -> {
+            if (settings.scrubs() && catalog.isLoaded()) {
+                scrubber.scrub(pass, storesScrubPosition && space().spareBytes() >= 0, () -> {
                     separateIfDue(pass);
                     pass.hurryWhile(hurry);
                     return !isReviewDue(pass) || review(CollectionPolicy.Job.NONE, pass, hurry);
                 });
             }
         });
+    }
+
+    /** Uses the rest of the pass for the catalog's backlog, and deletes dead tables after each slice. */
+    private void catchUp(Pass pass, BooleanSupplier hurry) {
+        boolean more = true;
+        while (more && catalog.hasBacklog() && pass.hasTimeLeft()) {
+            separateIfDue(pass);
+            more = review(CollectionPolicy.Job.NONE, pass, hurry);
+        }
     }
 
     /** Runs only the {@link Separation} of new tables, if it is due. */
@@ -193,10 +205,11 @@ final class GarbageCollector implements AutoCloseable {
         removeDead(pass);
         reviewedMillis = pass.nowMillis();
         pass.hurryWhile(diskIsFilling());
-        catalog.recountIfDue(pass, sweeps || space().spareBytes() < 0);
         if (sweeps) {
-            erasure.beginSweep(nowMillis, catalog.usages().values());
+            erasure.beginSweep(nowMillis);
+            catalog.demandExactCounts();
         }
+        countSlice(pass, space().spareBytes() < 0);
         removeDead(pass);
         oldJobsLeft = OLD_JOBS_PER_PASS;
         boolean more = true;
@@ -206,6 +219,13 @@ final class GarbageCollector implements AutoCloseable {
         while (more) {
             separateIfDue(pass);
             more = runNextJob(pass) && pass.hasTimeLeft();
+        }
+    }
+
+    private void countSlice(Pass pass, boolean diskIsFull) {
+        catalog.countSlice(pass, diskIsFull);
+        if (erasure.isCounting() && catalog.hasExactCounts()) {
+            erasure.counted(catalog.usages().values());
         }
     }
 
@@ -271,43 +291,38 @@ final class GarbageCollector implements AutoCloseable {
         return () -> surroundings.freeBytes().getAsLong() < minFreeBytes;
     }
 
-    private List<TableUsage> candidates() {
-        return catalog.usages().values().stream()
-                .filter(table -> !table.isDead()
-                        && table.liveBytes() != stuck.getOrDefault(table.table().first(), 0L))
-                .toList();
-    }
-
     private CollectionPolicy.Job toFreeSpace(Pass pass) {
         CollectionPolicy.Space space = space();
         return policy.toFreeSpace(
-                candidates().stream()
-                        .filter(separation.awaitsExpiry(space, pass.nowMillis()).negate())
-                        .toList(),
-                space);
+                candidates.forSpace(separation.awaitsExpiry(space, pass.nowMillis()), catalog.unreadBytes()), space);
     }
 
     /** Returns false if there is no job, or if it has failed. */
     private boolean runNextJob(Pass pass) {
         CollectionPolicy.Job job = toFreeSpace(pass);
         if (job.sources().isEmpty()) {
-            job = policy.toCopy(candidates().stream().filter(erasure::isPending).toList(), space());
+            job = policy.toCopy(candidates.firstOf(erasure.pending(catalog.usages())), space());
         }
         if (!job.sources().isEmpty()) {
             return copy(job, pass);
         }
-        job = policy.toMerge(candidates(), space());
+        job = policy.toMerge(candidates.forMerging(), space());
         if (!job.sources().isEmpty()) {
             return copy(job, pieces(job), () -> true, pass);
         }
         pass.hurryWhile(diskIsFilling());
-        return (oldJobsLeft-- > 0 && separate(Integer.MAX_VALUE, pass))
-                || copy(policy.toSort(candidates(), space(), idle, separation::isScattered), pass);
+        return (oldJobsLeft-- > 0 && separate(Integer.MAX_VALUE, pass)) || copy(sortingJob(), pass);
+    }
+
+    private CollectionPolicy.Job sortingJob() {
+        List<TableUsage> scattered = idle ? List.copyOf(catalog.usages().values()) : List.of();
+        return policy.toSort(candidates.forSorting(scattered), space(), idle, separation::isScattered);
     }
 
     /** The oldest tables: those of the journal, and then in rotation those that earlier passes have written. */
     private CollectionPolicy.Job forcedJob() {
-        return policy.toCopy(candidates().stream().limit(FORCED_TABLES).toList(), space());
+        List<TableUsage> oldest = candidates.firstOf(catalog.usages().values());
+        return policy.toCopy(oldest.stream().limit(FORCED_TABLES).toList(), space());
     }
 
     /** Copies all tables of a job while they are cached, and otherwise the first ones. Returns false if it did not. */
@@ -368,11 +383,10 @@ final class GarbageCollector implements AutoCloseable {
         copiedBytes += copier.copiedBytes();
         catalog.refresh(pass);
         removeDead(pass);
-        stuck.keySet().retainAll(catalog.usages().keySet());
         for (TableUsage source : job.sources()) {
             TableUsage left = catalog.usages().get(source.table().first());
             if (completed && left != null && copier.hasLeftDamageIn(left.table())) {
-                stuck.put(left.table().first(), left.liveBytes());
+                candidates.markStuck(left);
             }
         }
         publishUsage(pass);
@@ -388,7 +402,10 @@ final class GarbageCollector implements AutoCloseable {
         pass.hurryWhile(() -> true);
         database.ingestFullFiles();
         catalog.refresh(pass);
-        catalog.recountIfDue(pass, false);
+        removeDead(pass);
+        pass.hurryWhile(hurry);
+        countSlice(pass, false);
+        pass.hurryWhile(() -> true);
         removeDead(pass);
         publishUsage(pass);
         pass.hurryWhile(hurry);
@@ -398,16 +415,12 @@ final class GarbageCollector implements AutoCloseable {
     }
 
     private void removeDead(Pass pass) {
-        List<DataTable> dead = catalog.usages().values().stream()
-                .filter(TableUsage::isDead)
-                .map(TableUsage::table)
-                .toList();
+        List<DataTable> dead = catalog.deadTables();
         if (!dead.isEmpty()) {
             remover.remove(dead, pass);
             surroundings.closeFiles().run();
             data.closeFiles();
-            List<DataTable> left = DataTable.list(database.rocks());
-            catalog.forgetAllBut(left);
+            catalog.forgetDeleted();
             deletedBytes += dead.stream()
                     .filter(table -> !catalog.usages().containsKey(table.first()))
                     .mapToLong(DataTable::bytes)
@@ -422,9 +435,7 @@ final class GarbageCollector implements AutoCloseable {
         reclaimedBytes = Math.max(reclaimedBytes, deletedBytes - copiedBytes);
         usage = new StorageUsage(
                 heads.sizeBytes(),
-                catalog.usages().values().stream()
-                        .mapToLong(TableUsage::garbageBytes)
-                        .sum(),
+                catalog.index().garbageBytes(),
                 reclaimedBytes,
                 copiedBytes,
                 scrubber.scrubbedBytes(),

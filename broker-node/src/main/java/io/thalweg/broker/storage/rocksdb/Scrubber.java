@@ -3,7 +3,7 @@ package io.thalweg.broker.storage.rocksdb;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogHead;
 import java.nio.ByteBuffer;
-import java.util.List;
+import java.time.Duration;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.function.BooleanSupplier;
@@ -11,24 +11,35 @@ import java.util.function.BooleanSupplier;
 /**
  * Reads old batches in rotation, so that damage is found while other replicas still have the records. For one thread at
  * a time.
+ *
+ * <p>It checks the tables of the journal and the run tables in turn. A turn ends with the table that was the newest
+ * when it began: otherwise a store that is written faster than it is scrubbed would never get to the other kind.
  */
 final class Scrubber {
-    /** A week of passes every 30 seconds. */
-    private static final int PASSES_PER_ROUND = 20_160;
-
+    private static final long ROUND_MILLIS = Duration.ofDays(7).toMillis();
     private static final long PASS_MILLIS = 30_000;
+
+    /** A late pass makes up for at most this much time, so that it does not delay the jobs of the next one further. */
+    private static final long MAX_SHARE_MILLIS = 2 * PASS_MILLIS;
+
+    /** A round of fewer tables takes minutes, so its position is not worth writing to an idle store. */
+    private static final int MIN_TABLES_TO_STORE = 32;
 
     /** A smaller batch counts as this large, for the CPU time that it takes. */
     private static final int MIN_BATCH_BYTES = 2 << 10;
 
     private final Database database;
     private final Heads heads;
+    private final SerialWriter writer;
     private final DataReader data;
     private final TableCatalog catalog;
     private final long tableBytes;
 
     /** The position from which the next pass goes on. */
     private long table = -1;
+
+    /** The last position of this turn. */
+    private long end;
 
     /** Tables are checked whole, so a pass may leave a debt or a rest to the next one. */
     private long budget;
@@ -37,7 +48,14 @@ final class Scrubber {
     private long scrubbedBytes;
     private ByteBuffer buffer = ByteBuffer.allocate(0);
 
-    Scrubber(Database database, Heads heads, DataReader data, TableCatalog catalog, long tableBytes) {
+    Scrubber(
+            Database database,
+            Heads heads,
+            SerialWriter writer,
+            DataReader data,
+            TableCatalog catalog,
+            long tableBytes) {
+        this.writer = writer;
         this.database = database;
         this.heads = heads;
         this.data = data;
@@ -52,9 +70,10 @@ final class Scrubber {
     /**
      * Checks the share of one pass: a table's worth, or what it takes to check everything in a week.
      *
+     * @param mayStore whether the position may be written
      * @param betweenTables may add and delete tables, and returns whether to continue
      */
-    void scrub(Pass pass, BooleanSupplier betweenTables) {
+    void scrub(Pass pass, boolean mayStore, BooleanSupplier betweenTables) {
         NavigableMap<Long, TableUsage> tables = catalog.usages();
         long sinceLast = pass.nowMillis() - lastMillis;
         // Passes are more frequent while the disk fills up, and then the disk has enough to do.
@@ -63,14 +82,17 @@ final class Scrubber {
         }
         lastMillis = pass.nowMillis();
         if (table < 0) {
-            // A broker that is restarted often must not check the same tables every time.
-            table = List.copyOf(tables.keySet()).get(Math.floorMod(pass.nowMillis() / PASS_MILLIS, tables.size()));
+            resume(tables, pass.nowMillis());
         }
-        budget = Math.min(budget, tableBytes / 2) + Math.max(tableBytes, heads.sizeBytes() / PASSES_PER_ROUND);
+        long shareMillis = sinceLast > 0 ? Math.min(MAX_SHARE_MILLIS, sinceLast) : PASS_MILLIS;
+        budget = Math.min(budget, tableBytes / 2)
+                + Math.max(tableBytes, heads.sizeBytes() / (ROUND_MILLIS / shareMillis));
         try {
             for (int visited = 0; visited < tables.size() && budget > tableBytes / 2; visited++) {
-                Map.Entry<Long, TableUsage> next = tables.ceilingEntry(table);
-                scrub((next == null ? tables.firstEntry() : next).getValue(), pass);
+                scrub(next(tables), pass);
+                if (mayStore && tables.size() >= MIN_TABLES_TO_STORE) {
+                    storePosition();
+                }
                 if (!betweenTables.getAsBoolean()) {
                     return;
                 }
@@ -79,6 +101,40 @@ final class Scrubber {
             buffer = ByteBuffer.allocate(0);
             data.closeFiles();
         }
+    }
+
+    /** A broker that is restarted often must not check the same tables every time. */
+    private void resume(NavigableMap<Long, TableUsage> tables, long nowMillis) {
+        table = StateReader.number(database, StateRows.CollectorValue.SCRUB_POSITION.key(), -1);
+        end = StateReader.number(database, StateRows.CollectorValue.SCRUB_END.key(), 0);
+        if (table < 0 || tables.size() < MIN_TABLES_TO_STORE) {
+            int skipped = Math.floorMod(nowMillis / PASS_MILLIS, tables.size());
+            beginTurn(tables, tables.keySet().stream().skip(skipped).findFirst().orElseThrow());
+        }
+    }
+
+    private void storePosition() {
+        writer.writeRows(rows -> {
+            rows.put(Family.STATE, StateRows.CollectorValue.SCRUB_POSITION.key(), StateRows.number(table));
+            rows.put(Family.STATE, StateRows.CollectorValue.SCRUB_END.key(), StateRows.number(end));
+        });
+    }
+
+    /** @param tables at least one */
+    private TableUsage next(NavigableMap<Long, TableUsage> tables) {
+        Map.Entry<Long, TableUsage> next = tables.ceilingEntry(table);
+        if (next != null && next.getKey() <= end) {
+            return next.getValue();
+        }
+        next = DataTable.isInRun(end) ? null : tables.ceilingEntry(DataTable.FIRST_RUN_POSITION);
+        TableUsage first = (next == null ? tables.firstEntry() : next).getValue();
+        beginTurn(tables, first.first());
+        return first;
+    }
+
+    private void beginTurn(NavigableMap<Long, TableUsage> tables, long first) {
+        table = first;
+        end = DataTable.isInRun(first) ? tables.lastKey() : tables.lowerKey(DataTable.FIRST_RUN_POSITION);
     }
 
     private void scrub(TableUsage usage, Pass pass) {

@@ -59,6 +59,13 @@ final class SerialWriter implements AutoCloseable {
         }
     }
 
+    /** {@link ChangeWriter#cutCount}. */
+    long cutCount() {
+        synchronized (lock) {
+            return writer.cutCount();
+        }
+    }
+
     /** Runs a short query while no write is in progress, so that the heads and the index agree. */
     <T> T betweenWrites(Supplier<T> query) {
         synchronized (lock) {

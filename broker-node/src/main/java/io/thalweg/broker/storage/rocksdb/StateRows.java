@@ -27,7 +27,8 @@ import java.nio.ByteBuffer;
  * 07, table position (8), part (4)     the table's extent list
  * 08, uid, offset (8), position (8)    empty; a truncation marker, with the next position
  * 09, kind (1)                         0: position below which tables are listed; 1: position of the next run table;
- *                                      2: start of the last erasure sweep (8)
+ *                                      2: start of the last erasure sweep; 3, 4: the scrubber's next and last table
+ *                                      (8 each)
  * 0a, uid, end offset (8)              a time mark: first offset (8), latest create time (8)
  * </pre>
  *
@@ -108,7 +109,9 @@ final class StateRows {
     enum CollectorValue {
         LISTED_POSITION(0),
         NEXT_RUN_POSITION(1),
-        ERASED_AT(2);
+        ERASED_AT(2),
+        SCRUB_POSITION(3),
+        SCRUB_END(4);
 
         private final byte code;
 

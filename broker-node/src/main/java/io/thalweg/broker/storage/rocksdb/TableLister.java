@@ -74,12 +74,11 @@ final class TableLister {
         List<DataTable> chosen =
                 fits ? tables : emptiest(tables, Math.max(MIN_LISTED_EXTENTS, usableBytes / 2 / BYTES_PER_EXTENT));
         walk(chosen, onlyNew, this::storePart);
-        long next = chosen.stream()
-                .filter(table -> !table.hasRuns())
-                .mapToLong(table -> table.last() + 1)
-                .reduce(listedPosition, Math::max);
-        writer.note(StateRows.CollectorValue.LISTED_POSITION.key(), StateRows.number(next));
-        listings.values().forEach(this::finish);
+        long next = listedPosition;
+        for (Listing listing : listings.values()) {
+            next = listing.table.hasRuns() ? next : Math.max(next, listing.table.last() + 1);
+            finish(listing, next);
+        }
         return next;
     }
 
@@ -175,12 +174,16 @@ final class TableLister {
         }
     }
 
-    private void finish(Listing listing) {
+    /** The position is stored with the header. If it were ahead after a crash, the whole index would be walked. */
+    private void finish(Listing listing, long listedPosition) {
         storePart(listing);
         DataTable table = listing.table;
         boolean hadDead = listing.batches != table.last() - table.first() + 1;
         ExtentLists.Header header =
                 new ExtentLists.Header(table.last(), listing.bytes, hadDead, false, 0, listing.parts);
-        writer.writeRows(rows -> ExtentLists.putHeader(rows, table.first(), header));
+        writer.writeRows(rows -> {
+            rows.put(Family.STATE, StateRows.CollectorValue.LISTED_POSITION.key(), StateRows.number(listedPosition));
+            ExtentLists.putHeader(rows, table.first(), header);
+        });
     }
 }

@@ -60,10 +60,10 @@ class OlderDirectoryTest {
             full.store().reclaim();
 
             assertThat(full.tables()).hasSize(live);
-            assertThat(new ExtentLists(full.database()).tables()).hasSizeBetween(1, live / 2);
+            assertThat(new ExtentLists(full.database()).tables(0, 100)).hasSizeBetween(1, live / 2);
 
             IntStream.range(0, live).forEach(pass -> full.store().reclaim());
-            assertThat(new ExtentLists(full.database()).tables()).hasSize(live);
+            assertThat(new ExtentLists(full.database()).tables(0, 100)).hasSize(live);
             for (int log = 0; log < 500; log++) {
                 assertThat(full.store().read(new LogId(log), 0, 8, 1 << 20).nextOffset())
                         .isEqualTo(8);
