@@ -160,12 +160,13 @@ final class GarbageCollector implements AutoCloseable {
         });
     }
 
-    /** Uses the rest of the pass for the catalog's backlog, and deletes dead tables after each slice. */
+    /** Uses the rest of the pass for the catalog's backlog. Deletions and an urgent job follow each slice. */
     private void catchUp(Pass pass, BooleanSupplier hurry) {
         boolean more = true;
         while (more && catalog.hasBacklog() && pass.hasTimeLeft()) {
             separateIfDue(pass);
-            more = review(CollectionPolicy.Job.NONE, pass, hurry);
+            more = review(CollectionPolicy.Job.NONE, pass, hurry) || runNextJob(pass);
+            pass.hurryWhile(hurry);
         }
     }
 
