@@ -152,8 +152,8 @@ public final class RocksDbLogStore implements LogStore {
     }
 
     /**
-     * Lets the store create {@linkplain TableFamilies further column families}. Call it only when the data directory has
-     * format 6, because earlier releases cannot open such a store.
+     * Lets the store create {@linkplain TableFamilies further column families}. Call it only when the data directory
+     * has format 6, because earlier releases cannot open such a store.
      */
     public void useTableFamilies() {
         database.families().limitTo(TableFamilies.MAX_TABLES);

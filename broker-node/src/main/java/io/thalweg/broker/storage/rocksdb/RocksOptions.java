@@ -33,8 +33,8 @@ import org.rocksdb.WriteBufferManager;
  *   <li>RocksDB may use a quarter of the process's open files; the rest is for connections.
  *   <li>A start reads no table for statistics, which would take 20 tables of each family.
  *   <li>The manifest is rewritten when it has doubled, which bounds what a start replays.
- *   <li>Only a start searches the directory for obsolete files, because that holds RocksDB's mutex. The files that become
- *       obsolete later are deleted without a search.
+ *   <li>Only a start searches the directory for obsolete files, because that holds RocksDB's mutex. Files that
+ *       become obsolete later are deleted without a search.
  * </ul>
  */
 final class RocksOptions implements AutoCloseable {
