@@ -10,6 +10,9 @@ final class ReadBudget {
     /** Takes a volume of 125 MB/s two milliseconds. */
     static final long MIN_BYTES = 256 << 10;
 
+    /** Two reads of the largest size. That delays a sync twice as long, so it applies only while there are none. */
+    private static final long MIN_BYTES_WITHOUT_SYNCS = 2L * DiskReads.MAX_READ_BYTES;
+
     private static final long MAX_BYTES = 8 << 20;
     private static final long TARGET_BESIDE_SYNCS_NANOS = TimeUnit.MILLISECONDS.toNanos(3);
     private static final long TARGET_NANOS = TimeUnit.MILLISECONDS.toNanos(15);
@@ -50,11 +53,13 @@ final class ReadBudget {
     }
 
     void end(FileRange read, long tookNanos, long sinceSyncNanos) {
-        if (tookNanos > (sinceSyncNanos < RECENT_SYNC_NANOS ? TARGET_BESIDE_SYNCS_NANOS : TARGET_NANOS)) {
-            limitBytes = Math.max(MIN_BYTES, limitBytes - read.cost() / SHRINK_DIVISOR);
+        boolean besideSyncs = sinceSyncNanos < RECENT_SYNC_NANOS;
+        if (tookNanos > (besideSyncs ? TARGET_BESIDE_SYNCS_NANOS : TARGET_NANOS)) {
+            limitBytes -= read.cost() / SHRINK_DIVISOR;
         } else if (isFull()) {
             limitBytes = Math.min(MAX_BYTES, limitBytes + read.cost() / GROWTH_DIVISOR);
         }
+        limitBytes = Math.max(limitBytes, besideSyncs ? MIN_BYTES : MIN_BYTES_WITHOUT_SYNCS);
         runningBytes -= read.cost();
         runningReads--;
     }
