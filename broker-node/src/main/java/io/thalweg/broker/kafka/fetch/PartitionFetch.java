@@ -328,6 +328,8 @@ final class PartitionFetch {
             if (refused.refusal() instanceof Refusal.TierUnavailable failure) {
                 tierFailure = failure;
             } else if (refused.refusal() instanceof Refusal.Loading loading && !isInTier(offset)) {
+                // A connection has one read-ahead, which therefore identifies the reader.
+                loading.awaitedBy().accept(ahead);
                 diskLoad = loading.progress();
             }
             return null;

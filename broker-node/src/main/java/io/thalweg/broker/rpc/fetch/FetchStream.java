@@ -89,6 +89,9 @@ final class FetchStream implements StreamObserver<FetchCommand> {
     private final Set<FetchSubscription> turns = new LinkedHashSet<>();
     private final ByteCredit credit = new ByteCredit();
     private final TierWindow<FetchSubscription> tier = new TierWindow<>();
+    /** Stands for this stream in the disk's turns, which may outlive it. */
+    private final Object diskReader = new Object();
+
     private final TopicCheck rights;
     private long accessIndex;
 
@@ -421,7 +424,8 @@ final class FetchStream implements StreamObserver<FetchCommand> {
 
     private void refuse(FetchSubscription subscription, Refusal refusal) {
         tier.onRefused(subscription, refusal);
-        if (refusal instanceof Refusal.Loading) {
+        if (refusal instanceof Refusal.Loading loading) {
+            loading.awaitedBy().accept(diskReader);
             // The end of the load wakes the subscription.
             return;
         }

@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.access;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.concurrent.CompletionStage;
+import java.util.function.Consumer;
 
 /** Why a request to a partition was not done. The names are those of error.proto. */
 public sealed interface Refusal {
@@ -47,8 +48,14 @@ public sealed interface Refusal {
      *
      * @param progress completes when the load ends or becomes slow
      * @param slow whether a request that holds up other work should stop waiting; never for the disk
+     * @param awaitedBy as {@link io.thalweg.broker.log.NotCached#awaitedBy}
      */
-    record Loading(CompletionStage<Void> progress, boolean slow) implements ByTier {
+    record Loading(CompletionStage<Void> progress, boolean slow, Consumer<Object> awaitedBy) implements ByTier {
+        /** A load from object storage, where readers take no turns. */
+        public Loading(CompletionStage<Void> progress, boolean slow) {
+            this(progress, slow, reader -> {});
+        }
+
         @Override
         public String message() {
             return "The records are still being loaded from object storage. Retry the request.";

@@ -145,6 +145,7 @@ final class FollowerReads implements SendingPartition {
             List<ByteBuffer> pieces = slice.isEmpty() ? List.of() : List.of(slice.batches());
             loop.post(turn -> deliver(turn, grant, pieces, end, false));
         } catch (NotCached miss) {
+            miss.awaitedBy(grant.request().stream());
             loop.post(turn -> abandon(turn, grant));
             miss.whenLoaded(() -> loop.post(turn -> askAgain(turn, grant.request())));
         } catch (LogDamage damage) {

@@ -73,7 +73,7 @@ public final class Watchers {
     /** Wakes the partition's watchers when a load has ended, and returns the refusal for its readers. */
     Refusal wakeAfter(NotCached miss, PartitionId partition) {
         CompletableFuture<Void> loaded = new CompletableFuture<>();
-        Refusal loading = new Refusal.Loading(loaded, false);
+        Refusal loading = new Refusal.Loading(loaded, false, miss::awaitedBy);
         Refusal known = loads.putIfAbsent(miss, loading);
         if (known != null) {
             return known;

@@ -5,14 +5,18 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.Deque;
 import java.util.Iterator;
+import java.util.LinkedHashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.TreeSet;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -21,9 +25,12 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A read takes along the nearby ranges of all requests. The batches of a topic's partitions lie between each other,
  * so a replay or a rebuild of the topic becomes a sequential scan. A request can be offered early for that purpose,
- * and causes reads of its own only once it is started. Started requests are served in order, but one overtakes those
- * that are slightly ahead of it in the files, so that readers stay together. All of them get as many turns as one
- * thread in {@link #await}.
+ * and causes reads of its own only once it is started.
+ *
+ * <p>Readers take turns, one read each, however many requests they have started. All of them together get as many turns
+ * as one thread in {@link #await}. The requests of a reader are served in order. Two rules keep the parts of a scan
+ * together: a request overtakes those of its reader that are slightly ahead of it in the files, and a read-ahead gives
+ * most of its turns to another reader that is slightly behind.
  */
 public final class DiskReads {
     /** The largest operation of a cloud volume. */
@@ -31,6 +38,8 @@ public final class DiskReads {
 
     private static final int PIECE_BYTES = MAX_READ_BYTES / 2;
     private static final long MAX_OVERTAKEN_NANOS = TimeUnit.SECONDS.toNanos(1);
+    /** A read-ahead keeps one of so many turns, so that it never stops for another reader. */
+    private static final int TURNS_PER_KEPT_TURN = 4;
 
     private final PageCache cache;
     private final Executor threads;
@@ -41,10 +50,11 @@ public final class DiskReads {
     private final ReadBudget budget;
     private final NavigableSet<Piece> waiting =
             new TreeSet<>(Comparator.comparing(Piece::range, FileRange.ORDER).thenComparingLong(Piece::number));
-    /** The queues that are not empty. They may have pieces that another read has taken along. */
-    private final Deque<List<Request>> turns = new ArrayDeque<>();
+    /** One for each thread in {@link #await}, and one for all readers if there are any. Each ends with null. */
+    private final Deque<Supplier<@Nullable Piece>> turns = new ArrayDeque<>();
+    /** In the order of their next turns. */
+    private final Map<Object, Reader> readers = new LinkedHashMap<>();
 
-    private final List<Request> background = new ArrayList<>();
     private long nextNumber;
 
     /** Ranges that a reader will need. */
@@ -55,6 +65,9 @@ public final class DiskReads {
         private final AtomicInteger piecesLeft = new AtomicInteger(1);
         private final CompletableFuture<Void> done = new CompletableFuture<>();
         private long startedNanos;
+        private boolean readsAhead;
+        /** The other pieces in the queue were taken along by other reads. */
+        private int waitingPieces;
 
         private Request(long position, long reach) {
             this.position = position;
@@ -66,9 +79,14 @@ public final class DiskReads {
             return done;
         }
 
-        /** Has the rest read. Call it at most once. */
-        public void start() {
-            enqueue(this, background);
+        /**
+         * Has the rest read in the turns of a reader. Call it at most once for each reader.
+         *
+         * @param reader equal for all requests of one reader
+         * @param ahead whether the request continues a replay, instead of serving a miss
+         */
+        public void start(Object reader, boolean ahead) {
+            enqueue(this, reader, ahead);
             beginReads();
         }
 
@@ -76,13 +94,52 @@ public final class DiskReads {
         public void cancel() {
             synchronized (DiskReads.this) {
                 pieces.forEach(waiting::remove);
+                waitingPieces = 0;
             }
+        }
+
+        private @Nullable Piece take() {
+            Piece first = pieces.poll();
+            while (first != null && !waiting.remove(first)) {
+                first = pieces.poll();
+            }
+            return first;
+        }
+
+        private boolean canCatchUpWith(Request other) {
+            long lead = other.position - position;
+            return lead > 0 && lead < reach;
         }
 
         private void countDown() {
             if (piecesLeft.decrementAndGet() == 0) {
                 done.complete(null);
             }
+        }
+    }
+
+    /** The started requests of one reader. */
+    private static final class Reader {
+        private final List<Request> queue = new ArrayList<>();
+        private long turnsTaken;
+
+        void add(Request request) {
+            int place = queue.size();
+            for (int index = place - 1;
+                    index >= 0 && request.startedNanos - queue.get(index).startedNanos < MAX_OVERTAKEN_NANOS;
+                    index--) {
+                place = request.canCatchUpWith(queue.get(index)) ? index : place;
+            }
+            queue.add(place, request);
+        }
+
+        /** Returns the first request that has a waiting piece. */
+        @Nullable
+        Request first() {
+            while (!queue.isEmpty() && queue.get(0).waitingPieces == 0) {
+                queue.remove(0);
+            }
+            return queue.isEmpty() ? null : queue.get(0);
         }
     }
 
@@ -131,6 +188,7 @@ public final class DiskReads {
             }
         }
         waiting.addAll(request.pieces);
+        request.waitingPieces = request.pieces.size();
         request.piecesLeft.addAndGet(request.pieces.size());
         request.countDown();
         return request;
@@ -140,7 +198,9 @@ public final class DiskReads {
     public void await(List<FileRange> ranges) {
         Request request = offer(missing(ranges), 0, 0);
         if (!request.done.isDone()) {
-            enqueue(request, new ArrayList<>());
+            synchronized (this) {
+                turns.add(request::take);
+            }
             beginReads();
             request.done.join();
         }
@@ -156,19 +216,39 @@ public final class DiskReads {
         }
     }
 
-    private synchronized void enqueue(Request request, List<Request> queue) {
-        if (queue.isEmpty()) {
-            turns.add(queue);
+    private synchronized void enqueue(Request request, Object reader, boolean ahead) {
+        if (readers.isEmpty()) {
+            turns.add(this::takeForReaders);
         }
         request.startedNanos = nanoClock.getAsLong();
-        int place = queue.size();
-        for (int index = place - 1;
-                index >= 0 && request.startedNanos - queue.get(index).startedNanos < MAX_OVERTAKEN_NANOS;
-                index--) {
-            long lead = queue.get(index).position - request.position;
-            place = lead > 0 && lead < request.reach ? index : place;
+        request.readsAhead = ahead;
+        readers.computeIfAbsent(reader, unused -> new Reader()).add(request);
+    }
+
+    /** Leaves no reader if it returns null, and otherwise at least one. */
+    private @Nullable Piece takeForReaders() {
+        while (!readers.isEmpty()) {
+            Object key = readers.keySet().iterator().next();
+            Reader reader = Objects.requireNonNull(readers.remove(key));
+            Request own = reader.first();
+            if (own != null) {
+                boolean yields = own.readsAhead && ++reader.turnsTaken % TURNS_PER_KEPT_TURN != 0;
+                Request served = yields ? lastOfScan(own) : own;
+                readers.put(key, reader);
+                return Objects.requireNonNull(served.take());
+            }
         }
-        queue.add(place, request);
+        return null;
+    }
+
+    /** Of the requests that are next for their readers, returns the one furthest behind that can still catch up. */
+    private Request lastOfScan(Request own) {
+        Request last = own;
+        for (Reader reader : readers.values()) {
+            Request other = reader.first();
+            last = other != null && other.position < last.position && other.canCatchUpWith(own) ? other : last;
+        }
+        return last;
     }
 
     private void beginReads() {
@@ -180,20 +260,12 @@ public final class DiskReads {
 
     private synchronized @Nullable Read next() {
         while (budget.hasRoom() && !turns.isEmpty()) {
-            List<Request> queue = turns.remove();
-            Read read = null;
-            while (read == null && !queue.isEmpty()) {
-                Piece first = queue.get(0).pieces.poll();
-                if (first == null) {
-                    queue.remove(0);
-                } else if (waiting.remove(first)) {
-                    read = withNeighbors(first);
-                }
-            }
-            if (!queue.isEmpty()) {
-                turns.add(queue);
-            }
-            if (read != null) {
+            Supplier<@Nullable Piece> turn = turns.remove();
+            Piece first = turn.get();
+            if (first != null) {
+                turns.add(turn);
+                Read read = withNeighbors(first);
+                read.pieces().forEach(piece -> piece.request().waitingPieces--);
                 budget.begin(read.range());
                 return read;
             }

@@ -5,11 +5,16 @@ import io.thalweg.broker.log.NotCached;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.storage.cache.DiskReads;
 import io.thalweg.broker.storage.cache.FileRange;
+import java.util.ArrayList;
 import java.util.Comparator;
+import java.util.LinkedHashMap;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -27,6 +32,7 @@ import org.slf4j.LoggerFactory;
  * also starts the next load, which keeps the disk busy, and offers a few more to the reads of neighboring logs.
  *
  * <p>Loads shrink as their number grows, so that a reader of many logs does not evict what it has yet to read.
+ * Readers take turns both for the planning of their loads and for the disk.
  */
 final class Replays {
     private static final Logger LOG = LoggerFactory.getLogger(Replays.class);
@@ -46,6 +52,9 @@ final class Replays {
     private static final int MIN_SHARES = 8;
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    /** Owns the loads for which no reader has named itself. */
+    private static final Object OTHER_READERS = new Object();
+
     private final BatchLoader loader;
     private final DiskReads disk;
     private final Executor planners;
@@ -55,6 +64,9 @@ final class Replays {
     // Guarded by this, as are the fields of the loads.
     private final NavigableMap<Key, Load> loads =
             new TreeMap<>(Comparator.comparingInt(Key::log).thenComparingLong(Key::offset));
+    /** By reader, in the order of their next turns. No set is empty. */
+    private final Map<Object, Set<Load>> unplanned = new LinkedHashMap<>();
+
     private long bytes;
     private long sweptNanos;
 
@@ -66,31 +78,65 @@ final class Replays {
 
     private record Key(int log, long offset) {}
 
-    private static final class Load {
+    private final class Load {
         private final Key key;
         private final int maxBytes;
+        private final Index index;
+        private final int loadsAhead;
         private final CompletableFuture<Void> done = new CompletableFuture<>();
-        private final NotCached miss = new NotCached(action -> done.thenRun(action));
+        private final NotCached miss = new NotCached(action -> done.thenRun(action), this::awaitedBy);
+        /** The last one owns the loads that follow. */
+        private final List<Object> readers = new ArrayList<>(1);
         /** The first offset until the batches are known. */
         private long endOffset;
 
         private boolean readsDisk;
         private boolean wanted;
+        /** False if a miss has begun it. */
+        private boolean readsAhead = true;
+
         private DiskReads.@Nullable Request request;
         /** When it began or ended. */
         private long changedNanos;
 
-        Load(Key key, int maxBytes) {
+        Load(Key key, int maxBytes, Index index, int loadsAhead) {
             this.key = key;
             this.maxBytes = maxBytes;
+            this.index = index;
+            this.loadsAhead = loadsAhead;
             this.endOffset = key.offset();
         }
 
+        Object reader() {
+            return readers.get(readers.size() - 1);
+        }
+
         void want() {
-            if (!wanted && request != null) {
-                request.start();
+            if (!wanted) {
+                wanted = true;
+                readers.forEach(this::start);
             }
-            wanted = true;
+        }
+
+        void start(Object reader) {
+            if (wanted && request != null) {
+                request.start(reader, readsAhead);
+            }
+        }
+
+        void awaitedBy(Object reader) {
+            synchronized (Replays.this) {
+                if (done.isDone() || readers.contains(reader)) {
+                    return;
+                }
+                boolean awaitsPlanner = unqueue(this);
+                readers.remove(OTHER_READERS);
+                readers.add(reader);
+                if (awaitsPlanner) {
+                    queue(this);
+                }
+                start(reader);
+            }
         }
     }
 
@@ -148,8 +194,11 @@ final class Replays {
     /** Begins a load unless one has the offset, and returns the exception for the reader. */
     synchronized NotCached miss(LogId log, long offset, int maxBytes, Index index) {
         Key key = new Key(log.partitionUid(), offset);
-        Load known = find(key);
-        Load load = known == null ? begin(key, maxBytes, index, 0) : known;
+        Load load = find(key);
+        if (load == null) {
+            load = begin(key, maxBytes, index, 0, OTHER_READERS);
+            load.readsAhead = false;
+        }
         load.want();
         return load.miss;
     }
@@ -192,25 +241,54 @@ final class Replays {
         if (next != null) {
             loadAfter(next, maxBytes, index, count - 1);
         } else if (bytes < limitBytes) {
-            begin(key, maxBytes, index, count - 1);
+            begin(key, maxBytes, index, count - 1, load.reader());
         }
     }
 
     @CanIgnoreReturnValue
-    private Load begin(Key key, int maxBytes, Index index, int loadsAhead) {
+    private Load begin(Key key, int maxBytes, Index index, int loadsAhead, Object reader) {
         long share = bytes < limitBytes ? limitBytes / (loads.size() + MIN_SHARES) : 0;
-        Load load = new Load(key, (int) Math.max(1, Math.min(maxBytes, Math.max(MIN_LOAD_BYTES, share))));
+        int loadBytes = (int) Math.max(1, Math.min(maxBytes, Math.max(MIN_LOAD_BYTES, share)));
+        Load load = new Load(key, loadBytes, index, loadsAhead);
         load.changedNanos = nanoClock.getAsLong();
-        planners.execute(() -> run(load, index, loadsAhead));
+        load.readers.add(reader);
+        queue(load);
+        planners.execute(() -> run(nextUnplanned()));
         loads.put(key, load);
         bytes += load.maxBytes;
         return load;
     }
 
-    private void run(Load load, Index index, int loadsAhead) {
+    private void queue(Load load) {
+        unplanned.computeIfAbsent(load.reader(), reader -> new LinkedHashSet<>()).add(load);
+    }
+
+    /** Returns whether the load was waiting for a planner. */
+    private boolean unqueue(Load load) {
+        Set<Load> queue = unplanned.get(load.reader());
+        boolean queued = queue != null && queue.remove(load);
+        if (queue != null && queue.isEmpty()) {
+            unplanned.remove(load.reader());
+        }
+        return queued;
+    }
+
+    /** Called once for each load. */
+    private synchronized Load nextUnplanned() {
+        Object reader = unplanned.keySet().iterator().next();
+        Set<Load> queue = Objects.requireNonNull(unplanned.remove(reader));
+        Load load = queue.iterator().next();
+        queue.remove(load);
+        if (!queue.isEmpty()) {
+            unplanned.put(reader, queue);
+        }
+        return load;
+    }
+
+    private void run(Load load) {
         CompletableFuture<Void> loaded = CompletableFuture.completedFuture(null);
         try {
-            List<IndexEntry> batches = index.batches(load.key.offset(), load.maxBytes);
+            List<IndexEntry> batches = load.index.batches(load.key.offset(), load.maxBytes);
             if (!batches.isEmpty()) {
                 BatchLoader.Located located =
                         loader.locate(batches, Math.min(MAX_LOAD_COST, COST_PER_BYTE * (long) load.maxBytes));
@@ -223,12 +301,10 @@ final class Replays {
                 loaded = request.done();
                 synchronized (this) {
                     load.request = request;
-                    if (load.wanted) {
-                        request.start();
-                    }
+                    load.readers.forEach(load::start);
                     load.endOffset = last.nextOffset();
                     load.readsDisk = !missing.isEmpty();
-                    loadAfter(load, load.maxBytes, index, loadsAhead);
+                    loadAfter(load, load.maxBytes, load.index, load.loadsAhead);
                 }
             }
         } catch (RuntimeException e) {

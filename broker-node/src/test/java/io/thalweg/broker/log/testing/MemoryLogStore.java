@@ -38,7 +38,7 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryLogStore implements LogStore {
     private volatile CompletableFuture<Void> syncGate = CompletableFuture.completedFuture(null);
     private volatile CompletableFuture<Void> load = CompletableFuture.completedFuture(null);
-    private final NotCached miss = new NotCached(action -> load.thenRun(action));
+    private final NotCached miss = new NotCached(action -> load.thenRun(action), reader -> {});
     private final AtomicInteger openFiles = new AtomicInteger();
     private final MemoryLogs durable = new MemoryLogs();
     private final ArrayDeque<LogChanges> unsynced = new ArrayDeque<>();

@@ -15,6 +15,7 @@ import java.util.stream.LongStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** The test runs the reads itself, one at a time, and decides how long they take. */
 final class DiskReadsTest {
@@ -39,8 +40,14 @@ final class DiskReadsTest {
 
     @CanIgnoreReturnValue
     private CompletableFuture<Void> load(List<FileRange> ranges, long position, long reach) {
+        return load("reader", false, ranges, position, reach);
+    }
+
+    @CanIgnoreReturnValue
+    private CompletableFuture<Void> load(
+            Object reader, boolean ahead, List<FileRange> ranges, long position, long reach) {
         DiskReads.Request request = disk.offer(ranges, position, reach);
-        request.start();
+        request.start(reader, ahead);
         return request.done();
     }
 
@@ -53,11 +60,12 @@ final class DiskReadsTest {
         }
     }
 
-    @Test
-    void shouldReadTheInterleavedLogsOfATopicInOneScan() {
+    @ParameterizedTest
+    @ValueSource(ints = {1, 4, LOGS})
+    void shouldReadTheInterleavedLogsOfATopicInOneScan(int readers) {
         readMillis = 50;
         List<CompletableFuture<Void>> loads = IntStream.range(0, LOGS)
-                .mapToObj(log -> load(batchesOf(log * 7 % LOGS, 64), 0, 0))
+                .mapToObj(log -> load(log % readers, false, batchesOf(log * 7 % LOGS, 64), 0, 0))
                 .toList();
 
         run(Integer.MAX_VALUE, true);
@@ -70,6 +78,48 @@ final class DiskReadsTest {
                 .as("operations per MB")
                 .isLessThanOrEqualTo(12);
         assertThat(cache.readBytes()).isLessThan(bytes * 11 / 10);
+    }
+
+    /** The replay is behind the other reader, and near enough to catch up. */
+    @ParameterizedTest
+    @CsvSource({"false, 2", "true, 8"})
+    void shouldServeAReaderBesideAReplayOfManyLogs(boolean ahead, int maxReadsPerBatch) {
+        readMillis = 50;
+        IntStream.range(0, 1_000)
+                .forEach(log -> load("replay", true, List.of(new FileRange(Path.of("" + log), 0, BATCH)), 0, 100));
+        int alreadyRunning = running.size();
+
+        CompletableFuture<Void> other = load("other", ahead, batchesOf(0, 10), 50, 100);
+        run(alreadyRunning + 10 * maxReadsPerBatch, true);
+
+        assertThat(other).isDone();
+    }
+
+    @Test
+    void shouldLetAReaderJoinTheScanOfAnother() {
+        load(List.of(new FileRange(Path.of("first"), 0, ReadBudget.MIN_BYTES)), 0, 0);
+        readMillis = 50;
+        load("ahead", true, batchesOf(0, 400).subList(50, 400), 50, 100);
+        load("behind", true, batchesOf(1, 400), 0, 100);
+
+        run(Integer.MAX_VALUE, true);
+
+        assertThat(cache.missing(batchesOf(0, 400))).hasSize(50);
+        assertThat(cache.missing(batchesOf(1, 400))).isEmpty();
+        assertThat(cache.reads()).as("750 if they stay apart").hasSizeLessThan(420);
+    }
+
+    @Test
+    void shouldReadRunsInTwoLargestOperationsOnASlowVolumeWithoutSyncs() {
+        readMillis = 50;
+        load(List.of(new FileRange(TABLE, 0, 200 << 20)), 0, 0);
+        run(50, false);
+        cache.clear();
+
+        run(100, false);
+
+        assertThat(running).hasSize(2);
+        assertThat(cache.reads()).hasSize(100).allMatch(read -> read.bytes() == DiskReads.MAX_READ_BYTES);
     }
 
     @Test
