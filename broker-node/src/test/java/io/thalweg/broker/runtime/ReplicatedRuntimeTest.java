@@ -332,6 +332,7 @@ final class ReplicatedRuntimeTest {
         CompletableFuture<Void> load = ((MemoryLogStore) store(1)).evict();
         brokers.put(3, LocalBroker.start(3, store(3), earlier, metadata));
         await().until(() -> load.getNumberOfDependents() > 0);
+        assertThat(((MemoryLogStore) store(1)).waitingReaders()).isNotEmpty();
         LogId log = new LogId(partition().uid().value());
         long before = store(3).sizeBytes(log);
         CompletableFuture<Void> syncs = ((MemoryLogStore) store(3)).stallSyncs();

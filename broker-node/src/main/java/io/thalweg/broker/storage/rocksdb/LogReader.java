@@ -10,6 +10,7 @@ import io.thalweg.broker.record.LogId;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.Iterator;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.function.IntFunction;
@@ -26,7 +27,7 @@ import org.jspecify.annotations.Nullable;
  *
  * <p>A read uses one snapshot of the index, so a concurrent truncation never yields a mix of old and new batches. If a
  * check fails, the reader looks up the index rows and epoch list again under the write lock. It retries if they have
- * changed, and otherwise reports damage.
+ * changed, and otherwise reports damage. The read after a load uses the load's snapshot if that is still valid.
  */
 final class LogReader {
     /** A single smaller batch takes one operation, so it is read at once. */
@@ -107,20 +108,57 @@ final class LogReader {
             IntFunction<ByteBuffer> memory,
             boolean forClients) {
         Supplier<Plan> planner = () -> plan(log, fromOffset, endOffsetExclusive, maxBytes, forClients);
-        Replays.Index index = (from, bytes) ->
-                plan(log, from, endOffsetExclusive, bytes, forClients).stored(forClients);
-        OptionalLong loadedEnd = replays.loadedEnd(log, fromOffset, maxBytes, index);
-        Plan plan = planner.get();
-        if (loadedEnd.isPresent()) {
-            plan = new Plan(plan.head(), plan.upTo(Math.max(fromOffset, loadedEnd.getAsLong() - 1)));
+        Replays.Index index = index(log, endOffsetExclusive, forClients);
+        Replays.Loaded loaded = replays.loaded(log, fromOffset, maxBytes, index);
+        Plan plan = loaded == null ? null : kept(log, loaded, fromOffset, endOffsetExclusive, maxBytes, forClients);
+        if (plan == null) {
+            plan = planner.get();
+        }
+        if (loaded != null) {
+            plan = new Plan(plan.head(), plan.upTo(Math.max(fromOffset, loaded.endOffset() - 1)));
         } else if (!data.loader().isCached(plan.stored(forClients))) {
-            throw replays.miss(log, fromOffset, maxBytes, index);
+            throw replays.miss(log, fromOffset, maxBytes, index, plan.batches());
         }
         LogSlice slice = read(log, plan, planner, fromOffset, endOffsetExclusive, memory, forClients);
-        if (slice.nextOffset() >= loadedEnd.orElse(Long.MAX_VALUE)) {
+        if (loaded != null && slice.nextOffset() >= loaded.endOffset()) {
             replays.finish(log, fromOffset);
         }
         return slice;
+    }
+
+    private Replays.Index index(LogId log, long endOffsetExclusive, boolean forClients) {
+        return (from, bytes) ->
+                plan(log, from, endOffsetExclusive, bytes, forClients).stored(forClients);
+    }
+
+    /**
+     * Plans a read from the batches of a load; returns null if the index must be read instead. A log loses batches only
+     * at its start or end, and positions are never used again. So if the last batch is still where it was, the others
+     * are unchanged. If the collector has moved one of them and deleted its table, the read fails and is planned again.
+     */
+    private @Nullable Plan kept(
+            LogId log,
+            Replays.Loaded loaded,
+            long fromOffset,
+            long endOffsetExclusive,
+            int maxBytes,
+            boolean forClients) {
+        LogHead head = heads.head(log);
+        if (head == null || fromOffset < head.state().logStart()) {
+            return null;
+        }
+        Iterator<IndexEntry> batches = loaded.batches().stream()
+                .dropWhile(batch -> batch.nextOffset() <= fromOffset)
+                .iterator();
+        Supplier<@Nullable IndexEntry> next = () -> batches.hasNext() ? batches.next() : null;
+        List<IndexEntry> chosen = choose(log, next.get(), next, endOffsetExclusive, maxBytes, forClients);
+        if (chosen.isEmpty()) {
+            return null;
+        }
+        IndexEntry last = chosen.get(chosen.size() - 1);
+        try (IndexCursor cursor = IndexCursor.below(database, log, last.nextOffset())) {
+            return last.equals(cursor.floor(log, last.baseOffset())) ? new Plan(head, chosen) : null;
+        }
     }
 
     private LogSlice read(
@@ -155,9 +193,15 @@ final class LogReader {
                 ? Plan.NOTHING
                 : plan(log, fromOffset, endOffsetExclusive, maxBytes, true);
         LogHead head = plan.head();
-        return head == null || plan.stored(true).isEmpty() || !data.loader().isCached(plan.batches())
-                ? null
-                : data.openFiles(head, plan.batches());
+        if (head == null || plan.stored(true).isEmpty()) {
+            return null;
+        }
+        if (!data.loader().isCached(plan.batches())) {
+            // The caller's next read waits for this load, and needs no plan of its own.
+            replays.miss(log, fromOffset, maxBytes, index(log, endOffsetExclusive, true), plan.batches());
+            return null;
+        }
+        return data.openFiles(head, plan.batches());
     }
 
     /**
@@ -236,29 +280,37 @@ final class LogReader {
 
     private List<IndexEntry> choose(
             LogId log, long fromOffset, long endOffsetExclusive, int maxBytes, boolean forClients) {
+        try (IndexCursor cursor = IndexCursor.below(database, log, endOffsetExclusive)) {
+            IndexEntry first = cursor.floor(log, fromOffset);
+            return first != null && first.nextOffset() <= fromOffset
+                    ? List.of()
+                    : choose(log, first, () -> cursor.next(log), endOffsetExclusive, maxBytes, forClients);
+        }
+    }
+
+    private static List<IndexEntry> choose(
+            LogId log,
+            @Nullable IndexEntry first,
+            Supplier<@Nullable IndexEntry> next,
+            long endOffsetExclusive,
+            int maxBytes,
+            boolean forClients) {
         List<IndexEntry> chosen = new ArrayList<>();
         long bytes = 0;
         long expected = -1;
-        try (IndexCursor cursor = IndexCursor.below(database, log, endOffsetExclusive)) {
-            IndexEntry entry = cursor.floor(log, fromOffset);
-            if (entry != null && entry.nextOffset() <= fromOffset) {
-                return chosen;
+        for (IndexEntry entry = first; entry != null && entry.nextOffset() <= endOffsetExclusive; entry = next.get()) {
+            bytes += entry.length();
+            boolean apart = forClients
+                    && !chosen.isEmpty()
+                    && (entry.withheld() || chosen.get(0).withheld());
+            if (apart || (!chosen.isEmpty() && bytes > maxBytes)) {
+                break;
             }
-            while (entry != null && entry.nextOffset() <= endOffsetExclusive) {
-                bytes += entry.length();
-                boolean apart = forClients
-                        && !chosen.isEmpty()
-                        && (entry.withheld() || chosen.get(0).withheld());
-                if (apart || (!chosen.isEmpty() && bytes > maxBytes)) {
-                    break;
-                }
-                if (expected >= 0 && entry.baseOffset() != expected) {
-                    throw new LogDamage(log, expected, "the index has a gap up to " + entry.baseOffset());
-                }
-                expected = entry.nextOffset();
-                chosen.add(entry);
-                entry = cursor.next(log);
+            if (expected >= 0 && entry.baseOffset() != expected) {
+                throw new LogDamage(log, expected, "the index has a gap up to " + entry.baseOffset());
             }
+            expected = entry.nextOffset();
+            chosen.add(entry);
         }
         return chosen;
     }

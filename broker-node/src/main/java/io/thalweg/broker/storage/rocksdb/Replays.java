@@ -13,7 +13,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
@@ -38,6 +37,8 @@ final class Replays {
     private static final Logger LOG = LoggerFactory.getLogger(Replays.class);
 
     private static final int LOADS_AHEAD = 4;
+    /** No neighbor takes runs along, so with one load the disk would idle until the reader has asked again. */
+    private static final int WANTED_LOADS_OF_RUNS = 2;
     /** Readers wait for one that needs at most this many loads to join their scan. */
     private static final int LOADS_TO_CATCH_UP = 64;
     /** A smaller read is a lookup, and is not followed by loads. */
@@ -48,6 +49,9 @@ final class Replays {
     private static final long MAX_LOAD_COST = 8 << 20;
     /** Scattered small batches may cost this many times the bytes that a load was given. */
     private static final int COST_PER_BYTE = 8;
+
+    /** Of all loads; about 7 MB of heap. Further loads have their batches looked up again. */
+    private static final int MAX_KEPT_BATCHES = 1 << 16;
 
     private static final int MIN_SHARES = 8;
     private static final long KEPT_NANOS = TimeUnit.SECONDS.toNanos(3);
@@ -68,6 +72,7 @@ final class Replays {
     private final Map<Object, Set<Load>> unplanned = new LinkedHashMap<>();
 
     private long bytes;
+    private int keptBatches;
     private long sweptNanos;
 
     /** Returns the batches that a read of one log would return. */
@@ -75,6 +80,13 @@ final class Replays {
     interface Index {
         List<IndexEntry> batches(long fromOffset, int maxBytes);
     }
+
+    /**
+     * A load that has ended.
+     *
+     * @param batches as the index had them when the load began; empty if they were not kept
+     */
+    record Loaded(long endOffset, List<IndexEntry> batches) {}
 
     private record Key(int log, long offset) {}
 
@@ -90,7 +102,12 @@ final class Replays {
         /** The first offset until the batches are known. */
         private long endOffset;
 
+        private List<IndexEntry> batches = List.of();
         private boolean readsDisk;
+        private boolean sorted;
+        /** How many of the following loads are wanted once its end is known. */
+        private int wantedAfter;
+
         private boolean wanted;
         /** False if a miss has begun it. */
         private boolean readsAhead = true;
@@ -109,6 +126,12 @@ final class Replays {
 
         Object reader() {
             return readers.get(readers.size() - 1);
+        }
+
+        void keep(List<IndexEntry> found) {
+            keptBatches -= batches.size();
+            batches = keptBatches + found.size() <= MAX_KEPT_BATCHES ? List.copyOf(found) : List.of();
+            keptBatches += batches.size();
         }
 
         void want() {
@@ -159,15 +182,15 @@ final class Replays {
     }
 
     /**
-     * Returns the end of the ended load that has an offset, and begins the loads after it.
+     * Returns the ended load that has an offset, and begins the loads after it.
      *
-     * @return empty if there is no such load
+     * @return null if there is no such load
      * @throws NotCached if the load is still running
      */
-    synchronized OptionalLong loadedEnd(LogId log, long offset, int maxBytes, Index index) {
+    synchronized @Nullable Loaded loaded(LogId log, long offset, int maxBytes, Index index) {
         Load load = find(new Key(log.partitionUid(), offset));
         if (load == null) {
-            return OptionalLong.empty();
+            return null;
         }
         if (!load.done.isDone()) {
             load.want();
@@ -175,12 +198,9 @@ final class Replays {
         }
         if (load.readsDisk && maxBytes >= MIN_LOAD_BYTES) {
             loadAfter(load, Math.max(MIN_AHEAD_BYTES, maxBytes), index, LOADS_AHEAD);
-            Load next = find(new Key(log.partitionUid(), load.endOffset));
-            if (next != null) {
-                next.want();
-            }
+            wantAfter(load, load.sorted ? WANTED_LOADS_OF_RUNS : 1);
         }
-        return OptionalLong.of(load.endOffset);
+        return new Loaded(load.endOffset, load.batches);
     }
 
     /** Forgets the load that has an offset, because it has been read to its end. */
@@ -191,16 +211,36 @@ final class Replays {
         }
     }
 
-    /** Begins a load unless one has the offset, and returns the exception for the reader. */
-    synchronized NotCached miss(LogId log, long offset, int maxBytes, Index index) {
+    /**
+     * Begins a load unless one has the offset, and returns the exception for the reader.
+     *
+     * @param batches what the read would have returned
+     */
+    @CanIgnoreReturnValue
+    synchronized NotCached miss(LogId log, long offset, int maxBytes, Index index, List<IndexEntry> batches) {
         Key key = new Key(log.partitionUid(), offset);
         Load load = find(key);
         if (load == null) {
             load = begin(key, maxBytes, index, 0, OTHER_READERS);
             load.readsAhead = false;
+            load.keep(first(batches, load.maxBytes));
         }
         load.want();
         return load.miss;
+    }
+
+    /** Returns as many batches as fit, and at least one. */
+    private static List<IndexEntry> first(List<IndexEntry> batches, int maxBytes) {
+        int count = 0;
+        long total = 0;
+        for (IndexEntry batch : batches) {
+            total += batch.length();
+            if (count > 0 && total > maxBytes) {
+                break;
+            }
+            count++;
+        }
+        return batches.subList(0, count);
     }
 
     private synchronized @Nullable Load find(Key key) {
@@ -228,8 +268,20 @@ final class Replays {
         if (!load.wanted && load.request != null) {
             load.request.cancel();
         }
+        load.keep(List.of());
         loads.remove(load.key);
         bytes -= load.maxBytes;
+    }
+
+    private void wantAfter(Load load, int count) {
+        load.wantedAfter = Math.max(load.wantedAfter, count);
+        Load next = count == 0 || load.endOffset == load.key.offset()
+                ? null
+                : find(new Key(load.key.log(), load.endOffset));
+        if (next != null) {
+            next.want();
+            wantAfter(next, count - 1);
+        }
     }
 
     private void loadAfter(Load load, int maxBytes, Index index, int count) {
@@ -260,7 +312,9 @@ final class Replays {
     }
 
     private void queue(Load load) {
-        unplanned.computeIfAbsent(load.reader(), reader -> new LinkedHashSet<>()).add(load);
+        unplanned
+                .computeIfAbsent(load.reader(), reader -> new LinkedHashSet<>())
+                .add(load);
     }
 
     /** Returns whether the load was waiting for a planner. */
@@ -288,7 +342,8 @@ final class Replays {
     private void run(Load load) {
         CompletableFuture<Void> loaded = CompletableFuture.completedFuture(null);
         try {
-            List<IndexEntry> batches = load.index.batches(load.key.offset(), load.maxBytes);
+            List<IndexEntry> batches =
+                    load.batches.isEmpty() ? load.index.batches(load.key.offset(), load.maxBytes) : load.batches;
             if (!batches.isEmpty()) {
                 BatchLoader.Located located =
                         loader.locate(batches, Math.min(MAX_LOAD_COST, COST_PER_BYTE * (long) load.maxBytes));
@@ -302,9 +357,12 @@ final class Replays {
                 synchronized (this) {
                     load.request = request;
                     load.readers.forEach(load::start);
+                    load.keep(batches.subList(0, located.batches()));
                     load.endOffset = last.nextOffset();
+                    load.sorted = sorted;
                     load.readsDisk = !missing.isEmpty();
                     loadAfter(load, load.maxBytes, load.index, load.loadsAhead);
+                    wantAfter(load, load.wantedAfter);
                 }
             }
         } catch (RuntimeException e) {

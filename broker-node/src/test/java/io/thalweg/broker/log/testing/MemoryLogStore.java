@@ -25,7 +25,9 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.IntFunction;
 import java.util.function.Predicate;
@@ -38,7 +40,8 @@ import org.jspecify.annotations.Nullable;
 public final class MemoryLogStore implements LogStore {
     private volatile CompletableFuture<Void> syncGate = CompletableFuture.completedFuture(null);
     private volatile CompletableFuture<Void> load = CompletableFuture.completedFuture(null);
-    private final NotCached miss = new NotCached(action -> load.thenRun(action), reader -> {});
+    private final Set<Object> waitingReaders = ConcurrentHashMap.newKeySet();
+    private final NotCached miss = new NotCached(action -> load.thenRun(action), waitingReaders::add);
     private final AtomicInteger openFiles = new AtomicInteger();
     private final MemoryLogs durable = new MemoryLogs();
     private final ArrayDeque<LogChanges> unsynced = new ArrayDeque<>();
@@ -62,6 +65,11 @@ public final class MemoryLogStore implements LogStore {
         written = new MemoryLogs(durable);
         fault = null;
         failNextSync = false;
+    }
+
+    /** The readers that have called {@link NotCached#awaitedBy}. */
+    public Set<Object> waitingReaders() {
+        return Set.copyOf(waitingReaders);
     }
 
     /** Number of writes that a crash could lose. */

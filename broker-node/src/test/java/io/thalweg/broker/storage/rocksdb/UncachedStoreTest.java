@@ -18,6 +18,7 @@ import java.time.Duration;
 import java.util.HashSet;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -60,19 +61,23 @@ final class UncachedStoreTest {
                 .readCached(new LogId(log), offset, Long.MAX_VALUE, MEBIBYTE / 4, ByteBuffer::allocate, true);
     }
 
-    /** Reads as a fetch does, which must never miss twice in a row. */
     private static LogSlice fetch(VirtualBroker broker, int log, long offset) {
+        return fetch(() -> readCached(broker, log, offset));
+    }
+
+    /** Reads as a fetch does, which must never miss twice in a row. */
+    static LogSlice fetch(Supplier<LogSlice> read) {
         try {
-            return readCached(broker, log, offset);
+            return read.get();
         } catch (NotCached miss) {
             CompletableFuture<Void> loaded = new CompletableFuture<>();
             miss.whenLoaded(() -> loaded.complete(null));
             loaded.join();
-            return readCached(broker, log, offset);
+            return read.get();
         }
     }
 
-    private static void replay(VirtualBroker broker, int log, long end) {
+    static void replay(VirtualBroker broker, int log, long end) {
         for (long offset = 0; offset < end; ) {
             LogSlice slice = fetch(broker, log, offset);
             assertThat(slice.baseOffset()).isEqualTo(offset).isLessThan(slice.nextOffset());
