@@ -44,6 +44,7 @@ class StoreCostTest {
         try (VirtualBroker broker = broker(LARGE_DISK)) {
             broker.create(IDLE, VirtualBroker.FOR_EVER);
             broker.append(IDLE, 10);
+            broker.tellRetention();
             IntStream.range(10, 22).forEach(log -> broker.create(log, MEBIBYTE));
             for (int pass = 0; pass < 40; pass++) {
                 IntStream.range(0, 96).forEach(batch -> broker.append(10 + batch % 12, BATCH_BYTES));

@@ -56,6 +56,7 @@ final class VirtualBroker implements AutoCloseable, ReclaimControl {
     private OpenStore opened;
     private long nowMillis = 1_790_000_000_000L;
     private long producedBytes;
+    private boolean tellsRetention;
 
     private static final class Log {
         private final LogId id;
@@ -168,6 +169,17 @@ final class VirtualBroker implements AutoCloseable, ReclaimControl {
         for (int pass = 0; pass < count; pass++) {
             pass();
         }
+    }
+
+    /** Tells the store the limits of the logs, as a broker does. Otherwise they lose batches as if by trims. */
+    void tellRetention() {
+        tellsRetention = true;
+    }
+
+    @Override
+    public Retention retention(LogId id) {
+        Log log = tellsRetention ? logs.get(id.partitionUid()) : null;
+        return log == null ? Retention.UNLIMITED : new Retention(Long.MAX_VALUE, log.retainedBytes);
     }
 
     @Override
