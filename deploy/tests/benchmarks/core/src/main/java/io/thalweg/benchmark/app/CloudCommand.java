@@ -30,7 +30,7 @@ import picocli.CommandLine.ParentCommand;
         mixinStandardHelpOptions = true,
         description = {
             "Compare Thalweg with Kafka on cloud volumes, with a memory limit, and over distant links.",
-            "Scenarios: cold-quiet, cold-topic, cold-partition, live-alone, live-quiet, live-busy, rebuild,"
+            "Scenarios: cold-{quiet,first,topic,partition}, live-alone, live-quiet, live-busy, rebuild,"
                     + " {consume,produce,mirror}-{1,50}ms, collect-{mixed,small,compacted}.",
             "--lead-in, --warmup and --keep have no effect."
         })

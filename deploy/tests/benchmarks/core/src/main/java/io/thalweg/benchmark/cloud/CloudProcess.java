@@ -118,6 +118,7 @@ public final class CloudProcess {
         int half = Math.max(1, seconds / 2);
         return switch (scenario) {
             case COLD_QUIET -> history().quietPartition(attempt, seconds);
+            case COLD_FIRST -> history().firstRecord();
             case COLD_TOPIC -> history().busyTopic(seconds);
             case COLD_PARTITION -> history().busyPartition(attempt, seconds);
             case LIVE_ALONE -> history().liveAlone(seconds);
@@ -141,8 +142,12 @@ public final class CloudProcess {
             Volume volume = brokers.volume(1);
             history = new HistoryRuns(topics, liveDriver, volume, job.historyBytes());
             log("writing " + job.historyBytes() / 1_000_000 + " MB");
-            brokers.throttle(false);
+            brokers.throttle(true);
             history.fill();
+            // The collector needs two passes to notice that the writes have ended.
+            TimeUnit.SECONDS.sleep(2L * job.pauseSeconds());
+            brokers.throttle(false);
+            history.fillWithNewerData();
             String cache = String.format(
                     Locale.ROOT,
                     "After the write, %s had %,d MB of page cache.",

@@ -8,6 +8,7 @@ import java.util.stream.Collectors;
 /** The measurements on cloud volumes, in the order in which they run. */
 public enum CloudScenario {
     COLD_QUIET,
+    COLD_FIRST,
     COLD_TOPIC,
     COLD_PARTITION,
     LIVE_ALONE,

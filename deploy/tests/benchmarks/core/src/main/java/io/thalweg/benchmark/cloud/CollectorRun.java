@@ -13,33 +13,33 @@ import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Writes a short-lived and a long-lived topic to the first broker, at half the bandwidth of its volume. The collector
- * adapts to the free space, so a ballast file leaves exactly the space that the manual recommends.
+ * Writes a short-lived and a long-lived topic to the first broker, at a fixed rate. The collector adapts to the free
+ * space, so a ballast file leaves exactly the space that the manual recommends.
  *
  * @param expiringBytes the size of a short-lived batch
  * @param keys of the long-lived topic, which is compacted unless this is 0
+ * @param bytesPerSecond half the bandwidth of the volume, unless that would saturate two CPUs
  */
-record CollectorRun(int expiringBytes, int keys) {
-    static final CollectorRun MIXED = new CollectorRun(16_000, 0);
-    static final CollectorRun SMALL = new CollectorRun(2_000, 0);
-    static final CollectorRun COMPACTED = new CollectorRun(16_000, 48_000);
+record CollectorRun(int expiringBytes, int keys, int bytesPerSecond) {
+    static final CollectorRun MIXED = new CollectorRun(16_000, 0, 62_500_000);
+    static final CollectorRun SMALL = new CollectorRun(2_000, 0, 10_000_000);
+    static final CollectorRun COMPACTED = new CollectorRun(16_000, 48_000, 62_500_000);
 
     /** A round is one long-lived batch, and short-lived batches of {@link #EXPIRING_BYTES_PER_ROUND}. */
     private static final int KEPT_BYTES = 2_000;
 
     private static final int EXPIRING_BYTES_PER_ROUND = 16_000;
-    private static final int ROUNDS_PER_SECOND = 62_500_000 / (KEPT_BYTES + EXPIRING_BYTES_PER_ROUND);
     private static final int RETENTION_SECONDS = 10;
     private static final int PARTITIONS = 24;
     private static final int ROUNDS_IN_FLIGHT = 1_000;
 
     /** The formula of {@code docs/operations/install.md}, without its allowance for the writes during a compaction. */
     long formulaBytes(int seconds) {
-        long expiringPerSecond = (long) ROUNDS_PER_SECOND * expiringPerRound();
-        long kept = keys > 0 ? 3L * keys : (long) ROUNDS_PER_SECOND * seconds;
+        long expiringPerSecond = (long) roundsPerSecond() * expiringPerRound();
+        long kept = keys > 0 ? 3L * keys : (long) roundsPerSecond() * seconds;
         long retained =
                 expiringPerSecond * RETENTION_SECONDS * stored(expiringBytes, 80) + kept * stored(KEPT_BYTES, 80);
-        long perSecond = expiringPerSecond * stored(expiringBytes, 512) + ROUNDS_PER_SECOND * stored(KEPT_BYTES, 512);
+        long perSecond = expiringPerSecond * stored(expiringBytes, 512) + roundsPerSecond() * stored(KEPT_BYTES, 512);
         return Math.round(retained / 0.85) + 30 * perSecond + (1L << 30);
     }
 
@@ -51,6 +51,23 @@ record CollectorRun(int expiringBytes, int keys) {
         return EXPIRING_BYTES_PER_ROUND / expiringBytes;
     }
 
+    private int roundsPerSecond() {
+        return bytesPerSecond / (KEPT_BYTES + EXPIRING_BYTES_PER_ROUND);
+    }
+
+    /** Writes only short-lived batches, which the formula already counts. */
+    private void warmUp(Driver driver, TopicSpec expiring, int seconds) throws InterruptedException {
+        try (BatchWriter writer =
+                new BatchWriter(driver, expiring, expiringBytes, 0, ROUNDS_IN_FLIGHT * expiringPerRound())) {
+            Deadline end = Deadline.in(seconds);
+            Pacer pacer = new Pacer(System.nanoTime(), roundsPerSecond() * expiringPerRound());
+            for (long batch = 0; end.isAhead(); batch++) {
+                pacer.await(batch);
+                writer.write(end);
+            }
+        }
+    }
+
     Map<Metric, Double> run(Topics topics, Volume volume, int seconds) throws IOException, InterruptedException {
         TopicSpec expiring = topics.on(1, "expiring", PARTITIONS, Map.of("retention.ms", RETENTION_SECONDS + "000"));
         TopicSpec kept = topics.on(1, "kept", PARTITIONS, Map.of("cleanup.policy", keys > 0 ? "compact" : "delete"));
@@ -58,6 +75,7 @@ record CollectorRun(int expiringBytes, int keys) {
         long size = formulaBytes(seconds);
         long used = disk.getTotalSpace() - disk.getUnallocatedSpace();
         volume.shell("fallocate -l " + (disk.getUsableSpace() + used - size) + " ballast");
+        warmUp(topics.driver(), expiring, seconds / 3);
         BatchWriter first =
                 new BatchWriter(topics.driver(), expiring, expiringBytes, 0, ROUNDS_IN_FLIGHT * expiringPerRound());
         BatchWriter second = new BatchWriter(topics.driver(), kept, KEPT_BYTES, keys, ROUNDS_IN_FLIGHT);
@@ -68,7 +86,7 @@ record CollectorRun(int expiringBytes, int keys) {
             Deadline end = Deadline.in(seconds);
             FutureTask<Map<Metric, Double>> watch = new FutureTask<>(() -> watch(topics.driver(), disk, size, end));
             new Thread(watch, "disk-use").start();
-            Pacer pacer = new Pacer(System.nanoTime(), ROUNDS_PER_SECOND);
+            Pacer pacer = new Pacer(System.nanoTime(), roundsPerSecond());
             for (long round = 0; end.isAhead(); round++) {
                 pacer.await(round);
                 for (int batch = 0; batch < expiringPerRound(); batch++) {

@@ -22,12 +22,18 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.Stream;
 
-/** Reads of old data. The first broker has the only replicas of a busy and a quiet topic. Used by one thread. */
+/** Reads of old data. The first broker has the only replicas of a busy and two quiet topics. For one thread. */
 final class HistoryRuns {
     private static final int BUSY_BYTES = 16_000;
     private static final int BUSY_PARTITIONS = 24;
     private static final int QUIET_BYTES = 200;
     private static final int BUSY_PER_QUIET = 8;
+    private static final int SPARSE_PARTITIONS = 20;
+    /** The first row of the sizing table: 10 MB/s. */
+    private static final int BUSY_PER_SECOND = 10_000_000 / BUSY_BYTES;
+
+    private static final int COLD_WARM_UPS = 10;
+    private static final int CACHED_WARM_UPS = 200;
     private static final int COLD_READERS = 4;
     private static final int LIVE_PER_SECOND = 100;
 
@@ -42,6 +48,7 @@ final class HistoryRuns {
     private final Volume volume;
     private final History busy;
     private final History quiet;
+    private final TopicSpec sparse;
     private final History newer;
     private final TopicSpec live;
 
@@ -68,6 +75,7 @@ final class HistoryRuns {
                 Math.min(bytes, MAX_BUSY_BYTES) / BUSY_BYTES);
         this.quiet =
                 new History(topics.on(1, "quiet", COLD_READERS, Map.of()), QUIET_BYTES, busy.records / BUSY_PER_QUIET);
+        this.sparse = topics.on(1, "sparse", SPARSE_PARTITIONS, Map.of());
         this.newer = new History(
                 topics.on(1, "newer", 8, Map.of()), NEWER_BYTES, Math.max(0, bytes - MAX_BUSY_BYTES) / NEWER_BYTES);
         this.live = topics.replicated("live", Site.BROKERS);
@@ -75,15 +83,22 @@ final class HistoryRuns {
 
     void fill() throws InterruptedException {
         try (BatchWriter large = new BatchWriter(driver, busy.topic, BUSY_BYTES, 0, 4 * BUSY_PARTITIONS);
-                BatchWriter small = new BatchWriter(driver, quiet.topic, QUIET_BYTES, 0, 4 * COLD_READERS)) {
+                BatchWriter small = new BatchWriter(driver, quiet.topic, QUIET_BYTES, 0, 4 * COLD_READERS);
+                BatchWriter rare = new BatchWriter(driver, sparse, QUIET_BYTES, 0, SPARSE_PARTITIONS)) {
+            Pacer pacer = new Pacer(System.nanoTime(), BUSY_PER_SECOND);
             for (long record = 0; record < busy.records; record++) {
+                pacer.await(record);
                 large.write();
                 if (record % BUSY_PER_QUIET == 0) {
                     small.write();
+                    rare.write();
                 }
             }
         }
-        CloudProcess.log("the busy and the quiet topic are written");
+        CloudProcess.log("the busy and the quiet topics are written");
+    }
+
+    void fillWithNewerData() throws InterruptedException {
         try (BatchWriter writer = new BatchWriter(driver, newer.topic, NEWER_BYTES, 0, 64)) {
             for (long record = 0; record < newer.records; record++) {
                 writer.write();
@@ -91,15 +106,39 @@ final class HistoryRuns {
         }
     }
 
-    /** Runs the code of cold reads and live records once. */
+    /** Runs the code of cold reads and live records, with a quiet partition that the first tries do not read. */
     void warmUp(int seconds) throws IOException, InterruptedException {
-        quietPartition(0, 2);
+        for (int read = 0; read < COLD_WARM_UPS; read++) {
+            quietPartition(0, 2);
+        }
+        List<Integer> partition = quiet.partitionOf(0);
+        try (LoadConsumer consumer = driver.consumer(quiet.topic.name(), partition)) {
+            for (int read = 0; read < CACHED_WARM_UPS; read++) {
+                Topics.replay(consumer, quiet.recordsOf(partition), Deadline.in(2));
+            }
+        }
         busyTopic(2);
         exchange(10 * LIVE_PER_SECOND, seconds, () -> {});
     }
 
     Map<Metric, Double> quietPartition(int attempt, int seconds) throws IOException, InterruptedException {
         return read(quiet, quiet.partitionOf(attempt), seconds);
+    }
+
+    /** Returns the median time from a new consumer's seek to its first record, with an empty page cache each time. */
+    Map<Metric, Double> firstRecord() throws IOException, InterruptedException {
+        Meter waits = new Meter();
+        for (int partition : sparse.allPartitions()) {
+            try (LoadConsumer consumer = driver.consumer(sparse.name(), List.of(partition))) {
+                volume.evict();
+                long began = System.nanoTime();
+                if (Topics.replay(consumer, 1, Deadline.in(30)) == 0) {
+                    throw new IllegalStateException("a quiet partition returned no record");
+                }
+                waits.complete(System.nanoTime() - began);
+            }
+        }
+        return Map.of(Metric.FIRST_COLD_RECORD, waits.millis(50));
     }
 
     Map<Metric, Double> busyPartition(int attempt, int seconds) throws IOException, InterruptedException {

@@ -41,6 +41,7 @@ public final class CloudPage {
                     "Cold quiet partition, disk reads per 1,000 records",
                     "cold-quiet",
                     Metric.DISK_READS_PER_THOUSAND_RECORDS),
+            new Row("Cold quiet partition, ms to the first record", "cold-first", Metric.FIRST_COLD_RECORD),
             TOPIC,
             new Row("Cold busy topic, disk reads per MB", "cold-topic", READS),
             PARTITION,
@@ -100,7 +101,7 @@ public final class CloudPage {
                 + collector("A compacted topic", "collect-compacted");
         return rows.isEmpty()
                 ? ""
-                : "| Thalweg's collector | MB/s of 62.5 | Peak disk use, MB | Share of the formula | Disk reads/s"
+                : "| Thalweg's collector | MB/s | Peak disk use, MB | Share of the formula | Disk reads/s"
                         + " | Disk writes/s | Slowest ack, ms |\n|---|---:|---:|---:|---:|---:|---:|\n" + rows;
     }
 
