@@ -68,7 +68,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** A consumer's stream, worked on when the test says so. */
 final class FetchStreamTest {
 
-    private static final UUID TOPIC = new UUID(7, 7);
+    static final UUID TOPIC = new UUID(7, 7);
     private static final UUID NO_TOPIC = new UUID(8, 8);
     private static final int MESSAGE = 1_000;
 
@@ -406,7 +406,7 @@ final class FetchStreamTest {
         }
     }
 
-    private static FetchCommand open(int number, UUID topic) {
+    static FetchCommand open(int number, UUID topic) {
         ByteBuffer id = ByteBuffer.allocate(16)
                 .putLong(topic.getMostSignificantBits())
                 .putLong(topic.getLeastSignificantBits())
@@ -428,7 +428,7 @@ final class FetchStreamTest {
                 .build();
     }
 
-    private static FetchCommand credit(long bytes) {
+    static FetchCommand credit(long bytes) {
         return FetchCommand.newBuilder()
                 .setCredit(FetchCredit.newBuilder().setBytes(bytes))
                 .build();
@@ -470,15 +470,15 @@ final class FetchStreamTest {
         });
     }
 
-    private static <T> T nothing(Class<T> port) {
+    static <T> T nothing(Class<T> port) {
         return port(port, (proxy, method, arguments) -> null);
     }
 
-    private static <T> T port(Class<T> port, InvocationHandler handler) {
+    static <T> T port(Class<T> port, InvocationHandler handler) {
         return port.cast(Proxy.newProxyInstance(port.getClassLoader(), new Class<?>[] {port}, handler));
     }
 
-    private static ClusterImage image() {
+    static ClusterImage image() {
         BrokerId broker = new BrokerId(1);
         UUID storage = new UUID(1, 1);
         BrokerRegistration registration = new BrokerRegistration(
