@@ -96,17 +96,15 @@ final class DiskReadsTest {
     }
 
     @Test
-    void shouldLetAReaderJoinTheScanOfAnother() {
-        load(List.of(new FileRange(Path.of("first"), 0, ReadBudget.MIN_BYTES)), 0, 0);
+    void shouldLetAReaderCatchUpWithTheScanOfAnother() {
         readMillis = 50;
         load("ahead", true, batchesOf(0, 400).subList(50, 400), 50, 100);
-        load("behind", true, batchesOf(1, 400), 0, 100);
+        int alreadyRunning = running.size();
+        CompletableFuture<Void> behind = load("behind", true, batchesOf(1, 50), 0, 100);
 
-        run(Integer.MAX_VALUE, true);
+        run(alreadyRunning + 60, true);
 
-        assertThat(cache.missing(batchesOf(0, 400))).hasSize(50);
-        assertThat(cache.missing(batchesOf(1, 400))).isEmpty();
-        assertThat(cache.reads()).as("750 if they stay apart").hasSizeLessThan(420);
+        assertThat(behind).as("equal turns would take 100 reads").isDone();
     }
 
     @Test
