@@ -32,10 +32,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class Rereplication {
 
-    /** The number of replicas that are copied at a time. */
-    static final int MAX_COPYING = 10;
-
-    /** A plan reads every partition, so it is used up before the next one, and not repeated sooner than this. */
+    /** A plan reads every partition, so it is used while it yields moves, and not repeated sooner than this. */
     static final long REPLAN_MILLIS = 5_000;
 
     private final Outages outages;
@@ -77,24 +74,32 @@ public final class Rereplication {
             pending.clear();
             return List.of();
         }
-        long room = MAX_COPYING
-                - outages.rebuilds().keySet().stream()
-                        .map(image::partition)
-                        .filter(partition ->
-                                partition != null && !copyTargets(partition).isEmpty())
-                        .count();
-        if (pending.isEmpty() && room > 0 && nowMillis >= nextPlanMillis) {
+        MoveGroups groups = new MoveGroups(outages.rebuilds().keySet().stream()
+                .map(image::partition)
+                .filter(Objects::nonNull)
+                .toList());
+        List<PlannedMove> moves = take(image, lost, groups);
+        if (moves.isEmpty() && nowMillis >= nextPlanMillis) {
             nextPlanMillis = nowMillis + REPLAN_MILLIS;
-            plan(image, lost);
+            plan(image, lost, groups);
+            return take(image, lost, groups);
         }
+        return moves;
+    }
+
+    /** Removes the pending moves that start now or are outdated. The others wait for their source. */
+    private List<PlannedMove> take(ClusterImage image, BrokerId lost, MoveGroups groups) {
         List<PlannedMove> moves = new ArrayList<>();
-        while (moves.size() < room && !pending.isEmpty()) {
+        for (int left = pending.size(); left > 0; left--) {
             PlannedMove move = pending.remove();
             Partition now = image.partition(move.partition().uid());
-            if (now != null
-                    && now.replicas().equals(move.partition().replicas())
-                    && change(move).removing().contains(lost)
-                    && mayStart(image, now, lost)) {
+            if (now == null || !now.replicas().equals(move.partition().replicas())) {
+                continue;
+            }
+            if (!groups.hasRoom(now)) {
+                pending.add(move);
+            } else if (change(move).removing().contains(lost) && mayStart(image, now, lost)) {
+                groups.add(now);
                 moves.add(new PlannedMove(now, move.replicas()));
             }
         }
@@ -164,12 +169,14 @@ public final class Rereplication {
         return lost;
     }
 
-    private void plan(ClusterImage image, BrokerId lost) {
+    private void plan(ClusterImage image, BrokerId lost, MoveGroups groups) {
         Set<PartitionUid> startable = image.partitionsOf(lost).stream()
                 .filter(partition -> mayStart(image, partition, lost))
                 .map(Partition::uid)
                 .collect(Collectors.toSet());
-        if (!startable.isEmpty()) {
+        if (image.partitionsOf(lost).stream()
+                .anyMatch(partition -> startable.contains(partition.uid()) && groups.hasRoom(partition))) {
+            pending.clear();
             List<PlannedMove> moves = new Spread(image, lost).moves();
             moves.stream()
                     .filter(move -> startable.contains(move.partition().uid()))

@@ -11,12 +11,16 @@ import io.thalweg.metadata.model.Degradation.Cause;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TopicId;
+import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.EnumSource;
@@ -41,8 +45,24 @@ final class RereplicationTest {
     /** Creates partitions on brokers 1 to 3, and lets broker 3 crash. */
     private void crash(int partitions) {
         cluster.create(new Random(1), partitions, 3, 3);
+        crash();
+    }
+
+    private void crash() {
         cluster.metadata.fence(3);
         advance(0);
+    }
+
+    /** Creates partitions whose source is the first replica. */
+    private void create(int partitions, int... replicas) {
+        long index = cluster.image().index();
+        List<BrokerId> ids = IntStream.of(replicas).mapToObj(BrokerId::new).toList();
+        cluster.metadata.accept(new Command.CreateTopic(
+                new TopicId(new UUID(1, index)),
+                "t" + index,
+                false,
+                Map.of("min.insync.replicas", "1"),
+                Collections.nCopies(partitions, ids)));
     }
 
     /** Runs one round after the given time, and returns the moves that it started. */
@@ -84,20 +104,62 @@ final class RereplicationTest {
     }
 
     @Test
-    void shouldRebuildAFewReplicasAtATimeAfterTheDelay() {
-        crash(16);
+    void shouldRebuildAGroupOfEachSourceAtATimeAfterTheDelay() {
+        create(300, 1, 2, 3);
+        create(20, 2, 1, 3);
+        crash();
 
         assertThat(advance(AFTER - 1)).isEmpty();
-        assertThat(advance(1)).hasSize(10);
+        assertThat(advance(1)).hasSize(250 + 20);
         assertThat(advance(AFTER)).isEmpty();
-        moving().forEach(cluster::catchUp);
-        assertThat(advance(1)).hasSize(6);
+        moving().stream().skip(10).forEach(cluster::catchUp);
+        assertThat(advance(1)).isEmpty();
+        cluster.catchUp(moving().get(0));
+        assertThat(advance(1)).hasSize(50);
         moving().forEach(cluster::catchUp);
 
         assertThat(cluster.ids())
                 .map(id -> cluster.image().partitionsOf(id).size())
-                .containsExactly(16, 16, 0, 8, 8);
+                .containsExactly(320, 320, 0, 160, 160);
         assertThat(obstacles).isEmpty();
+    }
+
+    @Test
+    void shouldNotShareTheThrottleOfTheLastReplicasWithAGroup() {
+        create(40, 1, 2, 3);
+        create(3, 1, 3);
+        crash();
+
+        assertThat(advance(AFTER))
+                .hasSize(10)
+                .filteredOn(move -> move.replicas().size() == 2)
+                .hasSize(3);
+        assertThat(advance(AFTER)).isEmpty();
+        moving().stream().filter(partition -> partition.goal().size() == 2).forEach(cluster::catchUp);
+        assertThat(advance(1)).hasSize(33);
+    }
+
+    @Test
+    void shouldStartTheGroupsOfFourSourcesPerCommand() {
+        cluster = withRacks("", "", "", "", "", "", "");
+        IntStream.of(1, 2, 4, 5, 6).forEach(source -> create(20, source, 3));
+        crash();
+
+        assertThat(advance(AFTER)).hasSize(80);
+        assertThat(advance(1)).hasSize(20);
+    }
+
+    @Test
+    void shouldRetryTheMovesOfOneSourceWhileAnotherIsBusy() {
+        create(260, 1, 2, 3);
+        create(1, 2, 1, 3);
+        crash();
+        advance(AFTER);
+
+        cancel(moving().get(250));
+        advance(1);
+
+        assertThat(advance(AFTER)).hasSize(1);
     }
 
     @ParameterizedTest
@@ -120,18 +182,20 @@ final class RereplicationTest {
 
     @Test
     void shouldKeepTheDelayAndTheLimitAcrossAFailover() {
-        crash(30);
+        create(600, 1, 2, 3);
+        crash();
         advance(AFTER);
-        cluster.catchUp(moving().get(0));
+        moving().stream().skip(9).forEach(cluster::catchUp);
 
         failOver();
 
-        assertThat(advance(1)).hasSize(1);
+        assertThat(advance(1)).hasSize(250 - 9);
     }
 
     @Test
     void shouldStopAndRestartTheDelayIfTheBrokerReturns() {
-        crash(16);
+        create(256, 1, 2, 3);
+        crash();
         advance(AFTER);
 
         cluster.metadata.activate(3);
@@ -235,9 +299,9 @@ final class RereplicationTest {
         leader.observe(cluster.image(), AFTER);
         Set<PartitionUid> offered = new HashSet<>();
 
-        for (int round = 0; round < 1_000; round++) {
-            leader.next(cluster.image(), AFTER + round * Rereplication.REPLAN_MILLIS)
-                    .forEach(move -> offered.add(move.partition().uid()));
+        for (int round = 0; round < 1_000 && offered.size() < 10_000; round++) {
+            assertThat(leader.next(cluster.image(), AFTER + round * Rereplication.REPLAN_MILLIS))
+                    .allMatch(move -> offered.add(move.partition().uid()));
         }
 
         assertThat(offered).hasSize(10_000);

@@ -193,11 +193,12 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
         this.check = new ClusterCheck(self, condition, replicas);
         this.moves = marked -> new ReplicaMoves(images, marked);
-        this.batches = marked -> new MoveBatches(images, marked, MOVE_WAIT_MILLIS);
+        MovePace pace = new MovePace(peers.leaders(), replicas);
+        this.batches = marked -> new MoveBatches(images, marked, pace, MOVE_WAIT_MILLIS);
         this.rebalance = new RebalancePlans(images);
         this.features = new Features(images, proposals);
-        this.removal =
-                marked -> new BrokerRemoval(view, images, marked, voters, ForkJoinPool.commonPool(), MOVE_WAIT_MILLIS);
+        this.removal = marked ->
+                new BrokerRemoval(view, images, marked, voters, pace, ForkJoinPool.commonPool(), MOVE_WAIT_MILLIS);
         if (CLIENT.equals(listener)) {
             view.subscribe(new PartitionJournal(
                     self, view.image(), CompletableFuture.delayedExecutor(JOURNAL_MILLIS, TimeUnit.MILLISECONDS)));

@@ -13,6 +13,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Drain;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.planning.PlannedMove;
 import io.thalweg.metadata.planning.ReassignmentPlan;
 import io.thalweg.metadata.planning.SpreadPlanner;
@@ -38,12 +39,13 @@ final class BrokerRemoval {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRemoval.class);
     /** Most moves that one call begins. */
-    private static final int MOST_BEGUN = 500;
+    private static final int MOST_BEGUN = 1_000;
 
     private final ImageView view;
     private final FreshImages images;
     private final MetadataChanges proposals;
     private final VoterGateway voters;
+    private final MovePace pace;
     private final Executor planner;
     private final long waitMillis;
 
@@ -57,12 +59,14 @@ final class BrokerRemoval {
             FreshImages images,
             MetadataChanges proposals,
             VoterGateway voters,
+            MovePace pace,
             Executor planner,
             long waitMillis) {
         this.view = view;
         this.images = images;
         this.proposals = proposals;
         this.voters = voters;
+        this.pace = pace;
         this.planner = planner;
         this.waitMillis = waitMillis;
     }
@@ -129,26 +133,33 @@ final class BrokerRemoval {
 
     private CompletableFuture<DecommissionBrokerResponse> moved(
             ClusterImage image, BrokerId id, ReassignmentPlan.Planned plan, DecommissionBrokerRequest request) {
-        int most = request.getMostMoving() == 0 ? MoveBatches.USUAL_MOVING : request.getMostMoving();
-        int room = Math.max(0, most - moving(image, id));
-        int begin = Math.min(plan.moves().size(), Math.min(room, MOST_BEGUN));
         DecommissionBrokerResponse.Builder response =
                 DecommissionBrokerResponse.newBuilder().addAllWarnings(plan.warnings());
         if (image.partitionsOf(id).isEmpty()) {
             return removed(id, response);
         }
-        if (begin == 0) {
+        return pace.next(image, plan.moves(), leaving(image, id), request.getMostMoving())
+                .thenCompose(moves -> begin(image, id, moves, request.getThrottle(), response));
+    }
+
+    private CompletableFuture<DecommissionBrokerResponse> begin(
+            ClusterImage image,
+            BrokerId id,
+            List<PlannedMove> moves,
+            long throttle,
+            DecommissionBrokerResponse.Builder response) {
+        if (moves.isEmpty()) {
             return progress(id, response);
         }
-        List<ReplicaMove> items = plan.moves().stream()
-                .limit(begin)
-                .map(move -> move.item(request.getThrottle()))
+        List<ReplicaMove> items = moves.stream()
+                .limit(MOST_BEGUN)
+                .map(move -> move.item(throttle))
                 .toList();
         return proposals.items(new Command.Reassign(items)).thenCompose(answer -> {
             List<PlannedMove> begun = new ArrayList<>();
-            for (int at = 0; at < begin; at++) {
+            for (int at = 0; at < items.size(); at++) {
                 if (answer.items().get(at).accepted()) {
-                    begun.add(plan.moves().get(at));
+                    begun.add(moves.get(at));
                 }
             }
             begun.forEach(move -> response.addMoves(ReplicaMoves.move(image, move)));
@@ -213,9 +224,13 @@ final class BrokerRemoval {
     }
 
     private static int moving(ClusterImage image, BrokerId id) {
-        return (int) image.partitionsOf(id).stream()
+        return leaving(image, id).size();
+    }
+
+    private static List<Partition> leaving(ClusterImage image, BrokerId id) {
+        return image.partitionsOf(id).stream()
                 .filter(partition -> SpreadPlanner.leaves(partition, id))
-                .count();
+                .toList();
     }
 
     private static Failure unknown(ClusterImage image, BrokerId id) {

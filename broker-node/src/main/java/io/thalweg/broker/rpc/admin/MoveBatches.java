@@ -34,18 +34,18 @@ import java.util.concurrent.TimeUnit;
 /** Begins many moves, a bounded number at a time. Keeps nothing between calls, so any broker can take the next. */
 final class MoveBatches {
 
-    static final int USUAL_MOVING = 10;
-
     private static final int MOST_MOVES = 1_000;
     private static final long LEAST_THROTTLE = 65_536;
 
     private final ImageView view;
     private final FreshImages images;
     private final MetadataChanges proposals;
+    private final MovePace pace;
     private final long waitMillis;
 
     /** @param waitMillis how long a call waits for a move to end */
-    MoveBatches(FreshImages images, MetadataChanges proposals, long waitMillis) {
+    MoveBatches(FreshImages images, MetadataChanges proposals, MovePace pace, long waitMillis) {
+        this.pace = pace;
         this.view = proposals.view();
         this.images = images;
         this.proposals = proposals;
@@ -64,7 +64,8 @@ final class MoveBatches {
                     moves.forEach(move -> response.addBegun(ReplicaMoves.move(image, move)));
                     return CompletableFuture.completedFuture(how(image, moving(image), response));
                 }
-                return begin(image, request, moves, response);
+                return pace.next(image, moves, moving(image), request.getMostMoving())
+                        .thenCompose(chosen -> begin(image, request, moves, chosen, response));
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
@@ -158,11 +159,9 @@ final class MoveBatches {
             ClusterImage image,
             ReassignPartitionsRequest request,
             List<PlannedMove> moves,
+            List<PlannedMove> chosen,
             ReassignPartitionsResponse.Builder response) {
-        int most = request.getMostMoving() == 0 ? USUAL_MOVING : request.getMostMoving();
         List<Partition> watched = new ArrayList<>(moving(image));
-        List<PlannedMove> chosen =
-                moves.stream().limit(Math.max(0, most - watched.size())).toList();
         List<ReplicaMove> items = new ArrayList<>();
         chosen.forEach(move -> items.add(move.item(request.getThrottle())));
         if (request.hasThrottle()) {

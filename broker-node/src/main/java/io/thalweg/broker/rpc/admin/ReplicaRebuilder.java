@@ -1,6 +1,5 @@
 package io.thalweg.broker.rpc.admin;
 
-import com.google.protobuf.ByteString;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ItemOutcome;
 import io.thalweg.metadata.command.PartitionVersion;
@@ -8,14 +7,11 @@ import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.planning.PlannedMove;
 import io.thalweg.metadata.planning.Rereplication;
 import io.thalweg.proto.v1.BrokerStatistics;
-import io.thalweg.proto.v1.DescribePartitionsRequest;
-import io.thalweg.proto.v1.PartitionPositions;
 import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
@@ -75,7 +71,9 @@ public final class ReplicaRebuilder {
             cancel(image, planner.abandoned(image));
             List<PlannedMove> moves = planner.next(image, nowMillis);
             if (!moves.isEmpty()) {
-                start(image, planner.fit(image, moves, sizeBytes(image, moves), spareBytes(image)));
+                Map<PartitionUid, Long> sizeBytes =
+                        MoveSizes.of(image, moves, leaders).get();
+                start(image, planner.fit(image, moves, sizeBytes, spareBytes(image)));
                 // An operator may cancel a move before the next round.
                 planner.observe(proposals.view().image(), nowMillis);
             }
@@ -130,35 +128,6 @@ public final class ReplicaRebuilder {
                         move.replicas());
             }
         }
-    }
-
-    private Map<PartitionUid, Long> sizeBytes(ClusterImage image, List<PlannedMove> moves) throws InterruptedException {
-        Map<PartitionUid, CompletableFuture<OptionalLong>> asked = new HashMap<>();
-        moves.forEach(move -> asked.put(move.partition().uid(), sizeOf(image, move.partition())));
-        for (Partition partition : MoveBatches.moving(image)) {
-            if (!Rereplication.copyTargets(partition).isEmpty()) {
-                asked.put(partition.uid(), sizeOf(image, partition));
-            }
-        }
-        return responses(asked);
-    }
-
-    private CompletableFuture<OptionalLong> sizeOf(ClusterImage image, Partition partition) {
-        BrokerId id = partition.leader();
-        Broker leader = id == null ? null : image.broker(id);
-        Endpoint peer = leader == null ? null : leader.listener("peer");
-        if (peer == null) {
-            return CompletableFuture.completedFuture(OptionalLong.empty());
-        }
-        DescribePartitionsRequest request = DescribePartitionsRequest.newBuilder()
-                .setTopicId(ByteString.copyFrom(partition.topic().toBytes()))
-                .addPartitions(partition.position())
-                .build();
-        return leaders.ask(peer, request)
-                .thenApply(response -> response.getPositionsList().stream()
-                        .filter(PartitionPositions::hasSizeBytes)
-                        .mapToLong(log -> log.hasTiers() ? log.getTiers().getLocalBytes() : log.getSizeBytes())
-                        .findFirst());
     }
 
     private Map<BrokerId, Long> spareBytes(ClusterImage image) throws InterruptedException {

@@ -33,8 +33,9 @@ import org.junit.jupiter.api.Timeout;
 final class BrokerRemovalTest implements VoterGateway {
 
     private final LaggingMetadata metadata = new LaggingMetadata(4);
+    private final MeasuredDisks disks = new MeasuredDisks();
     private final BrokerRemoval removal = new BrokerRemoval(
-            metadata.view, new FreshImages(metadata.changes), metadata.changes, this, Runnable::run, 1);
+            metadata.view, new FreshImages(metadata.changes), metadata.changes, this, disks.pace, Runnable::run, 1);
     private int voter = 1;
 
     @Override
@@ -132,7 +133,13 @@ final class BrokerRemovalTest implements VoterGateway {
         current.elsewhere(new Command.DrainBroker(new BrokerId(3), true));
 
         var call = new BrokerRemoval(
-                        current.view, new FreshImages(current.changes), current.changes, this, Runnable::run, 1)
+                        current.view,
+                        new FreshImages(current.changes),
+                        current.changes,
+                        this,
+                        disks.pace,
+                        Runnable::run,
+                        1)
                 .step(three().build());
         for (int turn = 0; turn < 12 && !call.isDone(); turn++) {
             current.catchUp();
@@ -142,11 +149,25 @@ final class BrokerRemovalTest implements VoterGateway {
     }
 
     @Test
+    void shouldMoveAGroupUnlessALimitIsSet() {
+        create(40);
+
+        assertThat(step(three()).getMoving()).isEqualTo(2);
+        assertThat(step(three().clearMostMoving()).getMoving()).isEqualTo(40);
+    }
+
+    @Test
     void shouldNotPlanOnTheThreadOfTheSession() {
         create(1);
         List<Runnable> plans = new ArrayList<>();
         var call = new BrokerRemoval(
-                        metadata.view, new FreshImages(metadata.changes), metadata.changes, this, plans::add, 1)
+                        metadata.view,
+                        new FreshImages(metadata.changes),
+                        metadata.changes,
+                        this,
+                        disks.pace,
+                        plans::add,
+                        1)
                 .step(three().setDryRun(true).build());
 
         metadata.catchUp();

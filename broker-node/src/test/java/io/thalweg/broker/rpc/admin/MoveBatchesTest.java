@@ -10,18 +10,23 @@ import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.codec.MalformedImageException;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.PartitionMove;
 import io.thalweg.proto.v1.ReassignPartitionsRequest;
 import io.thalweg.proto.v1.ReassignPartitionsResponse;
 import java.time.Duration;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
+import java.util.UUID;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 final class MoveBatchesTest {
 
     private LaggingMetadata metadata = cluster(2);
+    private final MeasuredDisks disks = new MeasuredDisks();
 
     private static LaggingMetadata cluster(int featureLevel) {
         LaggingMetadata cluster = new LaggingMetadata(5, featureLevel);
@@ -40,7 +45,8 @@ final class MoveBatchesTest {
     }
 
     private ReassignPartitionsResponse step(ReassignPartitionsRequest.Builder request) {
-        var call = new MoveBatches(new FreshImages(metadata.changes), metadata.changes, 1).step(request.build());
+        var call = new MoveBatches(new FreshImages(metadata.changes), metadata.changes, disks.pace, 1)
+                .step(request.build());
         await().pollInterval(Duration.ofMillis(1)).until(() -> {
             metadata.catchUp();
             return call.isDone();
@@ -73,6 +79,42 @@ final class MoveBatchesTest {
         assertThat(again.getBegunList()).isEmpty();
         assertThat(again.getUnchangedList()).hasSize(2);
         assertThat(again.getMoving()).isEqualTo(2);
+    }
+
+    @Test
+    void shouldBeginAGroupWithOneMeasurementAndThenWaitForIt() {
+        ReassignPartitionsRequest.Builder plan = largePlan();
+
+        assertThat(step(plan).getBegunCount()).isEqualTo(250);
+        assertThat(step(plan).getBegunCount()).isZero();
+        assertThat(disks.sizeCalls).isOne();
+    }
+
+    @Test
+    void shouldFillOnlyHalfOfTheFreeSpaceIncludingRunningCopies() {
+        ReassignPartitionsRequest.Builder plan = largePlan();
+        step(offer("a", "b"));
+        disks.freeBytes = 2 * 30 * 100;
+
+        assertThat(step(plan).getMoving()).isEqualTo(30);
+    }
+
+    @Test
+    void shouldBeginAFewMovesIfTheBrokersCannotBeMeasured() {
+        disks.responding = false;
+
+        assertThat(step(largePlan()).getBegunCount()).isEqualTo(10);
+    }
+
+    private ReassignPartitionsRequest.Builder largePlan() {
+        List<BrokerId> replicas = Stream.of(1, 2, 3).map(BrokerId::new).toList();
+        metadata.elsewhere(new Command.CreateTopic(
+                new TopicId(new UUID(9, 9)), "large", false, Map.of(), Collections.nCopies(300, replicas)));
+        ReassignPartitionsRequest.Builder plan = ReassignPartitionsRequest.newBuilder();
+        for (int partition = 0; partition < 300; partition++) {
+            plan.addMoves(move("large").setPartition(partition));
+        }
+        return plan;
     }
 
     @Test

@@ -29,7 +29,7 @@ import picocli.CommandLine.Option;
 @Command(
         name = "rebalance",
         description = {
-            "Spread replicas and leaders evenly over all brokers and racks, a few partitions at a time.",
+            "Spread replicas and leaders evenly over all brokers and racks.",
             "Returns when the cluster is balanced. Run it again to resume after an interruption."
         })
 public final class ClusterRebalance implements Callable<Integer> {

@@ -85,7 +85,8 @@ final class MoveRun {
         moves.forEach(move -> left.put(move.partition(), move));
         List<PartitionMove> outdated = new ArrayList<>();
         // One more than there can be room for, so that the call waits for room.
-        long offered = Math.min(pace.parallel() + 1L, MoveBatch.MOST_MOVES);
+        long offered =
+                pace.parallel() == 0 ? MoveBatch.MOST_MOVES : Math.min(pace.parallel() + 1L, MoveBatch.MOST_MOVES);
         while (!left.isEmpty()) {
             MoveBatchOutcome outcome =
                     offer(left.values().stream().limit(offered).toList(), false);

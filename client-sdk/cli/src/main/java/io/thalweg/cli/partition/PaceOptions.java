@@ -15,9 +15,9 @@ public final class PaceOptions {
     @Option(
             names = "--parallel",
             paramLabel = "N",
-            defaultValue = "10",
-            description = "maximum number of concurrent partition moves (default: 10)")
-    private int parallel;
+            description = "maximum number of concurrent partition moves"
+                    + " (default: up to 250 from each broker, as disk space allows)")
+    private @Nullable Integer parallel;
 
     @Option(
             names = "--throttle",
@@ -28,7 +28,7 @@ public final class PaceOptions {
 
     /** Refuses wrong values before anything connects. */
     public void check(CommandLine line) {
-        if (parallel < 1) {
+        if (parallel != null && parallel < 1) {
             throw new CommandLine.ParameterException(line, "--parallel must be 1 or more.");
         }
         if (throttle != null && !throttle.equals("none") && ByteRates.parse(throttle) < LEAST_THROTTLE) {
@@ -36,8 +36,9 @@ public final class PaceOptions {
         }
     }
 
+    /** Returns 0 if the cluster chooses. */
     public int parallel() {
-        return parallel;
+        return parallel == null ? 0 : parallel;
     }
 
     /** Bytes per second; 0 for no bound, null if nothing was said. */
@@ -50,6 +51,6 @@ public final class PaceOptions {
 
     /** These moves at this pace. */
     public MoveBatch batch(List<PartitionMove> moves, boolean dryRun) {
-        return new MoveBatch(moves, parallel, throttle(), dryRun);
+        return new MoveBatch(moves, parallel(), throttle(), dryRun);
     }
 }

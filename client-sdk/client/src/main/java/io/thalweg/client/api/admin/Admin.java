@@ -309,7 +309,8 @@ public interface Admin {
      * {@link DecommissionProgress#removed} is true; the broker then shuts down if it is still running. Fails with
      * {@code BROKER_IN_USE} for a voter, and with {@code NOT_ENOUGH_BROKERS} if too few brokers would remain.
      *
-     * @param mostMoving the maximum number of partitions that move off the broker concurrently
+     * @param mostMoving the maximum number of partitions that move off the broker concurrently, or 0 to let the
+     *     cluster choose, as for a {@link MoveBatch}
      */
     CompletableFuture<DecommissionProgress> decommissionBroker(int brokerId, int mostMoving);
 

@@ -395,9 +395,9 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<DecommissionProgress> decommissionBroker(int brokerId, int mostMoving, long throttle) {
-        if (mostMoving < 1) {
+        if (mostMoving < 0) {
             throw new IllegalArgumentException(
-                    "the number of concurrent moves must be at least 1, but is " + mostMoving);
+                    "the number of concurrent moves must not be negative, but is " + mostMoving);
         }
         return change(broker -> core.network().admin().decommission(broker, brokerId, mostMoving, throttle, false));
     }
