@@ -26,7 +26,7 @@ final class PeerEvents implements PeerListener {
     private final FollowerSenders senders;
     private final PeerLinks peers;
     private final PartitionEnvironment environment;
-    private final BulkIntake intake = new BulkIntake();
+    private final BulkIntake intake;
 
     PeerEvents(HostedPartitions hosted, LoopGroup loops, PartitionEnvironment environment) {
         this.hosted = hosted;
@@ -34,6 +34,7 @@ final class PeerEvents implements PeerListener {
         this.senders = environment.senders();
         this.peers = environment.peers();
         this.environment = environment;
+        this.intake = new BulkIntake(senders::lastAppendMillis);
     }
 
     @Override
@@ -113,8 +114,8 @@ final class PeerEvents implements PeerListener {
             intake.offer(bytes, synced -> loop.post(new Message(thenSync(deliver, loop, synced), bytes, true)));
         } else if (catchesUp) {
             // Small replicas are copied on the hot lane. The late credit keeps their leader from outrunning the disk.
-            loop.post(
-                    new Message(thenSync(deliver, loop, (written, now) -> peers.release(stream, bytes)), bytes, false));
+            BulkIntake.Done credit = (sequence, written, now) -> peers.release(stream, bytes);
+            loop.post(new Message(thenSync(deliver, loop, credit), bytes, false));
         } else {
             intake.onHot(bytes);
             loop.post(new Message(deliver, bytes, false));
@@ -146,7 +147,7 @@ final class PeerEvents implements PeerListener {
     private record SyncWaiter(BulkIntake.Done done, long writtenMillis) implements TurnMember {
         @Override
         public void onSynced(Turn turn, long sequence) {
-            done.at(writtenMillis, turn.monotonicMillis());
+            done.at(sequence, writtenMillis, turn.monotonicMillis());
         }
 
         @Override

@@ -383,7 +383,7 @@ public final class HostedPartition implements TurnMember {
         try {
             boolean written = executor.takeWrote();
             if (written) {
-                resources.onWritten(turn.loop(), replica.role().leads());
+                resources.onWritten(turn, replica.role().leads());
                 absorb(turn, replica.onWritten(turn.writtenSequence()));
                 if (replica.awaitsSync()) {
                     loop.awaitSync(this, resources.isFsync() || replica.awaitsAdoption());

@@ -13,6 +13,7 @@ import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.view.FollowerServing;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.Refusal;
+import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailSlice;
 import io.thalweg.broker.transaction.partition.TransactionTracker;
@@ -279,14 +280,17 @@ final class PartitionResources {
      * The write that held the last appends has returned.
      *
      * @param leads whether the replica leads now, so that others may read them
+     * @return the bytes of the appends
      */
-    void onWritten(int loop, boolean leads) {
+    long onWritten(Turn turn, boolean leads) {
         transactions().written();
+        long allBytes = 0;
         long records = 0;
         long bytes = 0;
         boolean serves = leads || demand.isActive();
         boolean kept = serves || applied.needTail();
         for (RecordBatch batch : unwritten) {
+            allBytes += batch.length();
             if (kept) {
                 remember(batch, serves);
             }
@@ -296,11 +300,13 @@ final class PartitionResources {
             }
         }
         if (bytes > 0 && isLeading()) {
-            environment.listener().appended(loop, unwritten.size(), records, bytes);
+            environment.senders().onAppend(turn.monotonicMillis());
+            environment.listener().appended(turn.loop(), unwritten.size(), records, bytes);
         } else if (bytes > 0) {
-            environment.listener().replicated(loop, unwritten.size(), bytes);
+            environment.listener().replicated(turn.loop(), unwritten.size(), bytes);
         }
         unwritten = List.of();
+        return allBytes;
     }
 
     void onCommitted(long highWatermark) {

@@ -14,6 +14,7 @@ public final class FollowerSenders {
     private final MoveThrottle moves;
     private final LinkThrottles links;
     private final Map<PeerStream, StreamSender> senders = new ConcurrentHashMap<>();
+    private volatile long lastAppendMillis = Long.MIN_VALUE;
 
     /**
      * @param laneBytes the credit that followers grant in all
@@ -37,6 +38,18 @@ public final class FollowerSenders {
     /** The throttles of the moves that Kafka's replication rates limit. */
     public LinkThrottles links() {
         return links;
+    }
+
+    /** A partition that this broker leads has new batches. */
+    public void onAppend(long nowMillis) {
+        if (nowMillis > lastAppendMillis) {
+            lastAppendMillis = nowMillis;
+        }
+    }
+
+    /** The time of the last {@link #onAppend}, or {@link Long#MIN_VALUE}. */
+    public long lastAppendMillis() {
+        return lastAppendMillis;
     }
 
     /** A follower connected; it has granted nothing yet. */
