@@ -22,6 +22,11 @@ public interface Driver extends AutoCloseable {
 
     /** Starts to move all partitions of a topic to these brokers. */
     default void reassign(TopicSpec topic, List<Integer> replicas) {
+        reassign(topic.name(), topic.allPartitions(), replicas);
+    }
+
+    /** Starts to move some partitions of a topic to these brokers, all at the same time. */
+    default void reassign(String topic, List<Integer> partitions, List<Integer> replicas) {
         throw new UnsupportedOperationException("this system has no reassignments");
     }
 

@@ -103,9 +103,9 @@ class ThalwegDriver implements Driver {
     }
 
     @Override
-    public void reassign(TopicSpec topic, List<Integer> replicas) {
-        topic.allPartitions().stream()
-                .map(index -> client.admin().reassign(new TopicPartition(topic.name(), index), replicas))
+    public void reassign(String topic, List<Integer> partitions, List<Integer> replicas) {
+        partitions.stream()
+                .map(index -> client.admin().reassign(new TopicPartition(topic, index), replicas))
                 .toList()
                 .forEach(CompletableFuture::join);
     }

@@ -172,10 +172,10 @@ final class KafkaDriver implements Driver {
     }
 
     @Override
-    public void reassign(TopicSpec topic, List<Integer> replicas) {
+    public void reassign(String topic, List<Integer> partitions, List<Integer> replicas) {
         Map<TopicPartition, Optional<NewPartitionReassignment>> moves = new HashMap<>();
-        for (int index : topic.allPartitions()) {
-            moves.put(new TopicPartition(topic.name(), index), Optional.of(new NewPartitionReassignment(replicas)));
+        for (int index : partitions) {
+            moves.put(new TopicPartition(topic, index), Optional.of(new NewPartitionReassignment(replicas)));
         }
         get(admin.alterPartitionReassignments(moves).all());
     }
