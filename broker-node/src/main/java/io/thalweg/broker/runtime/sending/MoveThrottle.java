@@ -41,6 +41,10 @@ public final class MoveThrottle {
         return new MoveThrottle(readBytes, nanos, soon);
     }
 
+    int readBytes() {
+        return readBytes;
+    }
+
     /** The rate from now on. */
     public synchronized void rate(long next) {
         bytesPerSecond = next;
