@@ -32,13 +32,12 @@ public final class LeaderDuties {
     private final long starvedMillis;
     private final long termStartMillis;
     private final int predecessor;
+    private final OwnPauses pauses;
     private final Leases leases;
     private final DemotionDuty demotions;
     private final SessionTable sessions = new SessionTable();
     private final Set<BrokerIdentity> dead = new HashSet<>();
     private boolean starved;
-    private long listeningSinceMillis;
-    private long lastRunMillis;
     private long nextTickMillis;
     private long lastDigestIndex;
     private Command.@Nullable Digest confirmed;
@@ -52,8 +51,7 @@ public final class LeaderDuties {
         this.predecessor = start.predecessor();
         this.leases = new Leases(sessionMillis);
         this.demotions = new DemotionDuty(settings, start, sessions, leases);
-        this.listeningSinceMillis = start.listeningSinceMillis();
-        this.lastRunMillis = start.nowMillis();
+        this.pauses = new OwnPauses(sessionMillis, start.nowMillis());
         this.nextTickMillis = start.nowMillis();
         this.lastDigestIndex = start.imageIndex();
     }
@@ -97,7 +95,7 @@ public final class LeaderDuties {
      */
     public List<Command> due(ClusterImage image, long nowMillis, long wallMillis) {
         List<Command> due = new ArrayList<>();
-        noticeOwnPause(nowMillis);
+        pauses.onRun(nowMillis);
         List<Broker> timedOut = fence(image, nowMillis, due);
         demotions.due(image, timedOut, starved, nowMillis, due);
         activate(image, nowMillis, due);
@@ -141,14 +139,6 @@ public final class LeaderDuties {
         return 2 * silent > voters.size();
     }
 
-    /** A process that stood still heard nobody; that is no reason to fence everybody. */
-    private void noticeOwnPause(long nowMillis) {
-        if (nowMillis - lastRunMillis > sessionMillis / 4) {
-            listeningSinceMillis = nowMillis;
-        }
-        lastRunMillis = nowMillis;
-    }
-
     /** Returns those of the fenced brokers that are silent, but not known to be dead. */
     private List<Broker> fence(ClusterImage image, long nowMillis, List<Command> due) {
         List<Broker> over = image.brokers().stream()
@@ -168,16 +158,16 @@ public final class LeaderDuties {
      */
     private long deadlineMillis(BrokerIdentity broker) {
         BrokerSession session = sessions.session(broker);
-        long heardMillis = Math.max(listeningSinceMillis, session == null ? Long.MIN_VALUE : session.heardMillis());
+        long heardMillis = Math.max(termStartMillis, session == null ? Long.MIN_VALUE : session.heardMillis());
         if (starved || (session != null && session.starved())) {
-            // A starved leader pauses often, so a pause must not restart the long timeout.
-            long sinceMillis = session == null ? termStartMillis : session.heardMillis();
-            return Math.max(sinceMillis + starvedMillis, heardMillis + sessionMillis);
+            return pauses.deadlineMillis(heardMillis, Math.max(starvedMillis, sessionMillis));
         }
+        long searchEndMillis = pauses.deadlineMillis(heardMillis, searchMillis);
         if (session == null && broker.id().value() != predecessor) {
-            return heardMillis + searchMillis;
+            return searchEndMillis;
         }
-        return Math.min(heardMillis + searchMillis, sessions.runningMillis(broker.id(), heardMillis) + sessionMillis);
+        long runningMillis = sessions.runningMillis(broker.id(), heardMillis);
+        return Math.min(searchEndMillis, pauses.deadlineMillis(runningMillis, sessionMillis));
     }
 
     private void activate(ClusterImage image, long nowMillis, List<Command> due) {

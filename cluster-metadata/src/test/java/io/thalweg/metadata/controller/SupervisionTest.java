@@ -237,6 +237,37 @@ final class SupervisionTest {
         assertThat(broker(3).active()).isFalse();
     }
 
+    @ParameterizedTest
+    @CsvSource({"false, 1500, 2", "true, 1500, 7", "false, 100, 11", "true, 100, 51"})
+    void shouldFenceASilentBrokerHoweverOftenItsLeaderPauses(boolean starvedLeader, long runMillis, int pauses) {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        duties.setStarved(starvedLeader);
+        pass(duties, 1_000, id -> 2);
+
+        for (int pause = 0; pause < pauses; pause++) {
+            assertThat(broker(3).active()).as("before pause %s", pause).isTrue();
+            now += 500;
+            // The leader resumes before it has read the waiting heartbeats.
+            duties.due(cluster.image, now, now).forEach(log);
+            pass(duties, runMillis, id -> id == 3 ? SILENT : 2);
+        }
+
+        assertThat(cluster.image.brokers()).filteredOn(Broker::active).containsExactly(broker(1), broker(2));
+    }
+
+    @Test
+    void shouldNotCountItsPauseTowardTheLongTimeout() {
+        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        duties.setStarved(true);
+        pass(duties, 1_000, id -> 2);
+        pass(duties, 3_000, id -> id == 3 ? SILENT : 2);
+
+        now += 20_000;
+        pass(duties, 3_000, id -> id == 3 ? SILENT : 2);
+
+        assertNeverDemoted();
+    }
+
     @Test
     void shouldDemoteASlowBrokerWhileAnotherStaysDown() {
         LeaderDuties duties = lead(DEFAULTS, 4, 4);
