@@ -31,6 +31,13 @@ public record Lease(long fromNanos, long fromWallMillis, long lengthMillis) {
         return new Lease(fromNanos, fromWallMillis, Math.max(0, sessionTimeoutMillis - PROOF_VALID_MILLIS) * 9 / 10);
     }
 
+    /** Returns the part of this lease that a leader with that session timeout honors. It keeps its grace period. */
+    Lease limitedTo(long sessionTimeoutMillis) {
+        return lengthMillis > sessionTimeoutMillis
+                ? new Lease(fromNanos, fromWallMillis, sessionTimeoutMillis * 9 / 10)
+                : this;
+    }
+
     /** Returns whether the lease was granted, and has been over for less than that long by the monotonic clock. */
     public boolean isWithinGrace(long nowNanos, long graceMillis) {
         return lengthMillis > 0 && TimeUnit.NANOSECONDS.toMillis(nowNanos - fromNanos) < lengthMillis + graceMillis;

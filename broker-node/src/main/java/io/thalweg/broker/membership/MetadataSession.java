@@ -334,9 +334,7 @@ public final class MetadataSession implements AutoCloseable {
             epoch = opened.getBrokerEpoch();
             registered = new BrokerEpoch(epoch);
             sessionTimeoutMillis = opened.getSessionTimeoutMillis();
-            if (lease.lengthMillis() > sessionTimeoutMillis) {
-                lease = Lease.NONE;
-            }
+            lease = lease.limitedTo(sessionTimeoutMillis);
             listener.onRegistered(registered);
             if (opened.hasVoters()) {
                 onVoters(VoterCodec.ofProto(opened.getVoters()));

@@ -242,6 +242,20 @@ final class MetadataSessionTest implements MetadataTransport, MembershipListener
     }
 
     @Test
+    void shouldShortenALongLeaseInANewSessionInsteadOfGivingItUp() {
+        Stream first = registered();
+        await().until(() -> first.received.stream().anyMatch(SessionRequest::hasBeat));
+        first.respond(BeatAnswer.newBuilder().setLeaseMillis(50_000));
+        await().until(() -> session.lease().holds(0, 0));
+
+        first.end(new VoterRefusal(ErrorReason.ERROR_REASON_UNSPECIFIED, "broken", Map.of()));
+        stream(1).open(7);
+
+        await().until(() -> session.lease().lengthMillis() != 50_000);
+        assertThat(session.lease().lengthMillis()).isEqualTo(9_000);
+    }
+
+    @Test
     void shouldHaltOnlyAtAConfirmedDigestThatDiffersFromItsImage() {
         Stream stream = registered();
         long digest = session.image().digest();

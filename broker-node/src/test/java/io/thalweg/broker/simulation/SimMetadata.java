@@ -54,6 +54,7 @@ final class SimMetadata {
     private final Map<BrokerIdentity, Integer> streams = new HashMap<>();
     private @Nullable LeaderDuties duties;
     private RecoveryDuty recovery = new RecoveryDuty();
+    private List<BrokerId> extendedLeases = List.of();
     private long term;
     private long lastCommit;
     private long wallOffset;
@@ -161,7 +162,8 @@ final class SimMetadata {
         term++;
         clock.note("metadata term %s begins", term);
         recovery = new RecoveryDuty();
-        duties = new LeaderDuties(supervision, new TermStart(0, 0, clock.now(), clock.now(), image.index()));
+        duties = new LeaderDuties(
+                supervision, new TermStart(0, 0, clock.now(), clock.now(), image.index(), extendedLeases));
         wallOffset = clock.chance(0.2) ? clock.between(-3_600_000, 3_600_000) : 0;
     }
 
@@ -180,7 +182,9 @@ final class SimMetadata {
         Applied applied = CommandApply.apply(before, command, before.index() + 1);
         image = applied.image();
         checkTwin(command);
-        if (!(command instanceof Command.Tick)) {
+        if (command instanceof Command.Tick tick) {
+            extendedLeases = tick.extendedLeases();
+        } else {
             clock.note("metadata %s: %s -> %s", image.index(), command, applied.reply());
         }
         if (applied.reply().accepted()) {
@@ -334,7 +338,7 @@ final class SimMetadata {
             return;
         }
         underWay.remove(command);
-        mine.leases().committed(dueMillis, image.index());
+        mine.committed(command, dueMillis, image.index());
         if (reply.accepted() && command instanceof Command.FenceBrokers fence) {
             long index = image.index();
             fence.brokers().forEach(broker -> mine.sessions().fenced(broker, index));

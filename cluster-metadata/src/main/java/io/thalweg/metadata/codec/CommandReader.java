@@ -201,7 +201,8 @@ final class CommandReader {
                         .map(position -> new StoragePosition(
                                 ModelReader.identity(position.getBroker()),
                                 new StorageSequences(position.getSynced(), position.getWritten())))
-                        .toList());
+                        .toList(),
+                message.getExtendedLeasesList().stream().map(BrokerId::new).toList());
     }
 
     private static Command recoverLeader(io.thalweg.proto.v1.RecoverLeader message) {

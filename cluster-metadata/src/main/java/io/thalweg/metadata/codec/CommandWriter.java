@@ -201,6 +201,7 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
                     .setSynced(position.sequences().synced())
                     .setWritten(position.sequences().written()));
         }
+        command.extendedLeases().forEach(broker -> tick.addExtendedLeases(broker.value()));
         return message().setTick(tick).build();
     }
 

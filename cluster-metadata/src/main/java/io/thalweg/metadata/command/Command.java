@@ -298,11 +298,16 @@ public sealed interface Command {
         }
     }
 
-    /** The metadata leader's time and the storage positions that brokers reported, about once per second. */
-    record Tick(long timeMillis, List<StoragePosition> positions) implements Command {
+    /** The metadata leader's time, the reported storage positions, and the brokers whose leases may be extended. */
+    record Tick(long timeMillis, List<StoragePosition> positions, List<BrokerId> extendedLeases) implements Command {
         /** Copies the collections. */
         public Tick {
             positions = List.copyOf(positions);
+            extendedLeases = List.copyOf(extendedLeases);
+        }
+
+        public Tick(long timeMillis, List<StoragePosition> positions) {
+            this(timeMillis, positions, List.of());
         }
 
         @Override

@@ -12,6 +12,7 @@ import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -33,6 +34,7 @@ public final class LeaderDuties {
     private final long termStartMillis;
     private final int predecessor;
     private final OwnPauses pauses;
+    private final LeaseExtensions extensions;
     private final Leases leases;
     private final DemotionDuty demotions;
     private final SessionTable sessions = new SessionTable();
@@ -49,16 +51,25 @@ public final class LeaderDuties {
         this.starvedMillis = settings.starvedMillis();
         this.termStartMillis = start.listeningSinceMillis();
         this.predecessor = start.predecessor();
-        this.leases = new Leases(sessionMillis);
+        this.extensions = new LeaseExtensions(settings, start);
+        this.leases = new Leases(sessionMillis, extensions);
         this.demotions = new DemotionDuty(settings, start, sessions, leases);
         this.pauses = new OwnPauses(sessionMillis, start.nowMillis());
         this.nextTickMillis = start.nowMillis();
         this.lastDigestIndex = start.imageIndex();
     }
 
-    /** Leases of this term. The caller reports the commits of due commands to them. */
+    /** Leases of this term. */
     public Leases leases() {
         return leases;
+    }
+
+    /** A command that was due at the given time has been committed, whether it was accepted or not. */
+    public void committed(Command command, long dueMillis, long index) {
+        leases.committed(dueMillis, index);
+        if (command instanceof Command.Tick) {
+            extensions.onTickCommitted(dueMillis);
+        }
     }
 
     /** Sessions of this term. */
@@ -106,7 +117,7 @@ public final class LeaderDuties {
         }
         if (nowMillis >= nextTickMillis) {
             nextTickMillis = nowMillis + tickMillis;
-            due.add(new Command.Tick(wallMillis, positions()));
+            due.add(new Command.Tick(wallMillis, positions(), extendedLeases(image, nowMillis)));
         }
         return due;
     }
@@ -139,11 +150,24 @@ public final class LeaderDuties {
         return 2 * silent > voters.size();
     }
 
+    private List<BrokerId> extendedLeases(ClusterImage image, long nowMillis) {
+        Set<BrokerId> starvedBrokers = image.brokers().stream()
+                .filter(broker -> broker.active() && isStarved(sessions.session(broker.identity())))
+                .map(Broker::id)
+                .collect(Collectors.toSet());
+        return extensions.onTick(image, starvedBrokers, leases.areShort(nowMillis), nowMillis);
+    }
+
+    private boolean isStarved(@Nullable BrokerSession session) {
+        return starved || (session != null && session.starved());
+    }
+
     /** Returns those of the fenced brokers that are silent, but not known to be dead. */
     private List<Broker> fence(ClusterImage image, long nowMillis, List<Command> due) {
         List<Broker> over = image.brokers().stream()
                 .filter(Broker::active)
-                .filter(broker -> dead.contains(broker.identity()) || nowMillis >= deadlineMillis(broker.identity()))
+                .filter(broker -> dead.contains(broker.identity())
+                        || nowMillis >= Math.max(deadlineMillis(broker.identity()), extensions.endMillis(broker.id())))
                 .toList();
         if (!over.isEmpty()) {
             over.forEach(broker -> leases.revoke(broker.id(), nowMillis));
@@ -159,7 +183,7 @@ public final class LeaderDuties {
     private long deadlineMillis(BrokerIdentity broker) {
         BrokerSession session = sessions.session(broker);
         long heardMillis = Math.max(termStartMillis, session == null ? Long.MIN_VALUE : session.heardMillis());
-        if (starved || (session != null && session.starved())) {
+        if (isStarved(session)) {
             return pauses.deadlineMillis(heardMillis, Math.max(starvedMillis, sessionMillis));
         }
         long searchEndMillis = pauses.deadlineMillis(heardMillis, searchMillis);

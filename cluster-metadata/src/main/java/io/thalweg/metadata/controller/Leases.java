@@ -12,6 +12,7 @@ import java.util.Map;
 public final class Leases {
 
     private final long sessionMillis;
+    private final LeaseExtensions extensions;
     private final LeadershipProof proof = new LeadershipProof();
     private final Map<BrokerId, Revocation> revocations = new HashMap<>();
     /** The image that a deposed broker must have applied. */
@@ -42,7 +43,8 @@ public final class Leases {
         }
     }
 
-    Leases(long sessionMillis) {
+    Leases(long sessionMillis, LeaseExtensions extensions) {
+        this.extensions = extensions;
         this.sessionMillis = sessionMillis;
     }
 
@@ -57,7 +59,8 @@ public final class Leases {
             return new Grant(0, false, 0);
         }
         // The next leader waits a session timeout after the last proof. A tenth of it allows for clock drift.
-        long millis = Math.max(0, sessionMillis - proof.ageMillis(nowMillis)) * 9 / 10;
+        long ageMillis = proof.ageMillis(nowMillis);
+        long millis = Math.max(sessionMillis - ageMillis, extensions.grant(broker, ageMillis, nowMillis)) * 9 / 10;
         return new Grant(millis, proof.holds(nowMillis), 0);
     }
 
@@ -65,7 +68,7 @@ public final class Leases {
      * Records the commit of a command that was due at the given time. The log is ordered, so every command that was due
      * earlier has been applied or never will be, even if its outcome is unknown.
      */
-    public void committed(long dueMillis, long index) {
+    void committed(long dueMillis, long index) {
         proof.committed(dueMillis);
         firstIndex = Math.min(firstIndex, index);
         revocations.entrySet().removeIf(entry -> {
@@ -77,10 +80,16 @@ public final class Leases {
         });
     }
 
+    /** Whether commits are so late that a normal lease has less than half of its length. */
+    boolean areShort(long nowMillis) {
+        return firstIndex != Long.MAX_VALUE && proof.ageMillis(nowMillis) > sessionMillis / 2;
+    }
+
     /** Withholds the lease of a broker that is to be deposed, and returns whether its last lease has ended. */
     boolean revoke(BrokerId broker, long nowMillis) {
         Revocation revocation = revocations.computeIfAbsent(broker, id -> new Revocation(++lastNumber, nowMillis));
         revocation.lastDueMillis = nowMillis;
-        return revocation.confirmed || nowMillis - revocation.sinceMillis >= sessionMillis;
+        return revocation.confirmed
+                || nowMillis >= Math.max(revocation.sinceMillis + sessionMillis, extensions.endMillis(broker));
     }
 }

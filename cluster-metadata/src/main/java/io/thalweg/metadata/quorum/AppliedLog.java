@@ -1,6 +1,7 @@
 package io.thalweg.metadata.quorum;
 
 import com.google.errorprone.annotations.concurrent.GuardedBy;
+import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import java.util.ArrayList;
 import java.util.List;
@@ -98,6 +99,18 @@ public final class AppliedLog {
                 found.add(entry);
             }
             return found;
+        }
+    }
+
+    /** Returns the newest tick among the held entries, or null. */
+    public Command.@Nullable Tick lastTick() {
+        synchronized (lock) {
+            for (AppliedEntry entry : entries.descendingMap().values()) {
+                if (entry.command() instanceof Command.Tick tick) {
+                    return tick;
+                }
+            }
+            return null;
         }
     }
 

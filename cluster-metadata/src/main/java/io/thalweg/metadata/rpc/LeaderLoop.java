@@ -2,6 +2,7 @@ package io.thalweg.metadata.rpc;
 
 import io.thalweg.metadata.controller.BrokerSession;
 import io.thalweg.metadata.controller.LeaderListener;
+import io.thalweg.metadata.controller.LeaseExtensions;
 import io.thalweg.metadata.controller.Predecessor;
 import io.thalweg.metadata.controller.TermStart;
 import io.thalweg.metadata.image.ClusterImage;
@@ -236,7 +237,8 @@ public final class LeaderLoop implements AutoCloseable {
                     predecessor.takeBroker(),
                     nowMillis,
                     since,
-                    quorum.applied().image().index());
+                    quorum.applied().image().index(),
+                    LeaseExtensions.inheritedFrom(quorum.applied(), settings.supervision()));
             term = new LeaderTerm(now.term(), settings, quorum, thread, probe, listener, start);
             current = term;
         }

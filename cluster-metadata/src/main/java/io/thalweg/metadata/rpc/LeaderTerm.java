@@ -397,7 +397,7 @@ final class LeaderTerm {
             return;
         }
         if (outcome instanceof ProposalOutcome.Applied applied) {
-            duties.leases().committed(submitted, applied.index());
+            duties.committed(command, submitted, applied.index());
             if (applied.reply().accepted()) {
                 underWay.remove(command);
                 accepted(command, applied.index());

@@ -171,7 +171,8 @@ public final class RandomCommands {
             default -> {
                 long synced = random.nextInt(1_000);
                 StorageSequences mark = new StorageSequences(synced, synced + random.nextInt(100));
-                yield new Command.Tick(random.nextInt(1_000_000), List.of(new StoragePosition(broker, mark)));
+                yield new Command.Tick(
+                        random.nextInt(1_000_000), List.of(new StoragePosition(broker, mark)), List.of(broker.id()));
             }
         };
     }

@@ -9,7 +9,8 @@ final class LeasesTest {
     private static final BrokerId BROKER = new BrokerId(1);
     private static final Leases.Grant NONE = new Leases.Grant(0, false, 0);
 
-    private final Leases leases = new Leases(2_000);
+    private final Leases leases =
+            new Leases(2_000, new LeaseExtensions(Supervision.of(2_000, false, 200, 0), new TermStart(1, 0, 0, 0, 0)));
 
     @Test
     void shouldEndALeaseBeforeTheNextLeaderMayFence() {
