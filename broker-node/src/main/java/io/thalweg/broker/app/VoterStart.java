@@ -111,7 +111,8 @@ final class VoterStart {
         RepairSettings repair = settings.repair();
         MetadataSettings.Timing timing = MetadataSettings.Timing.DEFAULT
                 .withElection(quorum.electionTimeout())
-                .withProbation(repair.automaticDemotion() ? repair.probation() : Duration.ZERO);
+                .withProbation(repair.automaticDemotion() ? repair.probation() : Duration.ZERO)
+                .withVoterReplacement(repair.replaceVoters() ? repair.rereplicationAfter() : null);
         return quorum.explicitSessionTimeout() ? timing.withSession(quorum.sessionTimeout()) : timing;
     }
 

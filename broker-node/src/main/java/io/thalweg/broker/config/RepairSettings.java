@@ -11,17 +11,20 @@ import org.jspecify.annotations.Nullable;
  * @param probation how long a demoted broker must be healthy before it returns
  * @param rereplicationAfter how long a broker may be down before its replicas are rebuilt; null for never
  * @param rereplicationBytesPerSecond the throttle of the rebuild; {@link ServerSettings#NO_BOUND} for none
+ * @param replaceVoters whether a voter is replaced when its replicas are rebuilt
  */
 public record RepairSettings(
         boolean automaticDemotion,
         Duration probation,
         @Nullable Duration rereplicationAfter,
-        long rereplicationBytesPerSecond) {
+        long rereplicationBytesPerSecond,
+        boolean replaceVoters) {
 
     static final String AUTOMATIC_DEMOTION = "demotion.automatic";
     static final String PROBATION = "demotion.probation";
     static final String REREPLICATION_AFTER = "rereplication.after";
     static final String REREPLICATION_RATE = "rereplication.bytes.per.second";
+    static final String REREPLICATION_VOTERS = "rereplication.voters";
 
     static final List<Setting> CATALOGUE = List.of(
             new Setting(
@@ -46,5 +49,11 @@ public record RepairSettings(
                     REREPLICATION_RATE,
                     "52428800",
                     "a whole number from 65536 to 1000000000000, or 0 for no limit",
-                    "The throttle of the reassignments that rebuild the replicas of a broker that is down."));
+                    "The throttle of the reassignments that rebuild the replicas of a broker that is down."),
+            new Setting(
+                    REREPLICATION_VOTERS,
+                    "true",
+                    "true or false",
+                    "Whether another broker replaces a voter that has been down for rereplication.after. Requires"
+                            + " feature level 6."));
 }

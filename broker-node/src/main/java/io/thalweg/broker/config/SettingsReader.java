@@ -81,7 +81,8 @@ final class SettingsReader {
                 values.text(RepairSettings.REREPLICATION_AFTER).equalsIgnoreCase("never")
                         ? null
                         : duration(RepairSettings.REREPLICATION_AFTER, Duration.ofSeconds(1), Duration.ofDays(30)),
-                rate(RepairSettings.REREPLICATION_RATE));
+                rate(RepairSettings.REREPLICATION_RATE),
+                values.choice(RepairSettings.REREPLICATION_VOTERS, new Boolean[] {true, false}));
     }
 
     private @Nullable Duration eraseAfter() throws SettingsException {

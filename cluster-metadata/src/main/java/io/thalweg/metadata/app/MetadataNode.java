@@ -4,6 +4,7 @@ import io.grpc.BindableService;
 import io.micrometer.core.instrument.binder.MeterBinder;
 import io.thalweg.metadata.consensus.ConsensusListener;
 import io.thalweg.metadata.consensus.RaftVoter;
+import io.thalweg.metadata.controller.VoterReplacement;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.metrics.MetadataMeters;
 import io.thalweg.metadata.model.LocalVote;
@@ -18,11 +19,15 @@ import io.thalweg.metadata.rpc.VoterChanges;
 import io.thalweg.metadata.rpc.VoterClient;
 import java.time.Duration;
 import java.util.List;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.IntConsumer;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * A broker's part in the metadata quorum. Every broker has one; if it votes, there is a Raft server and, while it
@@ -34,6 +39,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class MetadataNode implements AutoCloseable {
 
+    private static final Logger LOG = LoggerFactory.getLogger(MetadataNode.class);
+    private static final long REPAIR_PERIOD_MILLIS = 1_000;
     private static final Duration SERVED_TIMEOUT = Duration.ofSeconds(10);
 
     private final RaftVoter voter;
@@ -77,6 +84,15 @@ public final class MetadataNode implements AutoCloseable {
         this.service = new MetadataService(leader, voter, loop, changes, lifecycle);
     }
 
+    private void replaceLostVoters(MetadataSettings settings) {
+        Duration after = settings.timing().voterReplacement();
+        if (after != null) {
+            Set<Integer> listed = settings.voters().stream().map(Voter::id).collect(Collectors.toSet());
+            var replacement = new VoterReplacement(after.toMillis(), listed, LOG::warn);
+            loop.repeat(REPAIR_PERIOD_MILLIS, () -> changes.repair(replacement));
+        }
+    }
+
     /**
      * Begins to find out whether this broker votes, and to start its voter.
      *
@@ -87,6 +103,7 @@ public final class MetadataNode implements AutoCloseable {
             MetadataSettings settings, VoterNetwork network, IntConsumer beforeUsingLevel, FatalListener fatal) {
         MetadataNode node = new MetadataNode(settings, network, beforeUsingLevel, fatal);
         node.running.thenRun(node.imageWatch::start);
+        node.running.thenRun(() -> node.replaceLostVoters(settings));
         node.lifecycle.begin();
         return node;
     }

@@ -54,6 +54,7 @@ public record MetadataSettings(
      * @param proposal a proposal's outcome is unknown after this long
      * @param fixedSession whether the session timeout applies at every feature level
      * @param probation how long a demoted broker must be healthy; zero turns automatic demotion off
+     * @param voterReplacement how long a voter may be down before another broker replaces it; null for never
      */
     public record Timing(
             Duration session,
@@ -61,7 +62,8 @@ public record MetadataSettings(
             Duration electionMin,
             Duration proposal,
             boolean fixedSession,
-            Duration probation) {
+            Duration probation,
+            @Nullable Duration voterReplacement) {
 
         /** Session 2 s, heartbeat 200 ms, election 600 to 900 ms, proposal 5 s, probation 30 s. */
         public static final Timing DEFAULT = new Timing(
@@ -70,11 +72,12 @@ public record MetadataSettings(
                 Duration.ofMillis(600),
                 Duration.ofSeconds(5),
                 false,
-                Duration.ofSeconds(30));
+                Duration.ofSeconds(30),
+                null);
 
         /** A fixed session timeout, and no automatic demotion. */
         public Timing(Duration session, Duration heartbeat, Duration electionMin, Duration proposal) {
-            this(session, heartbeat, electionMin, proposal, true, Duration.ZERO);
+            this(session, heartbeat, electionMin, proposal, true, Duration.ZERO, null);
         }
 
         /** Throws {@code IllegalArgumentException} for a session shorter than four heartbeats. */
@@ -87,17 +90,22 @@ public record MetadataSettings(
 
         /** The same with a fixed session timeout. */
         public Timing withSession(Duration timeout) {
-            return new Timing(timeout, heartbeat, electionMin, proposal, true, probation);
+            return new Timing(timeout, heartbeat, electionMin, proposal, true, probation, voterReplacement);
         }
 
         /** The same with another election timeout. */
         public Timing withElection(Duration timeout) {
-            return new Timing(session, heartbeat, timeout, proposal, fixedSession, probation);
+            return new Timing(session, heartbeat, timeout, proposal, fixedSession, probation, voterReplacement);
         }
 
         /** The same with another probation. */
         public Timing withProbation(Duration time) {
-            return new Timing(session, heartbeat, electionMin, proposal, fixedSession, time);
+            return new Timing(session, heartbeat, electionMin, proposal, fixedSession, time, voterReplacement);
+        }
+
+        /** The same with another delay before a voter is replaced; null for never. */
+        public Timing withVoterReplacement(@Nullable Duration after) {
+            return new Timing(session, heartbeat, electionMin, proposal, fixedSession, probation, after);
         }
 
         /** An operator who has raised the election timeout expects long delays, so the default session follows it. */

@@ -77,6 +77,14 @@ public final class LeaderLoop implements AutoCloseable {
         }
     }
 
+    /** Repeats a short task on the loop's thread until the close, whether or not this voter leads. */
+    public void repeat(long periodMillis, Runnable task) {
+        thread.after(periodMillis, () -> {
+            repeat(periodMillis, task);
+            task.run();
+        });
+    }
+
     void receive(SessionStream stream, SessionRequest request) {
         thread.execute(() -> {
             if (stream.ended()) {

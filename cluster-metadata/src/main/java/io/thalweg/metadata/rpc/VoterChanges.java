@@ -5,6 +5,7 @@ import io.grpc.StatusRuntimeException;
 import io.grpc.protobuf.StatusProto;
 import io.thalweg.metadata.command.CommandReply.Rejected;
 import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.controller.VoterReplacement;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
@@ -23,6 +24,7 @@ import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ExecutionException;
@@ -31,6 +33,7 @@ import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.concurrent.atomic.AtomicReference;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -107,6 +110,36 @@ public final class VoterChanges implements AutoCloseable {
      * idempotent, because both the broker and an operator may request it.
      */
     CompletableFuture<DescribeVotersResponse> change(VoterChange change) {
+        return change(change, group::positions);
+    }
+
+    /** Replaces a voter that stays down, if that is due. Does not block. To be called regularly, on one thread. */
+    public void repair(VoterReplacement replacement) {
+        boolean idleLeader = quorum.leadership().leading() && running.get() == null;
+        List<VoterPosition> positions = idleLeader ? group.positions() : List.of();
+        VoterChange change = replacement.next(
+                quorum.applied().image(), positions, settings.monotonicMillis().getAsLong());
+        if (change == null) {
+            return;
+        }
+        change(change, () -> positions).whenComplete((voters, failure) -> {
+            if (failure == null) {
+                LOG.warn(
+                        "Broker {} has replaced voter {}, which stayed down (rereplication.voters). Update metadata.voters on all brokers",
+                        change.add(),
+                        change.remove());
+            } else {
+                LOG.warn(
+                        "Could not replace voter {} with broker {}, and will try again: {}",
+                        change.remove(),
+                        change.add(),
+                        Objects.requireNonNullElse(failure.getCause(), failure).getMessage());
+            }
+        });
+    }
+
+    /** @param from the voters to judge the change by; it fails if Raft has others */
+    private CompletableFuture<DescribeVotersResponse> change(VoterChange change, Supplier<List<VoterPosition>> from) {
         Running next = new Running(change, new CompletableFuture<>());
         Running other = running.compareAndExchange(null, next);
         if (other != null) {
@@ -114,7 +147,7 @@ public final class VoterChanges implements AutoCloseable {
                     ? other.outcome().copy()
                     : CompletableFuture.failedFuture(inProgress());
         }
-        submit(change).whenComplete((voters, failure) -> {
+        submit(change, from).whenComplete((voters, failure) -> {
             running.set(null);
             if (failure == null) {
                 next.outcome().complete(voters);
@@ -125,17 +158,17 @@ public final class VoterChanges implements AutoCloseable {
         return next.outcome().copy();
     }
 
-    private CompletableFuture<DescribeVotersResponse> submit(VoterChange change) {
+    private CompletableFuture<DescribeVotersResponse> submit(VoterChange change, Supplier<List<VoterPosition>> from) {
         try {
-            return CompletableFuture.supplyAsync(() -> run(change), thread);
+            return CompletableFuture.supplyAsync(() -> run(change, from), thread);
         } catch (RejectedExecutionException e) {
             return CompletableFuture.failedFuture(inProgress());
         }
     }
 
-    private DescribeVotersResponse run(VoterChange change) {
+    private DescribeVotersResponse run(VoterChange change, Supplier<List<VoterPosition>> from) {
         requireLeading();
-        List<VoterPosition> positions = group.positions();
+        List<VoterPosition> positions = from.get();
         Rejected objection =
                 VoterChangeRule.objection(change, positions, quorum.applied().image());
         if (objection != null) {

@@ -56,6 +56,7 @@ final class SessionProbe implements AutoCloseable {
     private UUID incarnation;
     private final ServerSocket peerPort;
     private int advertised;
+    private int featureLevel;
     private final int raftPort;
     private @Nullable ManagedChannel channel;
     private @Nullable StreamObserver<SessionRequest> requests;
@@ -96,6 +97,11 @@ final class SessionProbe implements AutoCloseable {
         return this;
     }
 
+    SessionProbe atLevel(int level) {
+        featureLevel = level;
+        return this;
+    }
+
     /** Opens a session with that voter; begins with the image that this broker has. */
     SessionProbe open(int voter) {
         return open(voter, cluster.clusterId.toString());
@@ -126,6 +132,7 @@ final class SessionProbe implements AutoCloseable {
     private RegisterBroker registration() {
         return RegisterBroker.newBuilder()
                 .setBrokerId(brokerId)
+                .setFeatureLevel(featureLevel)
                 .setIncarnation(incarnation.toString())
                 .setStorageId(new UUID(0, brokerId).toString())
                 .setRestartKind(RestartKind.RESTART_KIND_CLEAN)
