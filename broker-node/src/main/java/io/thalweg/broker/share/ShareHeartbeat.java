@@ -20,6 +20,8 @@ public record ShareHeartbeat(
         String host,
         String rack,
         @Nullable List<String> topics) {
+    /** The member epoch of a member that joins. */
+    public static final int JOIN = 0;
 
     /**
      * The coordinator's response.

@@ -12,6 +12,7 @@ import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
@@ -29,6 +30,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -109,6 +111,19 @@ final class FullDiskRuntimeTest {
                 .isInstanceOfSatisfying(
                         Refusal.ByReplica.class,
                         refused -> assertThat(refused.rejection()).isInstanceOf(Rejection.NotLeader.class));
+    }
+
+    @Test
+    void shouldReplicateIntoTheReserveWhenAllDisksAreNearlyFull() throws Exception {
+        brokers.values().forEach(broker -> broker.disk().allow(false, true));
+        var request = new AppendRequest(
+                PARTITION, Appends.batch(PARTITION, "member"), Acks.ALL, OptionalLong.empty(), 10_000, null, true);
+
+        Appends.outcome(listener -> broker(1).access().append(request, listener))
+                .get(SOON_SECONDS, TimeUnit.SECONDS);
+
+        long end = positions(broker(1).access(), PARTITION).logEnd();
+        brokers.values().forEach(broker -> awaitPositions(broker.access(), PARTITION, now -> now.logEnd() == end));
     }
 
     @Test

@@ -87,7 +87,7 @@ public final class OffsetParticipant {
     /** Applies a marker. It is always written, since only a write proves that the current leader has taken it. */
     public void onMarker(TransactionMarker marker, Runnable replicated) {
         askAtMillis.remove(new Owner(marker.producerId(), marker.number()));
-        host.submit(new Decision(groups.shard().onMarker(marker).rows(), true, replicated));
+        host.submit(new Decision(groups.shard().onMarker(marker).rows(), replicated));
         fetches.respondToStable();
     }
 
@@ -163,7 +163,7 @@ public final class OffsetParticipant {
                 OffsetsResult stale = checkMember();
                 if (stale != null) {
                     responded = true;
-                    host.submit(new Decision(List.of(Row.proof()), true, () -> reply.done(stale)));
+                    host.submit(new Decision(List.of(Row.proof()), () -> reply.done(stale)));
                 }
             }
             return !responded;
@@ -219,7 +219,7 @@ public final class OffsetParticipant {
             owner = transaction;
             askAfter(transaction, ASK_MILLIS);
             GroupDecision decision = pending.add(transaction, request.group(), request.offsets());
-            host.submit(new Decision(decision.rows(), false, () -> {
+            host.submit(new Decision(decision.rows(), () -> {
                 replicated = true;
                 respondIfComplete();
             }));

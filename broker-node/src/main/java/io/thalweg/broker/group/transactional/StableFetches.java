@@ -47,7 +47,7 @@ final class StableFetches {
         Set<PartitionId> unstable = shard.pendingOffsets().among(fetch.group(), fetch.partitions());
         if (unstable.isEmpty() || fetch.deadlineMillis() <= host.steadyMillis()) {
             var offsets = new StableOffsets(shard.offsets(fetch.group(), fetch.partitions()), unstable);
-            host.submit(new Decision(List.of(), false, () -> fetch.response().accept(offsets)));
+            host.submit(new Decision(List.of(), () -> fetch.response().accept(offsets)));
         } else {
             waiting.add(fetch);
         }

@@ -12,6 +12,7 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.CommittedApplier;
+import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.PartitionMailbox;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.runtime.link.TableWriter;
@@ -54,8 +55,6 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
 
     private static final Logger LOG = LoggerFactory.getLogger(CoordinatorPartition.class);
     private static final int MAX_PENDING = 10_000;
-    /** How long a request of the kind {@link DiskUse#USES_RESERVE} makes the reserve available. */
-    private static final long RESERVE_MILLIS = 10_000;
 
     private static final Refusal OVERLOADED = new Refusal.ByReplica(new Rejection.Overloaded());
     private static final Refusal LEASE_EXPIRED = new Refusal.ByReplica(new Rejection.LeaseExpired());
@@ -88,8 +87,6 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     private volatile @Nullable ServingTerm term;
     private State state = State.FOLLOWING;
     private long leaderEpoch;
-    private boolean lastTermNeededReserve;
-    private long reserveUntilMillis = Long.MIN_VALUE;
 
     public CoordinatorPartition(
             PartitionId id,
@@ -118,7 +115,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     /** From any thread. If the mailbox is full, the shards see the change before the next request or tick. */
     public void onTopics(List<TopicShape> present, Set<TopicId> deleted) {
         changedTopics.set(new Topics(present, deleted));
-        mailbox.offer(this::applyTopics);
+        mailbox.offer(this::offerTopics);
     }
 
     /** Sets the topics of a new replica, without hiding a concurrent {@link #onTopics}. */
@@ -134,17 +131,20 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
     }
 
     private void admit(DiskUse use, Consumer<CoordinatorFailure> failed, BiConsumer<S, OpenRequest> handler) {
-        boolean drains = use == DiskUse.SHARES_RESERVE && partitions.disk().nearlyFull() && !lacksSpaceFor(use);
-        reserveUntilMillis = drains || use == DiskUse.USES_RESERVE ? now() + RESERVE_MILLIS : reserveUntilMillis;
-        if (drains) {
+        DiskSpace disk = partitions.disk();
+        boolean writes = use != DiskUse.READ_ONLY;
+        if (writes && disk.nearlyFull()) {
             partitions.handOffFromFullDisk(id);
         }
-        applyTopics();
+        if (state != State.FOLLOWING && lacksSpaceFor(use, disk)) {
+            failed.accept(notStored(new Refusal.DiskFull(disk.freeBytes())));
+            return;
+        }
+        if (writes || canAppend()) {
+            applyTopics();
+        }
         ServingTerm serving = term;
-        if (state != State.FOLLOWING && lacksSpaceFor(use)) {
-            partitions.handOffFromFullDisk(id);
-            failed.accept(notStored(new Refusal.DiskFull(partitions.disk().freeBytes())));
-        } else if (serving == null) {
+        if (serving == null) {
             failed.accept(notStored(null));
         } else if (Math.max(serving.pending.size(), serving.requests.size()) >= MAX_PENDING) {
             failed.accept(notStored(OVERLOADED));
@@ -154,21 +154,18 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         }
     }
 
-    private boolean lacksSpaceFor(DiskUse use) {
-        return switch (use) {
-            case UNCHECKED, USES_RESERVE -> false;
-            case NEEDS_SPACE, SHARES_RESERVE -> use.isRefusedBy(partitions.disk());
-            case CHECKED_BY_SHARD ->
-                state == State.RESOLVING
-                        && !mayUseReserve()
-                        && partitions.disk().nearlyFull();
-        };
+    private boolean lacksSpaceFor(DiskUse use, DiskSpace disk) {
+        ServingTerm serving = term;
+        if (serving == null) {
+            return !canAppend() || use.isRefusedBy(disk);
+        }
+        return use.isRefusedBy(disk)
+                || (use == DiskUse.CHECKED_BY_SHARD && disk.nearlyFull() && !serving.any(Shard::needsReserve));
     }
 
-    private boolean mayUseReserve() {
-        ServingTerm serving = term;
-        return (serving == null ? lastTermNeededReserve : serving.any(Shard::needsReserve))
-                || now() < reserveUntilMillis;
+    /** Whether the disk has a reserve left. Without one, timeouts and changes of topics wait, as they write rows. */
+    private boolean canAppend() {
+        return !partitions.disk().tooFullToFollow();
     }
 
     @Override
@@ -205,7 +202,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
 
     @Override
     public void onTick(long nowMillis) {
-        applyTopics();
+        offerTopics();
         notes.onTick(now());
         if (state != State.FOLLOWING) {
             snapshots.check();
@@ -215,9 +212,15 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
             snapshots.appendChunk();
             serving.pending.reviewHeld(this::lease, now());
             serving.drainInbox();
-            serving.forEach(Shard::onTick);
+            serving.forEach(this::tick);
         } else if (state == State.RESOLVING) {
-            markers.append(leaderEpoch, now(), snapshots.mayUseReserve() || mayUseReserve());
+            markers.append(leaderEpoch, now());
+        }
+    }
+
+    private void tick(Shard shard) {
+        if (canAppend() || shard.needsReserve() || shard.needsNextTick()) {
+            shard.onTick();
         }
     }
 
@@ -235,11 +238,17 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         term = serving;
         state = State.SERVING;
         markers.awaitNone();
-        // On a full disk the next decision is refused and ends the term, so the snapshot goes first.
+        // The next decision may fail and end the term again, so the snapshot goes first.
         snapshots.appendChunk();
         serving.forEach(Shard::start);
         changedTopics.compareAndSet(null, topics);
-        applyTopics();
+        offerTopics();
+    }
+
+    private void offerTopics() {
+        if (canAppend()) {
+            applyTopics();
+        }
     }
 
     private void applyTopics() {
@@ -267,7 +276,6 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         appender.drop();
         snapshots.onAppendsDropped();
         if (ending != null) {
-            lastTermNeededReserve = ending.any(Shard::needsReserve);
             ending.pending.dropAll();
             List.copyOf(ending.requests).forEach(request -> request.fail(failure));
             ending.shards.forEach(Shard::stop);
@@ -333,7 +341,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
                 pending.committed(entry);
                 return;
             }
-            appender.append(decision.rows(), now(), decision.mayUseReserve() || mayUseReserve(), new AppendListener() {
+            appender.append(decision.rows(), now(), true, new AppendListener() {
                 @Override
                 public void appended(Appended outcome) {
                     pending.rowsCommitted(entry);
@@ -381,7 +389,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
 
         @Override
         public boolean isDraining() {
-            return mayUseReserve() && partitions.disk().nearlyFull();
+            return partitions.disk().nearlyFull();
         }
 
         @Override
@@ -445,7 +453,7 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
                     }
                 };
                 if (!decision.rows().isEmpty() || lease() == LeaseState.HELD) {
-                    submit(new Decision(decision.rows(), decision.mayUseReserve(), effects));
+                    submit(new Decision(decision.rows(), effects));
                 } else {
                     hold(effects);
                 }

@@ -36,8 +36,8 @@ final class ResolutionMarkers implements AppendListener {
         this.appender = appender;
     }
 
-    /** Appends a new marker, unless one is waiting for its response. */
-    void append(long leaderEpoch, long nowMillis, boolean mayUseReserve) {
+    /** Appends a new marker, unless one is waiting for its response. It may use the disk's reserve. */
+    void append(long leaderEpoch, long nowMillis) {
         if (inFlight) {
             return;
         }
@@ -59,7 +59,7 @@ final class ResolutionMarkers implements AppendListener {
                 .putLong(++count)
                 .array();
         awaited = ByteBuffer.wrap(marker);
-        appender.append(List.of(new Row(CommittedRows.MARKER, marker)), nowMillis, mayUseReserve, this);
+        appender.append(List.of(new Row(CommittedRows.MARKER, marker)), nowMillis, true, this);
     }
 
     boolean isAwaited(@Nullable ByteBuffer marker) {

@@ -24,7 +24,7 @@ public interface Shard {
     /** Called after the start, and when topics or access rights change. */
     default void onTopics(List<TopicShape> topics, Set<TopicId> deleted) {}
 
-    /** Called at least once a second. */
+    /** Called at least once a second. While the disk accepts no append, only if the shard has work in progress. */
     void onTick();
 
     /** Whether the next tick should come within a tenth of a second. */

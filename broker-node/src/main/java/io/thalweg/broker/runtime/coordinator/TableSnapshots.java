@@ -99,6 +99,12 @@ final class TableSnapshots {
         if (snapshot == null || snapshot.isComplete() || inFlight != null || paused()) {
             return;
         }
+        if (partitions.disk().nearlyFull()
+                && (!mayUseReserve() || partitions.disk().tooFullToFollow())) {
+            // A refused chunk would take the decisions behind it along.
+            pause();
+            return;
+        }
         List<Row> chunk = snapshot.nextRows(appender.unansweredKeys(), CHUNK_BYTES);
         if (!chunk.isEmpty()) {
             inFlight = new Chunk();
@@ -112,8 +118,8 @@ final class TableSnapshots {
     }
 
     /** Whether appends that advance the snapshot may be written to a nearly full disk, since it frees space. */
-    boolean mayUseReserve() {
-        return isActive() && rows.sizeBytes() <= MAX_BYTES_IN_RESERVE;
+    private boolean mayUseReserve() {
+        return rows.sizeBytes() <= MAX_BYTES_IN_RESERVE;
     }
 
     /** The appender dropped what it held, so the chunk in flight may never get a response. */

@@ -31,7 +31,7 @@ public interface Term {
     /** Runs a task when all decisions submitted so far are committed or have failed. */
     void afterPending(Runnable cleanup);
 
-    /** Whether the partition writes to the disk's reserve, so that no new work may begin. */
+    /** Whether the disk is nearly full, so that no new work may begin. */
     boolean isDraining();
 
     /** Logs an event at a limited rate. */

@@ -45,7 +45,7 @@ public final class ClassicRequests {
             Call call = (shard, ticket, now) -> shard.onJoin(join, ticket, now);
             route.toGroup(
                     join.group(),
-                    DiskUse.UNCHECKED,
+                    DiskUse.ofMembership(join.memberId().isEmpty()),
                     listener,
                     (driver, reply) -> driver.admission(join.group(), reply)
                             .join(shard -> shard.isFirstJoin(join), () -> driver.classic(reply, call)));
@@ -54,16 +54,20 @@ public final class ClassicRequests {
 
     /** May wait for as long as the group's rebalance timeout. */
     public void sync(ClassicSync sync, GroupListener<ClassicAnswer> listener) {
-        run(sync.group(), (shard, ticket, now) -> shard.onSync(sync, ticket, now), listener);
+        run(sync.group(), DiskUse.USES_RESERVE, (shard, ticket, now) -> shard.onSync(sync, ticket, now), listener);
     }
 
     public void heartbeat(
             GroupId group, ClassicIdentity identity, int generation, GroupListener<ClassicAnswer> listener) {
-        run(group, (shard, ticket, now) -> shard.onHeartbeat(group, identity, generation, ticket, now), listener);
+        run(
+                group,
+                DiskUse.READ_ONLY,
+                (shard, ticket, now) -> shard.onHeartbeat(group, identity, generation, ticket, now),
+                listener);
     }
 
     public void leave(GroupId group, List<ClassicIdentity> leaving, GroupListener<ClassicAnswer> listener) {
-        run(group, (shard, ticket, now) -> shard.onLeave(group, leaving, ticket, now), listener);
+        run(group, DiskUse.USES_RESERVE, (shard, ticket, now) -> shard.onLeave(group, leaving, ticket, now), listener);
     }
 
     /**
@@ -81,13 +85,13 @@ public final class ClassicRequests {
         GroupListener<ClassicAnswer> answers = listener.mapping(ClassicAnswer::error);
         route.toGroup(
                 group,
-                DiskUse.NEEDS_SPACE,
+                DiskUse.ofCommit(generation >= 0),
                 answers,
                 (driver, reply) -> driver.admission(group, reply)
                         .commit(generation >= 0, offsets, () -> driver.classic(reply, call)));
     }
 
-    private void run(GroupId group, Call call, GroupListener<ClassicAnswer> listener) {
-        route.toGroup(group, DiskUse.UNCHECKED, listener, (driver, reply) -> driver.classic(reply, call));
+    private void run(GroupId group, DiskUse use, Call call, GroupListener<ClassicAnswer> listener) {
+        route.toGroup(group, use, listener, (driver, reply) -> driver.classic(reply, call));
     }
 }

@@ -73,7 +73,7 @@ record GroupChange(Drivers drivers, GroupId group, @Nullable UserAttempt attempt
         if (rejection == null) {
             drivers.groups.respond(reply, new GroupDecision(rows, decision.effects(), decision.notes(), null), true);
         } else {
-            reply.reject(new Decision(rows, false, () -> {}), new GroupRefusal.ByGroup(rejection));
+            reply.reject(new Decision(rows, () -> {}), new GroupRefusal.ByGroup(rejection));
         }
     }
 }

@@ -138,7 +138,7 @@ public final class GroupCoordinators implements GroupAccess {
                 GroupListener.<Boolean>of(done -> {}, stream::ended).attributed(stream::admitted, stream::rejected);
         route.toGroup(
                 request.group(),
-                DiskUse.UNCHECKED,
+                DiskUse.ofMembership(request.memberId().isEmpty()),
                 listener,
                 (driver, reply) -> driver.admission(request.group(), reply)
                         .join(addsMember, () -> driver.join(reply, request, connection, stream)));
@@ -162,7 +162,7 @@ public final class GroupCoordinators implements GroupAccess {
         GroupListener<Boolean> listener = GroupListener.of(done -> {}, stream::ended);
         route.toGroup(
                 group,
-                DiskUse.UNCHECKED,
+                DiskUse.USES_RESERVE,
                 listener,
                 (driver, reply) -> driver.respondOnStream(
                         reply, driver.shard().onConfirmed(group, member, memberEpoch), refusal -> {}));
@@ -170,7 +170,7 @@ public final class GroupCoordinators implements GroupAccess {
 
     @Override
     public void leave(GroupId group, MemberId member, MemberConnection connection, GroupListener<Boolean> listener) {
-        route.toGroup(group, DiskUse.UNCHECKED, listener, (driver, reply) -> {
+        route.toGroup(group, DiskUse.USES_RESERVE, listener, (driver, reply) -> {
             driver.forget(connection);
             driver.respond(reply, driver.shard().onLeave(group, member, connection), true);
         });
@@ -184,7 +184,7 @@ public final class GroupCoordinators implements GroupAccess {
             long sequence,
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<Boolean> listener) {
-        route.toGroup(group, DiskUse.NEEDS_SPACE, listener, (driver, reply) -> {
+        route.toGroup(group, DiskUse.ofCommit(member != null), listener, (driver, reply) -> {
             Runnable commit = () -> driver.respond(
                     reply,
                     driver.shard().admitCommit(group, member, sequence)
@@ -202,14 +202,14 @@ public final class GroupCoordinators implements GroupAccess {
             GroupListener<SortedMap<PartitionId, CommittedOffset>> listener) {
         route.toGroup(
                 group,
-                DiskUse.UNCHECKED,
+                DiskUse.READ_ONLY,
                 listener,
                 (driver, reply) -> reply.respond(Decision.NONE, driver.shard().offsets(group, partitions)));
     }
 
     @Override
     public void describe(GroupId group, GroupListener<GroupDescription> listener) {
-        route.toGroup(group, DiskUse.UNCHECKED, listener, (driver, reply) -> {
+        route.toGroup(group, DiskUse.READ_ONLY, listener, (driver, reply) -> {
             GroupDescription description = driver.shard().describe(group);
             if (description == null) {
                 reply.reject(Decision.NONE, new GroupRefusal.ByGroup(GroupRejection.notFound(group)));
@@ -230,18 +230,19 @@ public final class GroupCoordinators implements GroupAccess {
 
     @Override
     public void delete(GroupId group, @Nullable UserAttempt attempt, GroupListener<Boolean> listener) {
-        GroupChange.request(route, group, DiskUse.UNCHECKED, attempt, listener, GroupChange::delete);
+        GroupChange.request(route, group, DiskUse.SHARES_RESERVE, attempt, listener, GroupChange::delete);
     }
 
     @Override
     public void removeMember(
             GroupId group, MemberId member, @Nullable UserAttempt attempt, GroupListener<Boolean> listener) {
-        GroupChange.request(route, group, DiskUse.UNCHECKED, attempt, listener, change -> change.removeMember(member));
+        GroupChange.request(
+                route, group, DiskUse.SHARES_RESERVE, attempt, listener, change -> change.removeMember(member));
     }
 
     @Override
     public void deleteOffsets(GroupId group, Set<PartitionId> partitions, GroupListener<Set<TopicId>> listener) {
-        route.toGroup(group, DiskUse.UNCHECKED, listener, (driver, reply) -> {
+        route.toGroup(group, DiskUse.SHARES_RESERVE, listener, (driver, reply) -> {
             GroupDecision decision = driver.shard().onDeleteOffsets(group, partitions);
             driver.respond(reply, decision, driver.shard().subscribedAmong(group, partitions));
         });
@@ -286,7 +287,7 @@ public final class GroupCoordinators implements GroupAccess {
             var found = new CompletableFuture<Optional<List<GroupDescription>>>();
             shards.put(id.index(), found);
             partition.request(
-                    DiskUse.UNCHECKED,
+                    DiskUse.READ_ONLY,
                     failure -> found.complete(Optional.empty()),
                     (drivers, request) -> request.withLease(
                             () -> drivers.groups.describeAll(request, wanted, limit, found::complete)));
@@ -309,7 +310,7 @@ public final class GroupCoordinators implements GroupAccess {
             }
             var call = new CompletableFuture<Optional<T>>();
             calls.add(call.thenAccept(result -> result.ifPresent(value -> results.put(id.index(), value))));
-            partition.request(DiskUse.UNCHECKED, failure -> call.complete(Optional.empty()), (drivers, request) -> {
+            partition.request(DiskUse.READ_ONLY, failure -> call.complete(Optional.empty()), (drivers, request) -> {
                 Optional<T> result = step.apply(drivers.cuts);
                 if (confirmed) {
                     request.respond(Decision.NONE, () -> call.complete(result));
@@ -324,7 +325,7 @@ public final class GroupCoordinators implements GroupAccess {
 
     /** Runs a step that only renews or ends a session, and has no response. */
     private void tell(GroupId group, Consumer<GroupDriver> step) {
-        route.toGroup(group, DiskUse.UNCHECKED, IGNORED, (driver, reply) -> {
+        route.toGroup(group, DiskUse.READ_ONLY, IGNORED, (driver, reply) -> {
             reply.request().close();
             step.accept(driver);
         });

@@ -190,7 +190,7 @@ final class GroupDriver implements Shard {
     }
 
     private void submit(GroupDecision decision, Consumer<Decision> to) {
-        to.accept(new Decision(decision.rows(), false, () -> {
+        to.accept(new Decision(decision.rows(), () -> {
             decision.notes().forEach(term::note);
             decision.effects().forEach(effect -> effect.dispatch(streams));
         }));

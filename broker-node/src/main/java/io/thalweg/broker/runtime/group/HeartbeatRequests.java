@@ -43,7 +43,7 @@ public final class HeartbeatRequests {
             Predicate<ClassicShard> addsMember = serving -> request.epoch() == HeartbeatRequest.JOIN
                     && !serving.shard().hasMember(request.group(), request.member(), request.staticId());
             run(
-                    DiskUse.UNCHECKED,
+                    DiskUse.ofMembership(request.epoch() == HeartbeatRequest.JOIN),
                     request.group(),
                     (admission, task) -> admission.join(addsMember, task),
                     (shard, now) -> shard.onMemberHeartbeat(request, level >= FeatureLevel.KAFKA_GROUP_ROWS, now),
@@ -59,7 +59,7 @@ public final class HeartbeatRequests {
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<HeartbeatError> listener) {
         run(
-                DiskUse.NEEDS_SPACE,
+                DiskUse.MEMBER_COMMIT,
                 group,
                 (admission, task) -> admission.commit(true, offsets, task),
                 (shard, now) -> shard.onHeartbeatCommit(group, member, memberEpoch, offsets),

@@ -19,10 +19,10 @@ public interface ShareCoordinators {
         ShareDecision<T> on(ShareShard shard, long nowMillis);
     }
 
-    /** Runs an operation in the coordinator partition with this index. */
+    /** Runs a query, which writes no rows, in the coordinator partition with this index. */
     <T> CompletableFuture<T> run(int shard, Operation<T> operation);
 
-    /** As {@link #run}, but refused on a nearly full disk before the operation runs. */
+    /** Runs an operation that may write rows. A nearly full disk refuses it before it runs. */
     <T> CompletableFuture<T> commit(int shard, Operation<T> operation);
 
     /** As {@link #commit}, for what workers need to drain a backlog. It may use most of the reserve of a full disk. */

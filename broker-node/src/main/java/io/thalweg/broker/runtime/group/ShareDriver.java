@@ -66,6 +66,6 @@ record ShareDriver(Term term, ShareShard shard, CoordinatorMemory memory, LongSu
     }
 
     private Decision changeOf(ShareDecision<?> decision) {
-        return new Decision(decision.rows(), false, () -> decision.notes().forEach(term::note));
+        return new Decision(decision.rows(), () -> decision.notes().forEach(term::note));
     }
 }

@@ -14,7 +14,7 @@ import java.util.function.Function;
 record ShareRequests(CoordinatorRoute route) implements ShareCoordinators {
     @Override
     public <T> CompletableFuture<T> run(int shard, Operation<T> operation) {
-        return change(shard, DiskUse.UNCHECKED, calls -> operation);
+        return change(shard, DiskUse.READ_ONLY, calls -> operation);
     }
 
     @Override

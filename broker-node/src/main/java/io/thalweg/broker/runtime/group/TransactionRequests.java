@@ -88,6 +88,7 @@ final class TransactionRequests implements TransactionAccess {
         }
         write(
                 request.id()::coordinatorPartition,
+                DiskUse.CHECKED_BY_SHARD,
                 listener,
                 (driver, call) -> driver.withProducerId(request.id(), call, () -> {
                     GroupRejection absent = driver.checkOwner(request.id());
@@ -308,17 +309,22 @@ final class TransactionRequests implements TransactionAccess {
                 context.timedOut.sum());
     }
 
-    /** A request that may write rows, which brokers of an earlier feature level cannot read. */
+    /** A request of a transaction. On a nearly full disk, the shard refuses one that would begin it. */
     private <T> void write(
             IntUnaryOperator index,
             GroupListener<T> listener,
             BiConsumer<TransactionDriver, ListenerReply<T>> request) {
+        write(index, DiskUse.USES_RESERVE, listener, request);
+    }
+
+    /** A request that may write rows, which brokers of an earlier feature level cannot read. */
+    private <T> void write(
+            IntUnaryOperator index,
+            DiskUse use,
+            GroupListener<T> listener,
+            BiConsumer<TransactionDriver, ListenerReply<T>> request) {
         if (isEnabled(listener)) {
-            run(
-                    index,
-                    DiskUse.CHECKED_BY_SHARD,
-                    listener,
-                    (drivers, call) -> request.accept(drivers.transactions, call));
+            run(index, use, listener, (drivers, call) -> request.accept(drivers.transactions, call));
         }
     }
 
@@ -331,7 +337,7 @@ final class TransactionRequests implements TransactionAccess {
         if (isEnabled(listener)) {
             run(
                     group::coordinatorPartition,
-                    DiskUse.CHECKED_BY_SHARD,
+                    DiskUse.USES_RESERVE,
                     listener,
                     (drivers, call) -> drivers.groups
                             .admission(group, call)
@@ -346,7 +352,7 @@ final class TransactionRequests implements TransactionAccess {
             BiConsumer<TransactionDriver, ListenerReply<T>> request) {
         run(
                 index,
-                DiskUse.CHECKED_BY_SHARD,
+                DiskUse.READ_ONLY,
                 listener,
                 (drivers, call) -> call.request().withLease(() -> request.accept(drivers.transactions, call)));
     }
@@ -374,7 +380,7 @@ final class TransactionRequests implements TransactionAccess {
 
     /** A producer acts on a rejection, so a write must prove that no other coordinator has taken the request. */
     private static void rejectAfterWrite(ListenerReply<?> call, GroupRejection rejection) {
-        call.reject(new Decision(List.of(Row.proof()), true, () -> {}), new GroupRefusal.ByGroup(rejection));
+        call.reject(new Decision(List.of(Row.proof()), () -> {}), new GroupRefusal.ByGroup(rejection));
     }
 
     private boolean isEnabled(GroupListener<?> listener) {

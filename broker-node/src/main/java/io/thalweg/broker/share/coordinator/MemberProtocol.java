@@ -21,7 +21,6 @@ import org.jspecify.annotations.Nullable;
  * not affect each other, and a member's epoch changes only with its own subscription or assignment.
  */
 final class MemberProtocol {
-    private static final int JOIN = 0;
     private static final int LEAVE = -1;
     private static final int MAX_TOPICS = 1_000;
     private static final int MAX_TEXT_BYTES = 249;
@@ -40,7 +39,7 @@ final class MemberProtocol {
 
     ShareHeartbeat.Response heartbeat(ShareHeartbeat request, long nowMillis) {
         validate(request);
-        if (request.memberEpoch() == JOIN) {
+        if (request.memberEpoch() == ShareHeartbeat.JOIN) {
             return join(request, nowMillis);
         }
         ShareGroup group = table.find(request.group());

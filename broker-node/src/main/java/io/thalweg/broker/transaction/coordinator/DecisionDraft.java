@@ -9,7 +9,6 @@ import java.util.List;
 final class DecisionDraft {
     private final List<Row> rows = new ArrayList<>();
     private final List<Runnable> effects = new ArrayList<>();
-    private boolean mayUseReserve;
 
     void row(Row row) {
         rows.add(row);
@@ -26,12 +25,7 @@ final class DecisionDraft {
     void prove() {
         if (rows.isEmpty()) {
             rows.add(Row.proof());
-            mayUseReserve = true;
         }
-    }
-
-    void useReserve() {
-        mayUseReserve = true;
     }
 
     /** Runs an effect after the commit. */
@@ -46,6 +40,6 @@ final class DecisionDraft {
     /** @param first rows that go before those of the call */
     Decision build(List<Row> first) {
         rows.addAll(0, first);
-        return new Decision(rows, mayUseReserve, () -> effects.forEach(Runnable::run));
+        return new Decision(rows, () -> effects.forEach(Runnable::run));
     }
 }

@@ -67,7 +67,6 @@ final class Ledger {
         if (transaction.startTimeMillis > wallMillis) {
             transaction.startTimeMillis = wallMillis;
             draft.row(TransactionRows.of(transaction));
-            draft.useReserve();
         }
         long elapsedMillis = wallMillis - transaction.startTimeMillis;
         transaction.deadlineMillis = host.steadyMillis() + transaction.owner.timeoutMillis - elapsedMillis;
@@ -78,7 +77,6 @@ final class Ledger {
         waits.onTick();
         if (!obsolete.isEmpty()) {
             var draft = new DecisionDraft();
-            draft.useReserve();
             host.submit(draft.build(takeObsolete()));
         }
     }
@@ -223,7 +221,6 @@ final class Ledger {
         transaction.state = commit ? TransactionState.COMMITTING : TransactionState.ABORTING;
         transaction.unmarked.addAll(transaction.participants);
         draft.row(TransactionRows.of(transaction));
-        draft.useReserve();
         if (commit) {
             commitObserver.accept(transaction.ref, transaction.participants);
         }
@@ -248,7 +245,6 @@ final class Ledger {
         }
         state.abortedByCoordinator = true;
         int epoch = retire ? limits.maxEpoch() + 1 : Math.min(current.producerEpoch(), limits.maxEpoch()) + 1;
-        draft.useReserve();
         advance(state, new TransactionRef(current.producerId(), epoch, current.number() + 1), draft);
     }
 

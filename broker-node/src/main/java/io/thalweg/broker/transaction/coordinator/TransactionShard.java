@@ -184,7 +184,6 @@ public final class TransactionShard {
         }
         for (IdState state : ledger.ids.expired(ledger.host.wallMillis())) {
             ledger.forget(state, draft);
-            draft.useReserve();
         }
         submitIfChanged(draft);
         ledger.onTick();
@@ -261,7 +260,6 @@ public final class TransactionShard {
 
     private void removeOrphans() {
         var draft = new DecisionDraft();
-        draft.useReserve();
         orphans.forEach(key -> draft.row(new Row(key, null)));
         orphans.clear();
         submitIfChanged(draft);

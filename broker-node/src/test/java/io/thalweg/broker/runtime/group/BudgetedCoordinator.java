@@ -32,6 +32,7 @@ import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
+import org.jspecify.annotations.Nullable;
 
 /** A broker with a given heap size that leads all coordinator partitions, whose logs commit when the test says so. */
 final class BudgetedCoordinator {
@@ -44,11 +45,18 @@ final class BudgetedCoordinator {
     final List<CoordinatorPartition<Drivers>> hosted = new ArrayList<>();
     private final List<ScriptedPartition> logs = new ArrayList<>();
     private ClusterImage image = ClusterImage.empty(new UUID(1, 1));
+    private long nowMillis = 1_000;
 
     /** Records the outcome of a request of any kind. */
     static final class Response<T> implements GroupListener<T>, MemberStream {
         final List<String> events = new ArrayList<>();
         String outcome = "waiting";
+
+        @Nullable
+        T result;
+
+        List<PartitionId> assigned = List.of();
+        long memberEpoch;
 
         @Override
         public void admitted(ClientEvent event) {
@@ -62,6 +70,7 @@ final class BudgetedCoordinator {
 
         @Override
         public void done(T result) {
+            this.result = result;
             outcome = "ok";
         }
 
@@ -76,7 +85,10 @@ final class BudgetedCoordinator {
         }
 
         @Override
-        public void assigned(long memberEpoch, List<PartitionId> partitions) {}
+        public void assigned(long memberEpoch, List<PartitionId> partitions) {
+            this.memberEpoch = memberEpoch;
+            assigned = partitions;
+        }
 
         @Override
         public void ended(GroupRefusal reason) {
@@ -85,7 +97,7 @@ final class BudgetedCoordinator {
     }
 
     BudgetedCoordinator(long heapBytes, int featureLevel) {
-        groups = new GroupCoordinators(() -> image, () -> 1_000, heapBytes);
+        groups = new GroupCoordinators(() -> image, () -> nowMillis, heapBytes);
         var ids = new AtomicLong();
         groups.connect(new TransactionPorts(
                 TransactionPorts.NONE.participants(),
@@ -132,6 +144,18 @@ final class BudgetedCoordinator {
 
     void commitAll() {
         logs.forEach(ScriptedPartition::commitAll);
+    }
+
+    void pass(int seconds) {
+        for (int second = 0; second < seconds; second++) {
+            nowMillis += 1_000;
+            hosted.forEach(partition -> partition.onTick(nowMillis));
+            commitAll();
+        }
+    }
+
+    ScriptedPartition logOf(GroupId group) {
+        return logs.get(group.coordinatorPartition(SHARDS));
     }
 
     <T> Response<T> call(Consumer<Response<T>> request) {

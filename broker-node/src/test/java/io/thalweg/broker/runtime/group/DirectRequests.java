@@ -68,6 +68,6 @@ final class DirectRequests {
             CoordinatorPartition<Drivers> partition,
             GroupListener<T> listener,
             BiConsumer<GroupDriver, ListenerReply<T>> handler) {
-        route(partition).toGroup(new GroupId("any"), DiskUse.UNCHECKED, listener, handler);
+        route(partition).toGroup(new GroupId("any"), DiskUse.USES_RESERVE, listener, handler);
     }
 }

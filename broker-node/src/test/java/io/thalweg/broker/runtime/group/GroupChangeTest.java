@@ -118,7 +118,8 @@ final class GroupChangeTest {
     private List<Boolean> begin(UserAttempt attempt, Consumer<GroupChange> change) {
         List<Boolean> outcome = new ArrayList<>();
         GroupListener<Boolean> listener = GroupListener.of(outcome::add, refusal -> outcome.add(false));
-        GroupChange.request(DirectRequests.route(coordinator), GROUP, DiskUse.UNCHECKED, attempt, listener, change);
+        GroupChange.request(
+                DirectRequests.route(coordinator), GROUP, DiskUse.SHARES_RESERVE, attempt, listener, change);
         return outcome;
     }
 

@@ -48,6 +48,8 @@ final class ScriptedPartition extends FakePartitionAccess {
     private long keptBytes;
     private long committedBytes;
     private boolean nearlyFull;
+    private boolean noReserve;
+    private boolean fillsUnnoticed;
     long freeBytes;
     private int handOffRequests;
     private Consumer<RecordBatch> onAppended = batch -> {};
@@ -76,6 +78,18 @@ final class ScriptedPartition extends FakePartitionAccess {
     /** A nearly full disk refuses appends at once, unless they may use the reserve. */
     void nearlyFull(boolean full) {
         nearlyFull = full;
+    }
+
+    /** Applies the thresholds of a real disk. */
+    void leaveFree(long mebibytes) {
+        freeBytes = mebibytes << 20;
+        nearlyFull = mebibytes < 256;
+        noReserve = mebibytes < 128;
+    }
+
+    /** The disk fills up after it was checked, and refuses one append. */
+    void refuseNextAppend() {
+        fillsUnnoticed = true;
     }
 
     /** How often the leader has looked for a replica with disk space. */
@@ -204,7 +218,8 @@ final class ScriptedPartition extends FakePartitionAccess {
     @Override
     public void append(AppendRequest request, AppendListener listener) {
         assertThat(request.batch().length()).as("what followers take").isLessThan(16 << 20);
-        if (nearlyFull && !request.mayUseReserve()) {
+        if (fillsUnnoticed || (request.mayUseReserve() ? noReserve : nearlyFull)) {
+            fillsUnnoticed = false;
             handOffRequests++;
             listener.refused(new Refusal.DiskFull(0));
             return;
@@ -230,7 +245,7 @@ final class ScriptedPartition extends FakePartitionAccess {
 
             @Override
             public boolean tooFullToFollow() {
-                return false;
+                return noReserve;
             }
 
             @Override

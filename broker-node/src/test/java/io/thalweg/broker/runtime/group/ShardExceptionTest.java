@@ -35,12 +35,12 @@ final class ShardExceptionTest {
         CoordinatorPartition<List<Shard>> partition = lead();
         Term first = terms.get(0);
         first.open(failures::add);
-        first.submit(new Decision(List.of(new Row(new byte[] {1}, new byte[] {7})), false, () -> step("effect")));
+        first.submit(new Decision(List.of(new Row(new byte[] {1}, new byte[] {7})), () -> step("effect")));
 
         failing = place;
         partition.onTick(0);
         partition.onTopics(List.of(), Set.of());
-        partition.request(DiskUse.UNCHECKED, failure -> {}, (shards, request) -> step("request"));
+        partition.request(DiskUse.READ_ONLY, failure -> {}, (shards, request) -> step("request"));
         first.post(() -> step("posted"));
         log.commitAll();
 
@@ -53,7 +53,7 @@ final class ShardExceptionTest {
         failing = "";
         partition.onTick(0);
         log.commitAll();
-        first.submit(new Decision(List.of(), false, () -> step("ended term")));
+        first.submit(new Decision(List.of(), () -> step("ended term")));
 
         assertThat(terms).hasSize(2);
         assertThat(events).endsWith("stop", "restored 7", "topics");

@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.group;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.replication.action.Rejection;
@@ -119,8 +120,7 @@ final class ShareDriverTest {
         assertFailed(takeOver(), ShareError.DISK_FULL);
         assertThat(log.handOffRequests()).isEqualTo(2);
 
-        coordinator.submit(ScriptedCoordinator.commit(1, 1, 7, 0));
-        assertThat(log.waiting()).as("stored offset commits").isZero();
+        coordinator.partition().request(DiskUse.MEMBER_COMMIT, failure -> {}, (drivers, request) -> fail("admitted"));
         assertThat(log.handOffRequests()).isEqualTo(3);
     }
 

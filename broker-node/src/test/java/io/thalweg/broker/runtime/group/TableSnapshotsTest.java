@@ -3,8 +3,10 @@ package io.thalweg.broker.runtime.group;
 import static io.thalweg.broker.runtime.group.ScriptedCoordinator.commit;
 import static io.thalweg.broker.runtime.group.ScriptedCoordinator.delete;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.fail;
 
 import io.thalweg.broker.replication.action.Rejection;
+import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.harness.Slow;
 import java.time.Duration;
 import java.util.stream.LongStream;
@@ -152,19 +154,13 @@ final class TableSnapshotsTest {
     /** The refused chunk lay between the two decisions, so the second could not name the first as its predecessor. */
     @Test
     void shouldStoreNoDecisionBehindARefusedOneAcrossARefusedChunk() {
-        // given: a table that is too large for the reserve of the disk
-        coordinator.maySnapshot(false);
-        for (int number = 0; number < 120; number++) {
-            coordinator.submit(commit(number % 40, 10, 1, 4_000));
-            log.commitAll();
-        }
-        coordinator.maySnapshot(true);
+        // given
+        growLogOfLargeTable();
         coordinator.submit(commit(0, 1, 2, 0));
 
         // when
-        log.nearlyFull(true);
+        log.refuseNextAppend();
         coordinator.tick(100);
-        log.nearlyFull(false);
         coordinator.submit(commit(1, 1, 2, 0));
         log.refuse(new Rejection.Overloaded());
         coordinator.settle();
@@ -175,6 +171,23 @@ final class TableSnapshotsTest {
     }
 
     @Test
+    void shouldNotSendAChunkThatTheDiskWouldRefuse() {
+        growLogOfLargeTable();
+        Drivers term = coordinator.partition().shards();
+        log.leaveFree(220);
+
+        coordinator.submit(commit(0, 1, 2, 0));
+        coordinator.settle();
+
+        assertThat(coordinator.partition().shards()).isSameAs(term);
+        assertThat(coordinator.offset(0)).isEqualTo(2);
+        assertThat(log.logStart()).isZero();
+        log.leaveFree(1_000);
+        coordinator.settle();
+        assertThat(log.logStart()).isPositive();
+    }
+
+    @Test
     void shouldShrinkOnANearlyFullDiskWhileEveryCommitIsRefused() {
         // given
         growLog();
@@ -182,7 +195,7 @@ final class TableSnapshotsTest {
 
         // when
         for (int tick = 0; tick < 100; tick++) {
-            submit(0, 5_000);
+            coordinator.partition().request(DiskUse.NEEDS_SPACE, failure -> {}, (drivers, request) -> fail("admitted"));
             coordinator.tick(100);
             log.commitAll();
         }
@@ -190,6 +203,16 @@ final class TableSnapshotsTest {
         // then
         assertThat(log.keptBytes()).isLessThan(1_000);
         coordinator.assertThatANewReplicaGetsTheTable();
+    }
+
+    /** The table is too large for the reserve of the disk. */
+    private void growLogOfLargeTable() {
+        coordinator.maySnapshot(false);
+        for (int number = 0; number < 120; number++) {
+            coordinator.submit(commit(number % 40, 10, 1, 4_000));
+            log.commitAll();
+        }
+        coordinator.maySnapshot(true);
     }
 
     /** Leaves the log as a release without snapshots would. */

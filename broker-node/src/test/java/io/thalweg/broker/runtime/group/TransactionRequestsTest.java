@@ -209,9 +209,9 @@ final class TransactionRequestsTest {
         var appended = new Heard<TransactionRef>();
         transactions.init(new InitRequest(NAMED, 60_000, null, "", Connections.NONE), appended);
         runMailbox();
-        log.nearlyFull(true);
+        log.refuseNextAppend();
 
-        groups.shares().run(0, (shard, now) -> shard.create(GROUP, Map.of(), now));
+        groups.shares().drain(0, (shard, now) -> shard.create(GROUP, Map.of(), now));
         runMailbox();
 
         assertThat(appended.refusal).asString().contains("LeadershipLost");
@@ -220,8 +220,9 @@ final class TransactionRequestsTest {
     @Test
     void shouldTakeAMarkerOnANearlyFullDiskAfterARefusedAppend() {
         enable();
-        log.nearlyFull(true);
+        log.refuseNextAppend();
         init(NAMED);
+        log.nearlyFull(true);
         var marker = new TransactionMarker(100, 1, true);
 
         CompletableFuture<Boolean> first = transactions.writeMarker(0, marker);

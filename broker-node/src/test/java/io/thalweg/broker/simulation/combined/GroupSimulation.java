@@ -175,6 +175,7 @@ final class GroupSimulation implements Workload {
         private int joinsSinceRemoval = -1;
         private List<PartitionId> partitions = List.of();
         private @Nullable CoordinatorProcess connected;
+        private MemberStream stream = this;
 
         Member(String staticId) {
             this.staticId = staticId;
@@ -197,7 +198,8 @@ final class GroupSimulation implements Workload {
             }
             var request = new JoinRequest(
                     READERS, id, staticId, ORIGIN, TopicSubscription.toTopics(topics), new MemberId("m" + joins++));
-            process.groups.join(request, process.groups.newConnection(), this);
+            stream = new OpenStream(this);
+            process.groups.join(request, process.groups.newConnection(), stream);
         }
 
         @Override
@@ -224,7 +226,7 @@ final class GroupSimulation implements Workload {
             CoordinatorProcess process = Objects.requireNonNull(connected);
             clock.in(clock.between(0, 100), () -> {
                 if (process.equals(connected) && process.isRunning() && !stalled && !id.isEmpty()) {
-                    process.groups.confirmed(READERS, new MemberId(id), memberEpoch, this);
+                    process.groups.confirmed(READERS, new MemberId(id), memberEpoch, stream);
                 }
             });
         }
@@ -240,6 +242,38 @@ final class GroupSimulation implements Workload {
                 join(Objects.requireNonNull(connected));
             } else {
                 connected = null;
+            }
+        }
+    }
+
+    /** Delivers nothing after its end. A refused confirmation ends a stream that the coordinator still knows. */
+    private static final class OpenStream implements MemberStream {
+        private final MemberStream member;
+        private boolean ended;
+
+        OpenStream(MemberStream member) {
+            this.member = member;
+        }
+
+        @Override
+        public void joined(MemberId id, int heartbeatIntervalMillis) {
+            if (!ended) {
+                member.joined(id, heartbeatIntervalMillis);
+            }
+        }
+
+        @Override
+        public void assigned(long memberEpoch, List<PartitionId> partitions) {
+            if (!ended) {
+                member.assigned(memberEpoch, partitions);
+            }
+        }
+
+        @Override
+        public void ended(GroupRefusal reason) {
+            if (!ended) {
+                ended = true;
+                member.ended(reason);
             }
         }
     }

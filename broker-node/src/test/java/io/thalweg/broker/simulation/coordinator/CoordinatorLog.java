@@ -82,6 +82,15 @@ public final class CoordinatorLog {
         fullUntilMillis = clock.now() + millis;
     }
 
+    /** While the disk is nearly full, each episode lies in one of the four ranges that admit different requests. */
+    long freeBytes() {
+        return isDiskFull() ? (100 + 40 * (fullUntilMillis % 4)) << 20 : Long.MAX_VALUE;
+    }
+
+    boolean hasNoReserve() {
+        return freeBytes() < 128 << 20;
+    }
+
     boolean isDiskFull() {
         return cluster.isFaulty() && clock.now() < fullUntilMillis;
     }

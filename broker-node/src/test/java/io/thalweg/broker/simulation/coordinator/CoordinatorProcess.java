@@ -176,7 +176,7 @@ public final class CoordinatorProcess {
         if (!leading) {
             return new Refusal.ByReplica(new Rejection.NotLeader(null, new LeaderEpoch(epoch)));
         }
-        if (log.isDiskFull() && !request.mayUseReserve()) {
+        if (request.mayUseReserve() ? log.hasNoReserve() : log.isDiskFull()) {
             return new Refusal.DiskFull(0);
         }
         if (predecessor != null && predecessor.crc() != lastCrc) {
@@ -266,12 +266,12 @@ public final class CoordinatorProcess {
 
         @Override
         public boolean tooFullToFollow() {
-            return false;
+            return log.hasNoReserve();
         }
 
         @Override
         public long freeBytes() {
-            return 0;
+            return log.freeBytes();
         }
     }
 }

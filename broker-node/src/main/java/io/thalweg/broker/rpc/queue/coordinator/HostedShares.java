@@ -51,14 +51,8 @@ final class HostedShares {
     }
 
     CompletableFuture<ShareHeartbeat.Response> heartbeat(int index, ShareHeartbeat heartbeat) {
-        ShareCoordinators.Operation<ShareHeartbeat.Response> beat = (shard, now) -> shard.heartbeat(heartbeat, now);
-        // A join needs the reserve. Other heartbeats store nothing, so they succeed even without it.
-        return coordinators
-                .drain(index, beat)
-                .exceptionallyCompose(
-                        problem -> problem instanceof ShareException refusal && refusal.error() == ShareError.DISK_FULL
-                                ? coordinators.run(index, beat)
-                                : CompletableFuture.failedFuture(problem));
+        DiskUse use = DiskUse.ofMembership(heartbeat.memberEpoch() == ShareHeartbeat.JOIN);
+        return coordinators.change(index, use, calls -> (shard, now) -> shard.heartbeat(heartbeat, now));
     }
 
     /**
@@ -82,13 +76,13 @@ final class HostedShares {
             case AWAIT_TOPICS -> {
                 var group = new GroupId(request.getAwaitTopics().getGroup());
                 List<String> names = request.getAwaitTopics().getNamesList();
-                yield withoutResult(coordinators.run(index, (shard, now) -> shard.awaitTopics(group, names)));
+                yield withoutResult(coordinators.drain(index, (shard, now) -> shard.awaitTopics(group, names)));
             }
             case DELETE_GROUP -> {
                 var group = new GroupId(request.getDeleteGroup());
                 yield change(
                         request,
-                        DiskUse.UNCHECKED,
+                        DiskUse.SHARES_RESERVE,
                         (shard, now) -> shard.delete(group).map(done -> PeerShareResponse.newBuilder()));
             }
             case DESCRIBE_GROUP -> {
@@ -170,7 +164,7 @@ final class HostedShares {
         Set<TopicId> topics = request.getTopicIdsList().stream()
                 .map(id -> TopicId.fromBytes(id.toByteArray()))
                 .collect(Collectors.toSet());
-        return withoutResult(coordinators.run(index, (shard, now) -> shard.deleteOffsets(group, topics)));
+        return withoutResult(coordinators.drain(index, (shard, now) -> shard.deleteOffsets(group, topics)));
     }
 
     private CompletableFuture<PeerShareResponse.Builder> describe(
