@@ -234,17 +234,29 @@ final class ClassicGroup {
 
     // ---- members of a generation
 
-    /** Whether the request comes from a member of the present generation, whose session it then renews. */
-    ClassicError hear(ClassicIdentity identity, int itsGeneration, long nowMillis) {
+    /** Whether the request comes from a member of the present generation. */
+    ClassicError check(ClassicIdentity identity, int itsGeneration) {
         ClassicError error = members.check(identity);
+        return error == ClassicError.NONE && itsGeneration != generation ? ClassicError.ILLEGAL_GENERATION : error;
+    }
+
+    /** As {@link #check}, and renews the session of such a member. */
+    ClassicError hear(ClassicIdentity identity, int itsGeneration, long nowMillis) {
+        ClassicError error = check(identity, itsGeneration);
+        if (error == ClassicError.NONE) {
+            members.checked(identity).heard(identity.connection(), nowMillis);
+        }
+        return error;
+    }
+
+    /** Whether a member may commit offsets now. */
+    ClassicError hearCommit(ClassicIdentity identity, int itsGeneration, long nowMillis) {
+        ClassicError error = check(identity, itsGeneration);
         if (error != ClassicError.NONE) {
             return error;
         }
-        if (itsGeneration != generation) {
-            return ClassicError.ILLEGAL_GENERATION;
-        }
-        members.checked(identity).heard(nowMillis);
-        return ClassicError.NONE;
+        members.checked(identity).committed(identity.connection(), nowMillis);
+        return state == COMPLETING_REBALANCE ? ClassicError.REBALANCE_IN_PROGRESS : ClassicError.NONE;
     }
 
     /** @param roomBytes how much more the shard can hold */

@@ -14,6 +14,8 @@ final class ClassicMember {
     private @Nullable Ticket syncing;
     private boolean owesSync;
     private long heardMillis;
+    /** The connection of its latest heartbeat or sync at this coordinator. */
+    private long connection = -1;
 
     ClassicMember(String id, MemberProfile profile, long nowMillis) {
         this.id = id;
@@ -45,8 +47,19 @@ final class ClassicMember {
         return changed;
     }
 
-    void heard(long nowMillis) {
+    void heard(long onConnection, long nowMillis) {
+        connection = onConnection;
         heardMillis = nowMillis;
+    }
+
+    /**
+     * Heartbeats may wait behind the commits of their connection, so those renew the session. Commits on another
+     * connection do not: librdkafka resends them after a reconnect, even if it has given up this member id.
+     */
+    void committed(long onConnection, long nowMillis) {
+        if (onConnection == connection) {
+            heardMillis = nowMillis;
+        }
     }
 
     boolean isSilent(long nowMillis) {

@@ -65,7 +65,8 @@ final class ClassicMembers {
     /** Whether the request comes from the member that {@link #find} gives. */
     ClassicError check(ClassicIdentity identity) {
         ClassicMember member = find(identity);
-        if (member == null) {
+        // A static member that has dropped its id must join again. Clients treat being fenced as fatal.
+        if (member == null || identity.memberId().isEmpty()) {
             return ClassicError.UNKNOWN_MEMBER_ID;
         }
         return member.id().equals(identity.memberId()) ? ClassicError.NONE : ClassicError.FENCED_INSTANCE_ID;

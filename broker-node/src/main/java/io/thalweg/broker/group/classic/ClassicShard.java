@@ -134,8 +134,10 @@ public final class ClassicShard {
     public ClassicDecision onHeartbeat(
             GroupId id, ClassicIdentity identity, int generation, Ticket ticket, long nowMillis) {
         var decision = new ClassicDecision.Builder(shard.nextUid());
-        decision.answer(
-                ticket, hear(groups.get(id), identity, generation, ClassicState.PREPARING_REBALANCE, nowMillis));
+        ClassicGroup group = groups.get(id);
+        ClassicError error = group.hear(identity, generation, clock.at(nowMillis));
+        boolean mustJoin = error == ClassicError.NONE && group.state() == ClassicState.PREPARING_REBALANCE;
+        decision.answer(ticket, mustJoin ? ClassicError.REBALANCE_IN_PROGRESS : error);
         return decision.build();
     }
 
@@ -224,7 +226,7 @@ public final class ClassicShard {
         }
         ClassicError error = generation < 0 && shard.size(id) == 0
                 ? ClassicError.NONE
-                : hear(groups.get(id), identity, generation, ClassicState.COMPLETING_REBALANCE, nowMillis);
+                : groups.get(id).hearCommit(identity, generation, clock.at(nowMillis));
         if (error == ClassicError.NONE) {
             shard.onClassicCommit(id, offsets).rows().forEach(decision::row);
         }
@@ -234,17 +236,18 @@ public final class ClassicShard {
 
     /**
      * Whether a member of either Kafka protocol may commit these partitions in a transaction. Unlike a plain commit,
-     * this is also allowed while a rebalance completes, and for a caller that names no member.
+     * this is also allowed while a rebalance completes, and for a caller that names no member. It renews no
+     * session.
      */
     public ClassicError checkTransactionalCommit(
-            GroupId id, ClassicIdentity identity, int generation, Set<PartitionId> partitions, long nowMillis) {
+            GroupId id, ClassicIdentity identity, int generation, Set<PartitionId> partitions) {
         boolean anonymous =
                 identity.memberId().isEmpty() && identity.instanceId().isEmpty();
         if (generation < 0 && (anonymous || shard.size(id) == 0)) {
             return ClassicError.NONE;
         }
         if (shard.size(id) == groups.size(id)) {
-            return groups.get(id).hear(identity, generation, clock.at(nowMillis));
+            return groups.get(id).check(identity, generation);
         }
         MemberId member;
         try {
@@ -257,12 +260,6 @@ public final class ClassicShard {
             case STALE_MEMBER_EPOCH -> ClassicError.ILLEGAL_GENERATION;
             default -> ClassicError.UNKNOWN_MEMBER_ID;
         };
-    }
-
-    private ClassicError hear(
-            ClassicGroup group, ClassicIdentity identity, int generation, ClassicState refusedIn, long nowMillis) {
-        ClassicError error = group.hear(identity, generation, clock.at(nowMillis));
-        return error == ClassicError.NONE && group.state() == refusedIn ? ClassicError.REBALANCE_IN_PROGRESS : error;
     }
 
     /**

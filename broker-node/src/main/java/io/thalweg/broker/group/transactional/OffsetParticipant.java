@@ -181,11 +181,7 @@ public final class OffsetParticipant {
             }
             if (request.committer() instanceof Committer.Kafka member) {
                 ClassicError error = groups.checkTransactionalCommit(
-                        request.group(),
-                        member.identity(),
-                        member.generationOrEpoch(),
-                        partitions,
-                        host.steadyMillis());
+                        request.group(), member.identity(), member.generationOrEpoch(), partitions);
                 return error == ClassicError.NONE ? null : new OffsetsResult.StaleMember(error);
             }
             return null;

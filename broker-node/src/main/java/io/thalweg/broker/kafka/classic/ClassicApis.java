@@ -66,7 +66,8 @@ public final class ClassicApis {
         var reply = new Reply<SyncGroupResponseData>(
                 call, ClassicMessages::synced, error -> new SyncGroupResponseData().setErrorCode(error.code()));
         return reply.from(
-                request.groupId(), (group, listener) -> groups.sync(ClassicMessages.sync(group, request), listener));
+                request.groupId(),
+                (group, listener) -> groups.sync(ClassicMessages.sync(group, request, call), listener));
     }
 
     private CompletableFuture<HeartbeatResponseData> heartbeat(HeartbeatRequestData request, KafkaCall call) {
@@ -74,7 +75,7 @@ public final class ClassicApis {
                 error -> new HeartbeatResponseData().setErrorCode(error.code());
         var reply = new Reply<HeartbeatResponseData>(
                 call, answer -> response.apply(ClassicMessages.error(answer.error())), response);
-        var identity = ClassicMessages.identity(request.memberId(), request.groupInstanceId());
+        var identity = ClassicMessages.identity(request.memberId(), request.groupInstanceId(), call);
         return reply.from(
                 request.groupId(),
                 (group, listener) -> groups.heartbeat(group, identity, request.generationId(), listener));

@@ -40,6 +40,11 @@ final class ClassicMessages {
         return new ClassicIdentity(memberId, orEmpty(instanceId));
     }
 
+    static ClassicIdentity identity(String memberId, @Nullable String instanceId, KafkaCall call) {
+        return new ClassicIdentity(
+                memberId, orEmpty(instanceId), call.connection().number());
+    }
+
     /** @throws IllegalArgumentException if a name is too long or has control characters */
     static ClassicJoin join(GroupId group, JoinGroupRequestData request, KafkaCall call, UUID random) {
         var profile = new MemberProfile(
@@ -93,12 +98,12 @@ final class ClassicMessages {
                 .setMemberId(request.memberId());
     }
 
-    static ClassicSync sync(GroupId group, SyncGroupRequestData request) {
+    static ClassicSync sync(GroupId group, SyncGroupRequestData request, KafkaCall call) {
         Map<String, OpaqueBytes> assignments = new HashMap<>();
         request.assignments().forEach(one -> assignments.put(one.memberId(), OpaqueBytes.wrap(one.assignment())));
         return new ClassicSync(
                 group,
-                identity(request.memberId(), request.groupInstanceId()),
+                identity(request.memberId(), request.groupInstanceId(), call),
                 request.generationId(),
                 orEmpty(request.protocolType()),
                 orEmpty(request.protocolName()),

@@ -109,8 +109,10 @@ public final class OffsetCommit {
     /** A request does not say which protocol its member speaks; at most one of the two knows the member. */
     private CompletableFuture<Errors> store(
             GroupId group, OffsetCommitRequestData request, KafkaCall call, Map<PartitionId, CommittedOffset> offsets) {
-        var identity =
-                new ClassicIdentity(request.memberId(), Objects.requireNonNullElse(request.groupInstanceId(), ""));
+        var identity = new ClassicIdentity(
+                request.memberId(),
+                Objects.requireNonNullElse(request.groupInstanceId(), ""),
+                call.connection().number());
         int epoch = request.generationIdOrMemberEpoch();
         return calls.<ClassicError>ask((groups, answer) -> groups.classic()
                         .commit(

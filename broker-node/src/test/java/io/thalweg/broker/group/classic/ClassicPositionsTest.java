@@ -72,6 +72,35 @@ final class ClassicPositionsTest {
         assertThat(coordinator.members()).containsExactly("ann");
     }
 
+    /** librdkafka gives up its member id when its coordinator is silent, but then resends the commits in flight. */
+    @Test
+    void shouldNotLetCommitsResentOnANewConnectionDelayTheNextGeneration() {
+        coordinator.stable(List.of(ann));
+        coordinator.pass(SESSION_MILLIS - 1_000);
+
+        ann.connection++;
+        assertThat(ann.commit(ORDERS_0, 1)).isEqualTo(NONE);
+        bob.join();
+        coordinator.pass(1_000);
+
+        assertThat(bob.joined().generation()).isEqualTo(2);
+        assertThat(coordinator.members()).containsExactly("bob");
+    }
+
+    @Test
+    void shouldTakeCommitsAsASignOfLifeAtANewCoordinatorOnlyAfterAHeartbeat() {
+        coordinator.stable(List.of(ann, bob));
+        coordinator.failOver();
+        bob.heartbeat();
+        coordinator.pass(SESSION_MILLIS - 1_000);
+
+        ann.commit(ORDERS_0, 1);
+        bob.commit(BILLS_0, 1);
+        coordinator.pass(1_000);
+
+        assertThat(coordinator.members()).containsExactly("bob");
+    }
+
     @Test
     void shouldLetToolsChangeOnlyAGroupWithoutMembers() {
         assertThat(tool.commit(ORDERS_0, 1)).isEqualTo(NONE);

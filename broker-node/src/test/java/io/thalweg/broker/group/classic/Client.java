@@ -30,6 +30,7 @@ final class Client {
     OpaqueBytes metadata = subscription(ORDERS.name());
     int sessionMillis = SESSION_MILLIS;
     int generation = -1;
+    long connection = 1;
     boolean asksForId;
     boolean canSkipAssignment = true;
 
@@ -57,7 +58,7 @@ final class Client {
     }
 
     ClassicIdentity identity() {
-        return new ClassicIdentity(id, instanceId);
+        return new ClassicIdentity(id, instanceId, connection);
     }
 
     Client join() {

@@ -57,6 +57,16 @@ final class StaticMemberTest {
     }
 
     @Test
+    void shouldAskAMemberThatHasDroppedItsIdToJoinAgain() {
+        bob.id = "";
+
+        assertThat(bob.commit(ORDERS_0, 1)).isEqualTo(ClassicError.UNKNOWN_MEMBER_ID);
+        assertThat(bob.heartbeat()).isEqualTo(ClassicError.UNKNOWN_MEMBER_ID);
+        bob.join().joined();
+        assertThat(bob.sync().assigned()).isEqualTo(bytes("bob"));
+    }
+
+    @Test
     void shouldFenceAFormerProcessThatWaitsAtTheBarrier() {
         ann.join();
 
