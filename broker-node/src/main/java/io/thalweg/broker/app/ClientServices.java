@@ -286,7 +286,7 @@ final class ClientServices {
                         sources.membership()::diskDelayMillis,
                         sources.membership().cpu()::isLasting,
                         authorization.activity(),
-                        statistics.tier()::warnings,
+                        statistics::warnings,
                         sources.state()::isStopRequested,
                         sources.voters()),
                 sources.metadataLeader(),

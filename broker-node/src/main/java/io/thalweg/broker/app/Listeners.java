@@ -23,6 +23,7 @@ import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.FreePorts;
 import io.thalweg.broker.net.GenerationFence;
 import io.thalweg.broker.net.GrpcPorts;
+import io.thalweg.broker.net.MemoryFailures;
 import io.thalweg.broker.net.OpenFiles;
 import io.thalweg.broker.net.PeerDialler;
 import io.thalweg.broker.net.http.AllowedHosts;
@@ -302,6 +303,7 @@ final class Listeners {
 
     private ConnectionBound connections(String port, ConnectionBound connections) {
         RoomMeters.connections(metrics, port, connections::open, connections.most());
+        new MemoryFailures(port, System::nanoTime, metrics).watchAll(connections);
         return connections;
     }
 
@@ -315,6 +317,7 @@ final class Listeners {
                     metrics::scrape,
                     ConsoleHost.of(console),
                     AllowedHosts.of(console.settings()));
+            http.onConnection(new MemoryFailures("http", System::nanoTime, metrics)::watch);
             return assembly.add("http port", http, http::close);
         } catch (IOException e) {
             throw refusal("http.bind", bind, e);

@@ -49,6 +49,7 @@ import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Puts together what a broker tells of traffic and lag: the meters, and the services that answer from them. */
 final class NodeStatistics {
@@ -79,6 +80,7 @@ final class NodeStatistics {
     private final BindableService forClients;
     private final BindableService forPeers;
     private final NodeCuts cuts;
+    private final ResourceWatch resources = new ResourceWatch();
 
     NodeStatistics(
             ServerSettings settings,
@@ -135,6 +137,7 @@ final class NodeStatistics {
         }
         metrics.add(topics);
         metrics.add(new LagMeters(() -> sample(census, self, limit), limit, SCRAPE_PATIENCE));
+        resources.start(threads.timer("resources"), clock.nanos(), metrics);
         StoreMeters.register(metrics, store);
         RoomMeters.diskSize(metrics, fileSystem::totalBytes);
         view.subscribe(new ClusterMeters(metrics, view::image, clock.nanos())::onImage);
@@ -144,8 +147,10 @@ final class NodeStatistics {
         return cuts;
     }
 
-    TierReports tier() {
-        return tier;
+    /** The warnings about the tier, the heap and the open files, for the health check. */
+    List<String> warnings() {
+        return Stream.concat(tier.warnings().stream(), resources.warnings().stream())
+                .toList();
     }
 
     SeriesLimit seriesLimit() {

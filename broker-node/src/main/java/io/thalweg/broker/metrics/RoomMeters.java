@@ -1,6 +1,8 @@
 package io.thalweg.broker.metrics;
 
+import io.micrometer.core.instrument.FunctionCounter;
 import io.micrometer.core.instrument.Gauge;
+import java.util.concurrent.atomic.LongAdder;
 import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
@@ -46,6 +48,28 @@ public final class RoomMeters {
         Gauge.builder("thalweg.connections.limit", () -> most)
                 .description("Connection limit of the port")
                 .tag("port", port)
+                .register(metrics.meters());
+    }
+
+    /** Registers the connections of one port that were closed for lack of direct memory. */
+    public static void outOfMemory(MetricsRegistry metrics, String port, LongAdder closed) {
+        FunctionCounter.builder("thalweg.connections.out.of.memory", closed, LongAdder::sum)
+                .description("Connections that were closed for lack of direct memory")
+                .tag("port", port)
+                .register(metrics.meters());
+    }
+
+    public static void heapAfterCollection(MetricsRegistry metrics, LongSupplier bytes) {
+        Gauge.builder("thalweg.heap.after.gc.bytes", bytes::getAsLong)
+                .description("Heap in use after the latest garbage collection")
+                .register(metrics.meters());
+    }
+
+    /** Registers the warning about a resource of the process. */
+    public static void nearLimit(MetricsRegistry metrics, String resource, BooleanSupplier warns) {
+        Gauge.builder("thalweg.resource.near.limit", () -> warns.getAsBoolean() ? 1 : 0)
+                .description("1 while the broker warns that it is close to the limit of a resource")
+                .tag("resource", resource)
                 .register(metrics.meters());
     }
 

@@ -5,6 +5,8 @@ import io.netty.buffer.PooledByteBufAllocator;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
  * The memory of a broker's gRPC, as gRPC would set it up itself. When none is left outside the heap, Netty closes the
@@ -17,6 +19,9 @@ final class WatchedAllocator extends PooledByteBufAllocator {
     /** Without a refusal for so long, memory has come back. */
     static final long CALM_NANOS = TimeUnit.SECONDS.toNanos(3);
 
+    private static final Logger LOG = LoggerFactory.getLogger(WatchedAllocator.class);
+    private static final long LOG_INTERVAL_NANOS = TimeUnit.MINUTES.toNanos(1);
+
     /** Chunks of 2 MiB with pages of 8 KiB. */
     private static final int MOST_ORDER = 8;
 
@@ -28,6 +33,7 @@ final class WatchedAllocator extends PooledByteBufAllocator {
     // Guarded by lock.
     private long firstNanos;
     private long lastNanos;
+    private long nextLogNanos;
 
     WatchedAllocator(LongSupplier nanoClock, Consumer<Throwable> onFatal) {
         super(
@@ -41,6 +47,7 @@ final class WatchedAllocator extends PooledByteBufAllocator {
                 defaultUseCacheForAllThreads());
         this.nanoClock = nanoClock;
         this.onFatal = onFatal;
+        this.nextLogNanos = nanoClock.getAsLong();
     }
 
     @Override
@@ -69,6 +76,7 @@ final class WatchedAllocator extends PooledByteBufAllocator {
     void refused(OutOfMemoryError cause) {
         long now = nanoClock.getAsLong();
         boolean tooLong;
+        boolean logs;
         synchronized (lock) {
             if (!refusing || now - lastNanos > CALM_NANOS) {
                 refusing = true;
@@ -76,6 +84,15 @@ final class WatchedAllocator extends PooledByteBufAllocator {
             }
             lastNanos = now;
             tooLong = now - firstNanos >= PATIENCE_NANOS;
+            logs = now - nextLogNanos >= 0;
+            nextLogNanos = logs ? now + LOG_INTERVAL_NANOS : nextLogNanos;
+        }
+        if (logs) {
+            // Also covers reads from the disk and connections to other brokers, which belong to no port.
+            LOG.warn(
+                    "Direct memory is exhausted, so fetches and connections fail: {}. Raise -XX:MaxDirectMemorySize in"
+                            + " THALWEG_JAVA_OPTS.",
+                    cause.getMessage());
         }
         if (tooLong) {
             onFatal.accept(cause);

@@ -6,6 +6,7 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.Set;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -22,13 +23,20 @@ final class Connections {
     private final long longestMillis;
     private final Set<Channel> open = new LinkedHashSet<>();
     private boolean full;
+    private volatile Consumer<Channel> watcher = connection -> {};
 
     Connections(int most, long longestMillis) {
         this.most = most;
         this.longestMillis = longestMillis;
     }
 
+    /** From any thread. */
+    void watch(Consumer<Channel> next) {
+        watcher = next;
+    }
+
     void add(Channel connection) {
+        watcher.accept(connection);
         if (open.size() >= most) {
             closeEldest();
         }

@@ -22,6 +22,7 @@ import java.util.Set;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -49,8 +50,15 @@ public final class HttpEndpoints implements AutoCloseable {
     private final EventLoopGroup loop;
     private final ThreadPoolExecutor writer;
     private final ConsoleHost console;
+    private final Connections connections;
 
-    private HttpEndpoints(Channel server, EventLoopGroup loop, ThreadPoolExecutor writer, ConsoleHost console) {
+    private HttpEndpoints(
+            Channel server,
+            EventLoopGroup loop,
+            ThreadPoolExecutor writer,
+            ConsoleHost console,
+            Connections connections) {
+        this.connections = connections;
         this.console = console;
         this.server = server;
         this.loop = loop;
@@ -102,18 +110,17 @@ public final class HttpEndpoints implements AutoCloseable {
                 new DefaultThreadFactory("thalweg-metrics", true));
         EventLoopGroup loop = new MultiThreadIoEventLoopGroup(
                 1, new DefaultThreadFactory("thalweg-http", true), NioIoHandler.newFactory());
+        var connections = new Connections(mostConnections, longestConnectionMillis);
         ChannelFuture bound = new ServerBootstrap()
                 .group(loop)
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
-                .childHandler(connection(
-                        new Connections(mostConnections, longestConnectionMillis),
-                        () -> new OneRequest(pages, writer, console, hosts, tls != null),
-                        tls))
+                .childHandler(
+                        connection(connections, () -> new OneRequest(pages, writer, console, hosts, tls != null), tls))
                 .bind(bind)
                 .awaitUninterruptibly();
-        HttpEndpoints endpoints = new HttpEndpoints(bound.channel(), loop, writer, console);
+        HttpEndpoints endpoints = new HttpEndpoints(bound.channel(), loop, writer, console, connections);
         if (!bound.isSuccess()) {
             endpoints.close();
             throw bound.cause() instanceof IOException problem ? problem : new IOException(bound.cause());
@@ -148,6 +155,11 @@ public final class HttpEndpoints implements AutoCloseable {
                                 handlers.get());
             }
         };
+    }
+
+    /** The watcher receives each later connection, before anything is read from it. */
+    public void onConnection(Consumer<Channel> watcher) {
+        connections.watch(watcher);
     }
 
     /** Returns the port that was bound. */
