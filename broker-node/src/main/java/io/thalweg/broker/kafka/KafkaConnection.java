@@ -438,7 +438,9 @@ public final class KafkaConnection {
             try {
                 send(request);
             } catch (RuntimeException | OutOfMemoryError e) {
-                LOG.error("Failed to send the response to Kafka request {}.", request.api().name, e);
+                (e instanceof OutOfMemoryError ? LOG.atDebug() : LOG.atError())
+                        .setCause(e)
+                        .log("Failed to send the response to Kafka request {}.", request.api().name);
                 request.call().end();
                 end();
             }

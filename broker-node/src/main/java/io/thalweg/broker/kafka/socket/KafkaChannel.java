@@ -409,7 +409,8 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
 
     @Override
     public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        (cause instanceof IOException ? LOG.atDebug() : LOG.atWarn())
+        // MemoryFailures reports a lack of memory, at a limited rate.
+        (cause instanceof IOException || cause instanceof OutOfMemoryError ? LOG.atDebug() : LOG.atWarn())
                 .setCause(cause)
                 .log("The Kafka connection from {} failed.", channel.remoteAddress());
         close();
