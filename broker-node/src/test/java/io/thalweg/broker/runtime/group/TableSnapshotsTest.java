@@ -177,6 +177,7 @@ final class TableSnapshotsTest {
         log.leaveFree(220);
 
         coordinator.submit(commit(0, 1, 2, 0));
+        coordinator.tick(100);
         coordinator.settle();
 
         assertThat(coordinator.partition().shards()).isSameAs(term);
