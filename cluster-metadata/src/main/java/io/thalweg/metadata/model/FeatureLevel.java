@@ -121,6 +121,12 @@ public final class FeatureLevel {
     /** The log store spreads its tables over column families of bounded size. */
     public static final int TABLE_FAMILIES = 6;
 
+    /** Ticks that extend leases. */
+    public static final int EXTENDED_LEASES = 6;
+
+    /** The automatic replacement of a voter that stays down. */
+    public static final int VOTER_REPLACEMENT = 6;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 6;
 
