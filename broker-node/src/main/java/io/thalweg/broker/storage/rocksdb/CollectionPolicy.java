@@ -1,7 +1,6 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import java.util.ArrayList;
-import java.util.Collection;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
@@ -138,8 +137,7 @@ final class CollectionPolicy {
     }
 
     /** Returns the garbage as a share of what the size of the disk allows. */
-    static double usedAllowance(Collection<TableUsage> tables, Space space) {
-        long garbage = tables.stream().mapToLong(TableUsage::garbageBytes).sum();
+    static double usedAllowance(long garbage, Space space) {
         return (double) garbage / (double) Math.max(1, allowedByDisk(garbage, space));
     }
 

@@ -316,7 +316,7 @@ final class GarbageCollector implements AutoCloseable {
     }
 
     private CollectionPolicy.Job sortingJob() {
-        List<TableUsage> scattered = idle ? List.copyOf(catalog.usages().values()) : List.of();
+        List<TableUsage> scattered = idle ? separation.scattered() : List.of();
         return policy.toSort(candidates.forSorting(scattered), space(), idle, separation::isScattered);
     }
 

@@ -10,7 +10,10 @@ import java.util.Iterator;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableSet;
+import java.util.Objects;
 import java.util.Set;
+import java.util.TreeSet;
 import java.util.function.Predicate;
 
 /**
@@ -48,21 +51,27 @@ final class Separation {
     private static final int JOB_TABLES = 4;
     private static final int MIN_SPARE_TABLES = 2;
 
+    private static final int MAX_EXAMINED_TABLES = 64;
+
     private final Database database;
     private final Heads heads;
     private final TableCatalog catalog;
     private final Lifetimes lifetimes;
     private final GarbageCollector.Surroundings sizes;
+    private final NavigableSet<Long> unexamined = new TreeSet<>();
+
+    /** Tables that still have small batches of quiet logs. */
+    private final NavigableSet<Long> scatteredTables = new TreeSet<>();
+
     private final Map<Long, Finding> findings = new HashMap<>();
     private final Map<LogId, Long> batchBytes = new HashMap<>();
 
     /**
-     * What stays in an examined table.
+     * What stays in a table whose survivors were copied.
      *
-     * @param expiryMillis by when all of it is expected to be dead; 0 if that is not known
-     * @param scattered whether it includes small batches of quiet logs
+     * @param expiryMillis by when all of it is expected to be dead
      */
-    private record Finding(long liveBytes, long expiryMillis, boolean scattered) {}
+    private record Finding(long liveBytes, long expiryMillis) {}
 
     /** @param job is urgent if it has survivors, because falling behind would make them expensive */
     record Choice(CollectionPolicy.Job job, List<TableCopier.Piece> pieces) {}
@@ -78,6 +87,20 @@ final class Separation {
         this.catalog = catalog;
         this.lifetimes = lifetimes;
         this.sizes = sizes;
+        catalog.index().watch(this::examineLater, this::drop);
+    }
+
+    private void examineLater(Long table) {
+        drop(table);
+        if (!DataTable.isInRun(table) && catalog.usages().containsKey(table)) {
+            unexamined.add(table);
+        }
+    }
+
+    private void drop(Long table) {
+        unexamined.remove(table);
+        scatteredTables.remove(table);
+        findings.remove(table);
     }
 
     /**
@@ -85,7 +108,7 @@ final class Separation {
      * Unless that happens soon, they must have no other garbage, and the disk must have room for all garbage.
      */
     Predicate<TableUsage> awaitsExpiry(CollectionPolicy.Space space, long nowMillis) {
-        boolean garbageFits = CollectionPolicy.usedAllowance(catalog.usages().values(), space) <= 1;
+        boolean garbageFits = CollectionPolicy.usedAllowance(catalog.index().garbageBytes(), space) <= 1;
         return table -> {
             Finding found = findings.get(table.table().first());
             if (found == null || nowMillis >= found.expiryMillis() || !hasRoom(space)) {
@@ -100,13 +123,22 @@ final class Separation {
 
     /** Has the tables of a failed job examined again. */
     void forget(CollectionPolicy.Job job) {
-        job.sources().forEach(table -> findings.remove(table.table().first()));
+        job.sources().forEach(table -> examineLater(table.first()));
     }
 
     /** Whether the table had too many small batches to separate them all. */
     boolean isScattered(TableUsage table) {
-        Finding found = findings.get(table.table().first());
-        return found != null && found.scattered();
+        return scatteredTables.contains(table.first());
+    }
+
+    /** Returns the newest tables that are {@linkplain #isScattered scattered}. */
+    List<TableUsage> scattered() {
+        List<TableUsage> tables = new ArrayList<>();
+        Iterator<Long> next = scatteredTables.descendingIterator();
+        while (next.hasNext() && tables.size() < Candidates.WINDOW) {
+            tables.add(catalog.usages().get(next.next()));
+        }
+        return tables;
     }
 
     private boolean hasRoom(CollectionPolicy.Space space) {
@@ -115,14 +147,13 @@ final class Separation {
 
     /** Examines tables among the newest so many, until there is enough for a job. Each is examined once. */
     Choice next(int newest, CollectionPolicy.Space space, Pass pass) {
-        findings.keySet().retainAll(catalog.usages().keySet());
-        batchBytes.clear();
-        boolean tight = 2 * CollectionPolicy.usedAllowance(catalog.usages().values(), space) > 1;
-        Iterator<TableUsage> tables =
-                catalog.usages().headMap(DataTable.FIRST_RUN_POSITION, false).descendingMap().values().stream()
-                        .limit(hasRoom(space) ? newest : 0)
-                        .filter(table -> !findings.containsKey(table.table().first()))
-                        .iterator();
+        boolean tight = 2 * CollectionPolicy.usedAllowance(catalog.index().garbageBytes(), space) > 1;
+        List<TableUsage> due = hasRoom(space) ? unexaminedAmong(newest) : List.of();
+        // Sampling costs a lookup for each log, so old tables make do with the earlier samples.
+        if (!due.isEmpty() && !catalog.predatesStart(due.get(0).first())) {
+            batchBytes.clear();
+        }
+        Iterator<TableUsage> tables = due.iterator();
         List<TableUsage> sources = new ArrayList<>();
         List<TableCopier.Piece> pieces = new ArrayList<>();
         boolean urgent = false;
@@ -143,6 +174,25 @@ final class Separation {
             pass.step();
         }
         return new Choice(new CollectionPolicy.Job(sources, urgent), pieces);
+    }
+
+    /** Returns the newest first. Most tables from before the start were examined then, so it takes few of them. */
+    private List<TableUsage> unexaminedAmong(int newest) {
+        long lowest = 0;
+        if (newest < catalog.usages().size()) {
+            lowest = DataTable.FIRST_RUN_POSITION;
+            for (int count = 0; count < newest; count++) {
+                lowest = Objects.requireNonNullElse(catalog.usages().lowerKey(lowest), 0L);
+            }
+        }
+        List<TableUsage> tables = new ArrayList<>();
+        Iterator<Long> next = unexamined.tailSet(lowest, true).descendingIterator();
+        for (int old = 0; next.hasNext() && old < JOB_TABLES && tables.size() < MAX_EXAMINED_TABLES; ) {
+            long table = next.next();
+            tables.add(catalog.usages().get(table));
+            old += catalog.predatesStart(table) ? 1 : 0;
+        }
+        return tables;
     }
 
     private List<Extent> examine(TableUsage table, boolean tight, long nowMillis) {
@@ -174,7 +224,13 @@ final class Separation {
             }
             scattered |= !chosen.contains(extent);
         }
-        findings.put(table.table().first(), new Finding(table.liveBytes() - taken, expiryMillis, scattered));
+        unexamined.remove(table.first());
+        if (scattered) {
+            scatteredTables.add(table.first());
+        }
+        if (expiryMillis != 0) {
+            findings.put(table.first(), new Finding(table.liveBytes() - taken, expiryMillis));
+        }
         return List.copyOf(chosen);
     }
 
