@@ -157,6 +157,7 @@ public final class RocksDbLogStore implements LogStore {
      */
     public void useTableFamilies() {
         database.families().limitTo(TableFamilies.MAX_TABLES);
+        collector.storeScrubPosition();
     }
 
     @Override

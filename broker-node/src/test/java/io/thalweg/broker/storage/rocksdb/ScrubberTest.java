@@ -4,10 +4,12 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.record.RecordBatch;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -41,6 +43,30 @@ class ScrubberTest {
             broker.append(BUSY, WHOLE_TABLE_BYTES);
             broker.append(BUSY, WHOLE_TABLE_BYTES);
             broker.pass();
+        }
+    }
+
+    /** Without a stored position, the clock decides where a start begins: here always at the same table. */
+    @Test
+    void shouldContinueAfterARestart() {
+        int tables = 32;
+        try (VirtualBroker broker = new VirtualBroker(directory, 1L << 40, null, true)) {
+            broker.create(KEPT, VirtualBroker.FOR_EVER);
+            List<RecordBatch> batches = IntStream.range(0, tables)
+                    .mapToObj(table -> broker.append(KEPT, WHOLE_TABLE_BYTES + table))
+                    .toList();
+            long[] scrubbed = new long[3];
+            for (int start = 0; start < scrubbed.length; start++) {
+                broker.restart();
+                broker.opened().store().useTableFamilies();
+                broker.passAfter(tables * 30_000L);
+                scrubbed[start] = broker.usage().scrubbedBytes();
+            }
+
+            assertThat(scrubbed).doesNotHaveDuplicates();
+            assertThat(batches)
+                    .extracting(batch -> (long) batch.length())
+                    .contains(scrubbed[0], scrubbed[1], scrubbed[2]);
         }
     }
 }
