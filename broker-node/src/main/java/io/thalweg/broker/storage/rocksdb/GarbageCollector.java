@@ -60,6 +60,8 @@ final class GarbageCollector implements AutoCloseable {
     private final TableRemover remover;
     private final Erasure erasure;
     private final Separation separation;
+    private final SpareBandwidth bandwidth;
+    private final EarlySort earlySort;
     private final Scrubber scrubber;
     private final TimeMarkFiller timeMarks;
 
@@ -117,6 +119,8 @@ final class GarbageCollector implements AutoCloseable {
         remover = new TableRemover(database, surroundings.sync());
         erasure = new Erasure(database, writer, settings.eraseAfter());
         separation = new Separation(database, heads, catalog, lifetimes, surroundings);
+        bandwidth = new SpareBandwidth(surroundings.tableBytes());
+        earlySort = new EarlySort(database, catalog, lifetimes, data.loader(), surroundings.tableBytes());
         scrubber = new Scrubber(database, heads, writer, data, catalog, surroundings.tableBytes());
         timeMarks = new TimeMarkFiller(database, heads, writer);
     }
@@ -170,8 +174,9 @@ final class GarbageCollector implements AutoCloseable {
         }
     }
 
-    /** Runs only the {@link Separation} of new tables, if it is due. */
+    /** Runs only the {@link Separation} and the {@link EarlySort} of new tables, if it is due. */
     Collection<LogDamage> separate(ReclaimControl control) {
+        bandwidth.observe(writer.appendedBytes(), control.nowMillis());
         return isSeparationDue(control.nowMillis()) ? run(control, this::separateIfDue) : List.of();
     }
 
@@ -221,6 +226,7 @@ final class GarbageCollector implements AutoCloseable {
             separateIfDue(pass);
             more = runNextJob(pass) && pass.hasTimeLeft();
         }
+        sortEarly(idle, pass);
     }
 
     private void countSlice(Pass pass, boolean diskIsFull) {
@@ -248,6 +254,20 @@ final class GarbageCollector implements AutoCloseable {
         boolean more = true;
         for (int job = 0; job < NEW_TABLES && more; job++) {
             more = separate(NEW_TABLES, pass);
+        }
+        sortEarly(false, pass);
+    }
+
+    private void sortEarly(boolean writesPause, Pass pass) {
+        BooleanSupplier spare = () -> bandwidth.isLeft(writer.appendedBytes(), pass.nowMillis());
+        CollectionPolicy.Job job =
+                spare.getAsBoolean() ? earlySort.next(space(), writesPause) : CollectionPolicy.Job.NONE;
+        if (!job.sources().isEmpty()) {
+            BooleanSupplier worthwhile =
+                    () -> spare.getAsBoolean() && space().spareBytes() > job.liveBytes() && isCheapToRead(job);
+            if (!copy(job, pieces(job), worthwhile, pass) || spare.getAsBoolean()) {
+                earlySort.forget(job);
+            }
         }
     }
 
@@ -372,6 +392,7 @@ final class GarbageCollector implements AutoCloseable {
                 heads,
                 data,
                 output,
+                bandwidth,
                 pass,
                 surroundings,
                 () -> !isReviewDue(pass) || (review(job, pass, hurry) && worthwhile.getAsBoolean()));

@@ -33,6 +33,7 @@ final class TableCopier {
     private final Heads heads;
     private final DataReader data;
     private final RunTableWriter output;
+    private final SpareBandwidth bandwidth;
     private final Pass pass;
     private final long tableBytes;
     private final int bufferBytes;
@@ -61,6 +62,7 @@ final class TableCopier {
             Heads heads,
             DataReader data,
             RunTableWriter output,
+            SpareBandwidth bandwidth,
             Pass pass,
             GarbageCollector.Surroundings surroundings,
             BooleanSupplier betweenRuns) {
@@ -69,6 +71,7 @@ final class TableCopier {
         this.heads = heads;
         this.data = data;
         this.output = output;
+        this.bandwidth = bandwidth;
         this.pass = pass;
         this.tableBytes = surroundings.tableBytes();
         this.bufferBytes = surroundings.bufferBytes();
@@ -244,8 +247,11 @@ final class TableCopier {
 
     private void append(LogId log, List<IndexEntry> batches, ByteBuffer content) throws IOException {
         if (!batches.isEmpty()) {
-            copiedBytes += content.position();
+            int bytes = content.position();
+            copiedBytes += bytes;
+            long beganMillis = pass.nowMillis();
             output.append(log, batches, content.flip());
+            bandwidth.wrote(bytes, beganMillis, pass.nowMillis());
         }
         content.clear();
     }
