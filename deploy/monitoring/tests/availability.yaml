@@ -176,6 +176,21 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: thalweg_replication_lagging_copies{job="thalweg", instance="b1"}
+        values: 3x20
+      - series: thalweg_replication_lagging_copies{job="thalweg-2", instance="b1"}
+        values: 0 0 0 0 1 1 1 1 0 1 1 1
+    alert_rule_test:
+      - alertname: ThalwegMoveStuck
+        eval_time: 10m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg}
+            exp_annotations:
+              summary: A reassignment is making no progress.
+              runbook: docs/operations/alerts.md#thalwegmovestuck
+
+  - interval: 1m
+    input_series:
       - series: thalweg_cluster_oldest_drain_seconds{job="thalweg", instance="b1"}
         values: 0+60x20
       - series: thalweg_cluster_oldest_drain_seconds{job="thalweg-2", instance="b1"}

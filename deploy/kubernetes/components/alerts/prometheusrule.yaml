@@ -88,6 +88,7 @@ spec:
           expr: >-
             max by (job) (thalweg_cluster_oldest_move_seconds) > 600
             unless sum by (job) (rate(thalweg_replication_sent_bytes_total{lane="bulk"}[5m])) > 0
+            or max by (job) (min_over_time(thalweg_replication_lagging_copies[5m])) > 0
           for: 5m
           labels: {severity: warning}
           annotations:

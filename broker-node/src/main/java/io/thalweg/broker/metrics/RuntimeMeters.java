@@ -61,6 +61,7 @@ public final class RuntimeMeters implements RuntimeListener {
     private final AtomicInteger leaders = new AtomicInteger();
     private final AtomicInteger replicas = new AtomicInteger();
     private final AtomicInteger heldBack = new AtomicInteger();
+    private final AtomicInteger laggingCopies = new AtomicInteger();
 
     /** Registers the meters. */
     public RuntimeMeters(MetricsRegistry metrics) {
@@ -123,6 +124,9 @@ public final class RuntimeMeters implements RuntimeListener {
                 .register(registry);
         Gauge.builder("thalweg.partition.replicas", replicas, AtomicInteger::get)
                 .description("Replicas that this broker has")
+                .register(registry);
+        Gauge.builder("thalweg.replication.lagging.copies", laggingCopies, AtomicInteger::get)
+                .description("New replicas of reassignments that are not catching up with this broker")
                 .register(registry);
         Gauge.builder("thalweg.retention.held.back", heldBack, AtomicInteger::get)
                 .description("1 while time-based retention is suspended because the broker does not trust its clock")
@@ -216,6 +220,11 @@ public final class RuntimeMeters implements RuntimeListener {
     @Override
     public void sentToFollower(boolean bulk, long bytes) {
         (bulk ? bulkBytes : hotBytes).increment((double) bytes);
+    }
+
+    @Override
+    public void laggingCopies(int count) {
+        laggingCopies.set(count);
     }
 
     @Override

@@ -15,6 +15,7 @@ import io.thalweg.broker.runtime.link.PeerDisks;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.broker.runtime.loop.LoopEvents;
 import io.thalweg.broker.runtime.loop.LoopGroup;
+import io.thalweg.broker.runtime.partition.CopyWatch;
 import io.thalweg.broker.runtime.partition.PartitionEnvironment;
 import io.thalweg.broker.runtime.partition.Watchers;
 import io.thalweg.broker.runtime.remote.RemotePorts;
@@ -77,6 +78,7 @@ public final class BrokerRuntime implements AutoCloseable {
     private static final long TERMINATION_TIMEOUT_SECONDS = 10;
     private static final int HOT_READER_THREADS = 2;
     private static final int LEASE_CHECK_MILLIS = 20;
+    private static final int COPY_CHECK_MILLIS = 500;
     /** How long a bulk lane that was held back waits before it tries again. */
     private static final int THROTTLE_MILLIS = 10;
     /** Small enough not to be a humongous object of the heap, large enough to make the cost of a message vanish. */
@@ -153,7 +155,7 @@ public final class BrokerRuntime implements AutoCloseable {
                 callbacks.appliedImageIndex());
         CleaningRequests cleanings = new CleaningRequests(() -> wakeCleaner(onFatal));
         access = new RuntimeAccess(
-                hosting.partitions(), watchers, ports.disk(), cleanings::request, leaseWaiters(callbacks));
+                hosting.partitions(), watchers, ports.disk(), cleanings::request, leaseWaiters(callbacks), watch());
         cleaner = new Cleaner(
                 hosting.partitions(),
                 settings.cleaner(),
@@ -256,6 +258,14 @@ public final class BrokerRuntime implements AutoCloseable {
             Function<PartitionId, CompletableFuture<UnfinishedJobs>> queues, @Nullable Duration eraseAfter) {
         jobs.findWith(queues);
         jobs.eraseAfter(eraseAfter);
+    }
+
+    private CopyWatch watch() {
+        CopyWatch watch = new CopyWatch(
+                hosting.partitions()::all, ports.listener(), ports.clock().nanos());
+        bulkReader.scheduleWithFixedDelay(
+                () -> guarded(watch::check, fatalErrors), COPY_CHECK_MILLIS, COPY_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+        return watch;
     }
 
     private void scheduleHeldBackSends(BulkThrottle throttle, Consumer<Throwable> onFatal) {

@@ -162,6 +162,44 @@ final class MovedPartitionTest {
         assertThat(positions(broker(4).access(), PARTITION).logEnd()).isEqualTo(50);
     }
 
+    @Test
+    void shouldCopyAsMuchAsIsWrittenOnTopOfTheThrottle() {
+        fill(20);
+        moveThrottled(1, 1, 2, 4);
+        awaitPositions(broker(4).access(), PARTITION, now -> now.logEnd() > 20);
+
+        fill(30);
+
+        await().until(() -> positions(broker(4).access(), PARTITION).logEnd() >= 48);
+        assertThat(positions(broker(4).access(), PARTITION).logEnd()).isLessThan(60);
+    }
+
+    @Test
+    void shouldReportACopyThatDoesNotGainUntilItFinishes() {
+        broker(4).disk().allow(false, false);
+        move(1, 2, 4);
+
+        await().until(() -> skipAnInterval() != 0);
+
+        assertThat(broker(1).access().copyWarnings())
+                .singleElement()
+                .asString()
+                .startsWith("the reassignment of partition orders-0 to broker 4 is not catching up")
+                .contains("disk space");
+        assertThat(broker(1).metrics()).contains("thalweg_replication_lagging_copies 1.0");
+
+        broker(4).disk().allow(true, true);
+        awaitMoved(1, 2, 4);
+        await().until(() -> skipAnInterval() == 0);
+        assertThat(broker(1).metrics()).contains("thalweg_replication_lagging_copies 0.0");
+    }
+
+    /** Returns the number of warnings. */
+    private int skipAnInterval() {
+        broker(1).skip(Duration.ofSeconds(30));
+        return broker(1).access().copyWarnings().size();
+    }
+
     private void fill(int batches) {
         for (int i = 0; i < batches; i++) {
             append(broker(1).access(), PARTITION, Acks.ALL, "x".repeat(100_000)).join();

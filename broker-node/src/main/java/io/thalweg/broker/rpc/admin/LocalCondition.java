@@ -102,6 +102,7 @@ final class LocalCondition {
                 .setDiskDelayMillis(diskMillis)
                 .setStarved(signals.starved().getAsBoolean())
                 .addAllTierWarnings(signals.tierWarnings().get())
+                .addAllClientWarnings(partitions.copyWarnings())
                 .setStalledPartitions(stalled.size());
         signals.clients().findings().forEach(finding -> condition.addClientWarnings(finding.describe()));
         stalled.keySet().stream().sorted().limit(ClusterDescriber.MOST_NAMES).forEach(uid -> {

@@ -188,6 +188,9 @@ public interface PartitionAccess {
     @Nullable
     ReplicaReport replica(PartitionUid partition);
 
+    /** Warnings about the new replicas that are not catching up with this broker, each with the remedy. */
+    List<String> copyWarnings();
+
     /** The free space of this broker's data directory. */
     DiskSpace disk();
 }

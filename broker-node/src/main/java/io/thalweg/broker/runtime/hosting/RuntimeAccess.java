@@ -20,6 +20,7 @@ import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.loop.LoopTask;
 import io.thalweg.broker.runtime.loop.Turn;
+import io.thalweg.broker.runtime.partition.CopyWatch;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.broker.runtime.partition.PartitionReader;
 import io.thalweg.broker.runtime.partition.ProducerListing;
@@ -47,6 +48,7 @@ public final class RuntimeAccess implements PartitionAccess {
     private final DiskSpace disk;
     private final CleaningRequester cleanings;
     private final LeaseWaiters lease;
+    private final CopyWatch copies;
     private volatile boolean closed;
 
     /** Passes {@link #requestCleaning} on to the cleaner. */
@@ -60,7 +62,9 @@ public final class RuntimeAccess implements PartitionAccess {
             Watchers watchers,
             DiskSpace disk,
             CleaningRequester cleanings,
-            LeaseWaiters lease) {
+            LeaseWaiters lease,
+            CopyWatch copies) {
+        this.copies = copies;
         this.lease = lease;
         this.cleanings = cleanings;
         this.hosted = hosted;
@@ -329,6 +333,11 @@ public final class RuntimeAccess implements PartitionAccess {
     public @Nullable ReplicaReport replica(PartitionUid partition) {
         HostedPartition found = hosted.get(partition);
         return found == null ? null : found.report();
+    }
+
+    @Override
+    public List<String> copyWarnings() {
+        return copies.warnings();
     }
 
     @Override

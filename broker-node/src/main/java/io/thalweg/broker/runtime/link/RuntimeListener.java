@@ -33,6 +33,9 @@ public interface RuntimeListener {
     /** Batches that a leader sent to a follower, on the bulk lane or on the hot one. */
     default void sentToFollower(boolean bulk, long bytes) {}
 
+    /** The number of new replicas that do not gain on the partitions that this broker leads. */
+    default void laggingCopies(int count) {}
+
     /** A read of a consumer or follower: from memory or from the store. */
     default void read(boolean fromMemory, long bytes) {}
 

@@ -36,8 +36,8 @@ final class FollowerReads implements SendingPartition {
     private final HostedPartition partition;
     private final PartitionEnvironment environment;
     private final PartitionResources resources;
-    /** The new replicas of a throttled move that are no holders yet. */
-    private Map<BrokerId, ThrottledCopy> copies = Map.of();
+    /** The new replicas of a move that are no holders yet. A published map never changes. */
+    private volatile Map<BrokerId, ThrottledCopy> copies = Map.of();
 
     /** The replica's latest request for each follower. */
     private Map<BrokerId, SendRequest> latest = Map.of();
@@ -71,13 +71,25 @@ final class FollowerReads implements SendingPartition {
         for (BrokerId follower : move.adding()) {
             MoveThrottle throttle =
                     move.throttle() != 0 ? senders.moves() : senders.links().of(now.uid(), follower);
-            if (throttle != null && now.holder(follower) == null) {
+            if (now.holder(follower) == null) {
                 ThrottledCopy copy = copies.get(follower);
                 boolean unchanged = copy != null && copy.uses(throttle);
                 next.put(follower, unchanged ? copy : new ThrottledCopy(throttle, partition.loop(), this::askForGrant));
             }
         }
         return next;
+    }
+
+    /** May be called from any thread. */
+    Map<BrokerId, ThrottledCopy> copies() {
+        return copies;
+    }
+
+    /** So many bytes were appended to the log. */
+    void onWritten(Turn turn, long bytes) {
+        if (bytes > 0 && !copies.isEmpty()) {
+            copies.values().forEach(copy -> copy.onAppended(turn, bytes));
+        }
     }
 
     /** A follower needs batches. */

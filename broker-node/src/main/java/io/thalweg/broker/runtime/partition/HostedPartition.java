@@ -381,9 +381,9 @@ public final class HostedPartition implements TurnMember {
             return;
         }
         try {
-            boolean written = executor.takeWrote();
-            if (written) {
-                resources.onWritten(turn, replica.role().leads());
+            if (executor.takeWrote()) {
+                long bytes = resources.onWritten(turn, replica.role().leads());
+                followerReads.onWritten(turn, bytes);
                 absorb(turn, replica.onWritten(turn.writtenSequence()));
                 if (replica.awaitsSync()) {
                     loop.awaitSync(this, resources.isFsync() || replica.awaitsAdoption());

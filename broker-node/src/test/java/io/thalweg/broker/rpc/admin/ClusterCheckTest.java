@@ -62,6 +62,14 @@ final class ClusterCheckTest implements ReplicaAsker {
                         .build()));
     }
 
+    @Test
+    void shouldWarnOfACopyThatIsNotCatchingUp() {
+        own.copyWarnings.add("a copy is too slow");
+
+        assertThat(findings(1).warnings()).containsExactly("on broker 1, a copy is too slow");
+        assertThat(problems()).isEmpty();
+    }
+
     private List<String> problems() {
         return findings(1).problems();
     }

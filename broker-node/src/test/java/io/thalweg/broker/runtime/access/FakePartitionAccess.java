@@ -10,6 +10,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierRoot;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -19,6 +20,8 @@ import org.jspecify.annotations.Nullable;
 
 /** The base class of fakes. Appends and reads throw; the other methods respond as if no partition were hosted. */
 public abstract class FakePartitionAccess implements PartitionAccess {
+    public final List<String> copyWarnings = new ArrayList<>();
+
     @Override
     public void append(AppendRequest request, AppendListener listener) {
         throw new UnsupportedOperationException();
@@ -145,6 +148,11 @@ public abstract class FakePartitionAccess implements PartitionAccess {
     @Override
     public @Nullable BrokerId readReplica(PartitionId partition, String rack, long offset) {
         return null;
+    }
+
+    @Override
+    public List<String> copyWarnings() {
+        return copyWarnings;
     }
 
     @Override

@@ -6,11 +6,14 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.link.DiskSpace;
+import io.thalweg.broker.runtime.link.RuntimeListener;
+import io.thalweg.broker.runtime.partition.CopyWatch;
 import io.thalweg.broker.runtime.partition.Watchers;
 import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
+import java.util.List;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
@@ -23,7 +26,8 @@ final class RuntimeAccessTest {
             new Watchers(),
             DiskSpace.UNLIMITED,
             (partition, logEnd) -> false,
-            new LeaseWaiters(() -> LeaseState.HELD, task -> {}));
+            new LeaseWaiters(() -> LeaseState.HELD, task -> {}),
+            new CopyWatch(List::of, RuntimeListener.NONE, () -> 0));
 
     @Test
     void shouldNotBeReadyBeforeTheFirstImage() {

@@ -3,6 +3,7 @@ package io.thalweg.cli.broker;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.partition.CopyWarnings;
 import io.thalweg.cli.partition.MoveView;
 import io.thalweg.cli.partition.PaceOptions;
 import io.thalweg.cli.terminal.Amount;
@@ -102,9 +103,11 @@ final class BrokerDecommission implements Callable<Integer> {
             cluster.await(admin.reassignBatch(pace.batch(List.of(), false)));
         }
         try (Progress progress = terminal.progress("decommission broker " + id, replicas)) {
+            CopyWarnings copies = new CopyWarnings(admin, cluster);
             int left = replicas;
             for (DecommissionProgress step = step(admin); step != null && !step.removed(); step = step(admin)) {
                 warn(step.warnings());
+                warn(copies.ifDue());
                 if (wait != null && System.nanoTime() - begin > wait.toNanos()) {
                     throw tooLong(step, wait);
                 }

@@ -34,6 +34,7 @@ final class MoveRun {
     private final PaceOptions pace;
     private final @Nullable Duration longest;
     private final Consumer<String> notes;
+    private final CopyWarnings copies;
     private final long beginNanos = System.nanoTime();
     private final Set<String> warnings = new LinkedHashSet<>();
 
@@ -47,6 +48,7 @@ final class MoveRun {
         this.pace = pace;
         this.longest = longest;
         this.notes = notes;
+        this.copies = new CopyWarnings(admin, cluster);
     }
 
     /** Has the cluster check every move, and returns those that would change something. */
@@ -123,6 +125,7 @@ final class MoveRun {
             try {
                 MoveBatchOutcome outcome = cluster.await(admin.reassignBatch(pace.batch(moves, dryRun)));
                 warn(outcome.warnings());
+                warn(copies.ifDue());
                 return outcome;
             } catch (ThalwegException e) {
                 if (!e.outcomeUnknown() || attempt == ATTEMPTS) {

@@ -29,6 +29,9 @@ final class PartitionReassignments implements Callable<Integer> {
         try (var client = cluster.connect("partition-reassignments")) {
             List<ReassignmentDescription> found = cluster.await(client.admin().listReassignments());
             output.print(terminal, () -> found.stream().map(MoveView::json).toList(), () -> MoveView.underWay(found));
+            if (!found.isEmpty() && !output.json()) {
+                new CopyWarnings(client.admin(), cluster).check().forEach(terminal::note);
+            }
         }
         return 0;
     }
