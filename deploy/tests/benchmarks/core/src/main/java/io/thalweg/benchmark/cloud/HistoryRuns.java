@@ -268,15 +268,21 @@ final class HistoryRuns {
         new Thread(task, "load-consumer").start();
     }
 
-    /** Copies the busy topic to the second broker for some time, and then removes the copy. */
+    /**
+     * Copies partitions of the busy topic to the second broker for some time, and then removes the copies. With three
+     * replicas on four brokers, a lost broker had two thirds of those that a source leads, and they move as one group.
+     */
     Map<Metric, Double> rebuild(int seconds) throws IOException, InterruptedException {
         volume.evict();
         long idle = networkBytes();
-        driver.reassign(busy.topic, List.of(1, 2));
+        List<Integer> lost = busy.topic.allPartitions().stream()
+                .filter(index -> index % 3 != 0)
+                .toList();
+        driver.reassign(busy.topic.name(), lost, List.of(1, 2));
         Deadline.require("the first copied batches", () -> networkBytes() - idle > 4_000_000);
         Volume.Counters before = volume.counters();
         long sent = networkBytes();
-        Deadline.in(seconds).await(() -> networkBytes() - idle >= busy.records * BUSY_BYTES);
+        Deadline.in(seconds).await(() -> networkBytes() - idle >= busy.recordsOf(lost) * BUSY_BYTES);
         Map<Metric, Double> figures = volume.since(before, networkBytes() - sent);
         driver.cancelReassignments();
         Deadline.require("the cancellation", () -> !driver.isReassigning());
