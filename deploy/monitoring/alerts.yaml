@@ -245,6 +245,21 @@ groups:
         annotations:
           summary: "{{ $labels.instance }} quarantined records after a recovery."
           runbook: docs/operations/alerts.md#thalwegrecordsquarantined
+  - name: thalweg-memory
+    rules:
+      - alert: ThalwegHeapNearlyFull
+        expr: thalweg_resource_near_limit{resource="heap"} == 1
+        for: 2m
+        labels: {severity: warning}
+        annotations:
+          summary: "The heap of {{ $labels.instance }} stays nearly full after garbage collection."
+          runbook: docs/operations/alerts.md#thalwegheapnearlyfull
+      - alert: ThalwegDirectMemoryExhausted
+        expr: sum by (job, instance) (increase(thalweg_connections_out_of_memory_total[15m])) > 0
+        labels: {severity: warning}
+        annotations:
+          summary: "{{ $labels.instance }} has closed connections for lack of direct memory."
+          runbook: docs/operations/alerts.md#thalwegdirectmemoryexhausted
   - name: thalweg-schemas
     rules:
       - alert: ThalwegSchemaRegistryNearlyFull
