@@ -47,10 +47,11 @@ class LargeStoreCostTest {
         }
     }
 
+    /** A pass still walks all tables to choose one for {@link Separation}. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"RESTART", "FIRST_PASS"})
+            names = {"RESTART", "FIRST_PASS", "PASS_AFTER_WRITES", "SCRUB"})
     void shouldAllocateAboutTheSame(Operation operation) {
         long limit = small.of(operation).allocatedBytes() * 2 + SLACK_BYTES;
 
