@@ -47,11 +47,10 @@ class LargeStoreCostTest {
         }
     }
 
-    /** A pass still walks all tables to choose one for {@link Separation}. */
     @ParameterizedTest
     @EnumSource(
             mode = EnumSource.Mode.EXCLUDE,
-            names = {"RESTART", "FIRST_PASS", "PASS_AFTER_WRITES", "SCRUB"})
+            names = {"RESTART", "FIRST_PASS"})
     void shouldAllocateAboutTheSame(Operation operation) {
         long limit = small.of(operation).allocatedBytes() * 2 + SLACK_BYTES;
 
