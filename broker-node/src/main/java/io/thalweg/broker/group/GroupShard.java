@@ -252,6 +252,11 @@ public final class GroupShard {
         }
     }
 
+    /** Counts as a tick, so that restored sessions are also prolonged if the first tick comes late. */
+    public void start(long nowMillis) {
+        lastTickMillis = nowMillis;
+    }
+
     /** Ends the sessions of members that were silent too long. Call about once per second or more often. */
     public GroupDecision onTick(long nowMillis) {
         if (lastTickMillis != NEVER && nowMillis - lastTickMillis > STANDSTILL_MILLIS) {

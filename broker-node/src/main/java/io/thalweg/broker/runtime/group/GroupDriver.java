@@ -69,6 +69,11 @@ final class GroupDriver implements Shard {
     }
 
     @Override
+    public void start() {
+        shard().start(now());
+    }
+
+    @Override
     public void onTopics(List<TopicShape> topics, Set<TopicId> deleted) {
         if (!deleted.isEmpty()) {
             submit(shard().onTopicsDeleted(deleted), term::submit);

@@ -192,6 +192,22 @@ final class FullDiskGroupsTest {
         assertThat(billing.assigned).hasSize(8);
     }
 
+    @Test
+    void shouldKeepTheSessionsOfATermThatBeganWithoutAReserve() {
+        HeartbeatAnswer joined = Objects.requireNonNull(heartbeat(HeartbeatRequest.JOIN).result);
+        log.leaveFree(100);
+        coordinator.restart();
+        coordinator.pass(50);
+        assertThat(heartbeat(joined.epoch()).outcome).contains("DiskFull");
+
+        log.leaveFree(1_000);
+        coordinator.pass(1);
+
+        assertThat(heartbeat(joined.epoch()).result)
+                .extracting(HeartbeatAnswer::error)
+                .isEqualTo(HeartbeatError.NONE);
+    }
+
     private void assertUndisturbed() {
         assertThat(shards()).as("the term").isSameAs(term);
         assertThat(billing.outcome).as("the stream of billing").isEqualTo("ok");
