@@ -59,7 +59,7 @@ final class ReplaysTest {
 
     private void missAndAwaitLoad() {
         CompletableFuture<Void> loaded = new CompletableFuture<>();
-        catchThrowableOfType(NotCached.class, () -> readCached(0, BATCHES)).whenLoaded(() -> loaded.complete(null));
+        catchThrowableOfType(NotCached.class, () -> readCached(0, log.end())).whenLoaded(() -> loaded.complete(null));
         loaded.join();
     }
 
@@ -159,5 +159,29 @@ final class ReplaysTest {
 
         assertThat(opened.tables()).isNotEmpty().allMatch(DataTable::hasRuns);
         assertThat(readCached(0, BATCHES).batches()).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldFindMovedBatchesBeforeOneThatIsStillInPlace() {
+        long firstPosition = entryAt(0).position();
+        List<IndexEntry> last = new ArrayList<>();
+
+        opened.store().reclaim(new ReclaimControl() {
+            @Override
+            public boolean betweenSteps(boolean mayPause) {
+                if (last.isEmpty() && !opened.tables().isEmpty()) {
+                    assertThat(entryAt(0).position()).isEqualTo(firstPosition);
+                    log.append(1);
+                    last.add(entryAt(BATCHES));
+                    cache.clear();
+                    missAndAwaitLoad();
+                }
+                return true;
+            }
+        });
+
+        assertThat(opened.tables()).isNotEmpty().allMatch(DataTable::hasRuns);
+        assertThat(last).containsExactly(entryAt(BATCHES));
+        assertThat(readCached(0, log.end())).isEqualTo(opened.store().read(log.id(), 0, log.end(), READ_BYTES));
     }
 }
