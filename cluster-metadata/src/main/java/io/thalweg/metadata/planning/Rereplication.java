@@ -130,12 +130,18 @@ public final class Rereplication {
         Map<BrokerId, Long> left = new HashMap<>(spareBytes);
         sizeBytes.forEach((uid, size) -> copyTargets(Objects.requireNonNull(image.partition(uid)))
                 .forEach(target -> left.computeIfPresent(target, (id, bytes) -> bytes - size)));
+        // A whole group of unknown size may need all the space that is left. A few copies must not stop the rebuild.
+        long unmeasured = image.partitions().stream()
+                .filter(partition ->
+                        partition.leader() != null && !copyTargets(partition).isEmpty())
+                .filter(partition -> !sizeBytes.containsKey(partition.uid()))
+                .count();
         List<PlannedMove> fitting = new ArrayList<>();
         for (PlannedMove move : moves) {
             BrokerId lost = change(move).removing().get(0);
             BrokerId planned = change(move).adding().get(0);
             Long size = sizeBytes.get(move.partition().uid());
-            if (size == null) {
+            if (size == null || unmeasured >= MoveGroups.FEW) {
                 report(lost, "a partition leader did not report the partition's size. Check `thalweg cluster health`");
                 continue;
             }

@@ -33,6 +33,7 @@ final class RereplicationTest {
 
     private final Set<String> obstacles = new HashSet<>();
     private final Map<BrokerId, Long> spareBytes = new HashMap<>();
+    private final Set<BrokerId> unresponsive = new HashSet<>();
     private RackedCluster cluster = withRacks("", "", "", "", "");
     private Rereplication leader = new Rereplication(AFTER, obstacles::add);
     private Rereplication follower = new Rereplication(AFTER, obstacles::add);
@@ -73,7 +74,9 @@ final class RereplicationTest {
         leader.abandoned(image).forEach(this::cancel);
         List<PlannedMove> next = leader.next(image, now);
         Map<PartitionUid, Long> sizes = new HashMap<>();
-        image.partitions().forEach(partition -> sizes.put(partition.uid(), PARTITION_BYTES));
+        image.partitions().stream()
+                .filter(partition -> partition.leader() != null && !unresponsive.contains(partition.leader()))
+                .forEach(partition -> sizes.put(partition.uid(), PARTITION_BYTES));
         cluster.ids().forEach(id -> spareBytes.putIfAbsent(id, Long.MAX_VALUE));
         List<PlannedMove> moves = leader.fit(image, next, sizes, spareBytes);
         cluster.begin(moves);
@@ -291,6 +294,32 @@ final class RereplicationTest {
 
         assertThat(advance(AFTER)).hasSize(5).allMatch(move -> move.replicas().contains(new BrokerId(5)));
         assertBlocked("disk space");
+    }
+
+    @Test
+    void shouldNotPromiseTheSpaceOfAGroupTwiceIfItsSourceDoesNotRespond() {
+        cluster = withRacks("", "", "", "");
+        spareBytes.put(new BrokerId(4), 100 * PARTITION_BYTES);
+        create(100, 1, 2, 3);
+        create(100, 2, 1, 3);
+        crash();
+        assertThat(advance(AFTER)).hasSize(100);
+        unresponsive.add(moving().get(0).leader());
+        obstacles.clear();
+
+        assertBlocked("did not report");
+    }
+
+    @Test
+    void shouldNotWaitForTheSizesOfCopiesWithoutASource() {
+        create(20, 3);
+        cluster.begin(cluster.image().partitions().stream()
+                .map(partition -> new PlannedMove(partition, List.of(new BrokerId(4))))
+                .toList());
+        create(1, 1, 2, 3);
+        crash();
+
+        assertThat(advance(AFTER)).hasSize(1);
     }
 
     @Test
