@@ -35,6 +35,9 @@ import java.util.concurrent.TimeUnit;
 final class MoveBatches {
 
     private static final int MOST_MOVES = 1_000;
+    /** The groups of 40 sources, which still fit into one command. */
+    private static final int MAX_RETHROTTLED = 10_000;
+
     private static final long LEAST_THROTTLE = 65_536;
 
     private final ImageView view;
@@ -193,7 +196,7 @@ final class MoveBatches {
         List<ReplicaMove> items = new ArrayList<>();
         for (Partition partition : moving) {
             Reassignment move = partition.reassignment();
-            if (move != null && !move.cancelled() && move.throttle() != throttle && items.size() < MOST_MOVES) {
+            if (move != null && !move.cancelled() && move.throttle() != throttle && items.size() < MAX_RETHROTTLED) {
                 items.add(new ReplicaMove(partition.uid(), partition.version(), move.to(), throttle));
             }
         }

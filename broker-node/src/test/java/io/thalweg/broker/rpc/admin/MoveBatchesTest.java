@@ -156,6 +156,29 @@ final class MoveBatchesTest {
     }
 
     @Test
+    void shouldChangeTheThrottleOfTheGroupsOfAllSources() {
+        for (int source = 1; source <= 5; source++) {
+            List<BrokerId> replicas = List.of(new BrokerId(source), new BrokerId(source % 5 + 1));
+            String topic = "from" + source;
+            metadata.elsewhere(new Command.CreateTopic(
+                    new TopicId(new UUID(9, source)), topic, false, Map.of(), Collections.nCopies(250, replicas)));
+            ReassignPartitionsRequest.Builder plan = ReassignPartitionsRequest.newBuilder();
+            for (int partition = 0; partition < 250; partition++) {
+                plan.addMoves(move(topic)
+                        .setPartition(partition)
+                        .clearTo()
+                        .addTo(source)
+                        .addTo((source + 1) % 5 + 1));
+            }
+            step(plan);
+        }
+
+        step(offer().setThrottle(200_000));
+
+        assertThat(throttles()).filteredOn(throttle -> throttle == 200_000).hasSize(5 * 250);
+    }
+
+    @Test
     void shouldKeepTheThrottleInLogAndSnapshot() throws MalformedImageException {
         step(offer("a").setThrottle(100_000));
 
