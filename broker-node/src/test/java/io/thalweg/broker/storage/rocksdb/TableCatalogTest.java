@@ -119,6 +119,9 @@ final class TableCatalogTest implements ReclaimControl {
         settings = new CollectorSettings(ERASURE, 0, false, false);
         fill(TABLES);
         settle();
+        // Early sorting reads the newest lists once, as soon as the clock has moved.
+        nowMillis += Duration.ofSeconds(1).toMillis();
+        pass();
         TestLog.existing(opened.store(), SHARED).delete();
         nowMillis += ERASURE.toMillis() / 2;
 
