@@ -165,6 +165,24 @@ final class TableFamiliesTest {
         }
     }
 
+    @Test
+    void shouldListTheCopiesThatAreIngestedWithoutHardLinks() throws IOException {
+        close();
+        opened = OpenStore.in(root.resolve("copied"), OpenStore.SMALL, OpenStore.FORCED, () -> 1L << 40);
+        // A directory that is not empty takes the name of the link.
+        Files.createDirectories(DatabaseJournal.folderIn(opened.directory()).resolve("table/taken"));
+        opened.database().families().limitTo(1);
+        TestLog log = TestLog.created(opened.store());
+        addTables(log, 2);
+        ModelInvariants.listsWhatRocksDbHas(opened.database());
+
+        opened.store().reclaim();
+
+        assertThat(opened.tables()).isNotEmpty().allMatch(DataTable::hasRuns);
+        ModelInvariants.listsWhatRocksDbHas(opened.database());
+        assertHasAll(opened, log);
+    }
+
     /** The file of the table and the options file may be durable while the manifest has any part of its new records. */
     @Test
     void shouldSurviveAPowerLossWhileAFamilyIsCreatedAndFilled() throws IOException {
