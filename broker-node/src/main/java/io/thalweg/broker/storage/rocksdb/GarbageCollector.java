@@ -167,7 +167,7 @@ final class GarbageCollector implements AutoCloseable {
     /** Uses the rest of the pass for the catalog's backlog. Deletions and an urgent job follow each slice. */
     private void catchUp(Pass pass, BooleanSupplier hurry) {
         boolean more = true;
-        while (more && catalog.hasBacklog() && pass.hasTimeLeft()) {
+        while (more && (catalog.hasBacklog() || (catalog.isInRound() && needsCounts())) && pass.hasTimeLeft()) {
             separateIfDue(pass);
             more = review(CollectionPolicy.Job.NONE, pass, hurry) || runNextJob(pass);
             pass.hurryWhile(hurry);
@@ -230,10 +230,16 @@ final class GarbageCollector implements AutoCloseable {
     }
 
     private void countSlice(Pass pass, boolean diskIsFull) {
-        catalog.countSlice(pass, diskIsFull);
+        catalog.countSlice(pass, diskIsFull || needsCounts());
         if (erasure.isCounting() && catalog.hasExactCounts()) {
             erasure.counted(catalog.usages().values());
         }
+    }
+
+    /** No job can free garbage that has not been counted, so that may take only half as much as is still free. */
+    private boolean needsCounts() {
+        long uncountedGarbage = catalog.index().liveBytes() - heads.sizeBytes();
+        return uncountedGarbage > Math.max(0, space().spareBytes() / 2);
     }
 
     private boolean isSeparationDue(long nowMillis) {

@@ -8,7 +8,7 @@ import org.jspecify.annotations.Nullable;
  * are still live; dead tables are found without it. For one thread at a time.
  *
  * <p>Writes, deletions and cuts earn <i>credit</i>, which a round spends in slices, so its cost per written MB does not
- * depend on the size of the store. A full disk, erasure and too many {@link CutNotes} make it run without credit.
+ * depend on the size of the store. Lack of space, erasure and too many {@link CutNotes} make it run without credit.
  */
 final class Recount {
     /** The most extents that are counted between two deletions of dead tables. */
@@ -69,6 +69,10 @@ final class Recount {
     /** Whether the last {@link #demand} has been met. */
     boolean hasMetDemand() {
         return !demanded && !urgent;
+    }
+
+    boolean isInRound() {
+        return position != NO_ROUND;
     }
 
     /** Whether the next slice should follow without waiting for the next pass. */

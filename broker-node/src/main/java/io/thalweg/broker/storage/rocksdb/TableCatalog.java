@@ -122,6 +122,10 @@ final class TableCatalog {
         return !isLoaded() || orphansFrom != NO_MORE || !suspects.isEmpty() || recount.isBehind();
     }
 
+    boolean isInRound() {
+        return recount.isInRound();
+    }
+
     /** Has the following slices count everything that has died until now. */
     void demandExactCounts() {
         recount.demand();

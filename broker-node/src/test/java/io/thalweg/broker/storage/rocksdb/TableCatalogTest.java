@@ -43,6 +43,7 @@ final class TableCatalogTest implements ReclaimControl {
     private CollectorSettings settings = OpenStore.WITHOUT_SCRUB;
     private OpenStore opened;
     private long nowMillis;
+    private long freeBytes = 1L << 40;
     private boolean hasTime;
 
     @Override
@@ -112,6 +113,27 @@ final class TableCatalogTest implements ReclaimControl {
         reopen();
         settle();
         assertThat(opened.store().usage().deadBytes()).isEqualTo(garbage + cutBytes);
+    }
+
+    /** The deleted log is the witness of only some tables, and is too small to earn a round its credit. */
+    @ParameterizedTest
+    @ValueSource(doubles = {-1, 0.25})
+    void shouldFindGarbageInOnePassWhenTheDiskNeedsItsSpace(double sparePerDeletedByte) {
+        long reserve = 1L << 30;
+        settings = new CollectorSettings(null, reserve, false, false);
+        fill(TABLES);
+        settle();
+        long garbage = opened.store().usage().deadBytes();
+        long deletedBytes = opened.store().sizeBytes(SHARED);
+        long spare = (long) (sparePerDeletedByte * (double) deletedBytes);
+        freeBytes = reserve + spare;
+        TestLog.existing(opened.store(), SHARED).delete();
+
+        hasTime = true;
+        pass();
+
+        assertThat(opened.store().usage().deadBytes() - garbage)
+                .isBetween(deletedBytes - Math.max(0, spare / 2), deletedBytes);
     }
 
     @Test
@@ -188,7 +210,7 @@ final class TableCatalogTest implements ReclaimControl {
 
     private void reopen() {
         opened.close();
-        opened = OpenStore.in(directory, OpenStore.SMALL, settings, () -> 1L << 40);
+        opened = OpenStore.in(directory, OpenStore.SMALL, settings, () -> freeBytes);
     }
 
     private void delete(int log) {
