@@ -2,6 +2,7 @@ package io.thalweg.broker.tier;
 
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BackupState;
+import java.util.Optional;
 
 /**
  * Writes the continuous backup during one {@link Term}. It is a client of the cluster, so it lives beside the command
@@ -15,6 +16,9 @@ public interface BackupWriter extends AutoCloseable {
 
     /** Deletes what has expired. Called after each write; a failure does not affect the next one. */
     void sweep();
+
+    /** Names a limit that the backup is about to reach, and the remedy. Called after each successful sweep. */
+    Optional<String> warning();
 
     /** Deletes what has expired, and returns whether nothing is left. Called instead while the backup is off. */
     boolean expire() throws InterruptedException;

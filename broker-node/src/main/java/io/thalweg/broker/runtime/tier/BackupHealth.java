@@ -8,6 +8,9 @@ public record BackupHealth(BackupState backup, long nowMillis) {
 
     private static final long MAX_AGE_MILLIS = 60_000;
 
+    /** Begins a problem that does not delay the backup yet. */
+    static final String NEAR_LIMIT = "the continuous backup is near a limit: ";
+
     public boolean enabled() {
         return backup.mode() == BackupState.Mode.ON;
     }
@@ -33,6 +36,9 @@ public record BackupHealth(BackupState backup, long nowMillis) {
                             + backup.writer().broker();
             return Optional.of("the continuous backup lacks the last " + ageMillis() / 1_000
                     + " s, and deletions in the bucket wait for it" + (cause.isEmpty() ? writer : cause));
+        }
+        if (backup.problem().startsWith(NEAR_LIMIT)) {
+            return Optional.of(backup.problem());
         }
         return cause.isEmpty() ? Optional.empty() : Optional.of("the continuous backup is retrying" + cause);
     }

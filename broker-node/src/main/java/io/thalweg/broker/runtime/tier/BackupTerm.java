@@ -129,7 +129,7 @@ final class BackupTerm implements BackupWriter.Term {
         open.write();
         try {
             open.sweep();
-            sweepProblem = "";
+            sweepProblem = open.warning().map(BackupHealth.NEAR_LIMIT::concat).orElse("");
         } catch (RuntimeException e) {
             sweepProblem = "its old objects stay in the bucket, because " + describe(e);
         }

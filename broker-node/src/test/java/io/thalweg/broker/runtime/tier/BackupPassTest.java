@@ -22,6 +22,7 @@ import java.util.ArrayList;
 import java.util.Deque;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -40,6 +41,7 @@ final class BackupPassTest {
     private long maxAgeMillis;
     private int secrets;
     private boolean deniesDeletes;
+    private boolean nearLimit;
     private boolean owned = true;
 
     @BeforeEach
@@ -92,6 +94,16 @@ final class BackupPassTest {
                         .join())
                 .isFalse();
         assertThat(state().cut()).isEqualTo(cut);
+    }
+
+    @Test
+    void shouldWarnWhileTheWriterIsNearALimit() {
+        nearLimit = true;
+        run(30);
+        assertThat(health().warning()).hasValue("the continuous backup is near a limit: its index is large");
+        nearLimit = false;
+        run(30);
+        assertThat(health().warning()).isEmpty();
     }
 
     @Test
@@ -244,6 +256,11 @@ final class BackupPassTest {
             if (deniesDeletes) {
                 throw new TierFailure(TierFailure.Kind.DENIED, "denied");
             }
+        }
+
+        @Override
+        public Optional<String> warning() {
+            return nearLimit ? Optional.of("its index is large") : Optional.empty();
         }
 
         @Override

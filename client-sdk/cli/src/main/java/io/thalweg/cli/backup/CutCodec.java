@@ -30,6 +30,11 @@ import java.util.zip.InflaterInputStream;
 /** A {@link StoredCut} as bytes: a CRC-32C of the remainder, a format number, and the compressed components. Pure. */
 final class CutCodec {
     private static final int FORMAT = 1;
+
+    /** Only for a cut that has or inherits blocks, so that release 0.5.0 reads any other. */
+    private static final int FORMAT_WITH_BLOCKS = 2;
+
+    private static final String NAME = "[0-9a-f-]+";
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
     private static final Manifest EMPTY =
             new Manifest("", "", Instant.EPOCH, List.of(), Map.of(), Map.of(), null, GroupSettings.NONE, List.of());
@@ -37,12 +42,16 @@ final class CutCodec {
     private CutCodec() {}
 
     static byte[] encode(StoredCut cut) {
+        boolean hasBlocks = !cut.extents().isEmpty() || !cut.inheritedExtents().isEmpty();
         var bytes = new ByteArrayOutputStream();
         bytes.writeBytes(new byte[HEADER_BYTES]);
         var deflater = new Deflater(Deflater.BEST_SPEED);
         try (var compressed = new DeflaterOutputStream(bytes, deflater)) {
             CodedOutputStream out = CodedOutputStream.newInstance(compressed);
             write(cut, out);
+            if (hasBlocks) {
+                writeBlocks(cut, out);
+            }
             out.flush();
         } catch (IOException e) {
             throw new UncheckedIOException(e);
@@ -50,7 +59,9 @@ final class CutCodec {
             deflater.end();
         }
         byte[] content = bytes.toByteArray();
-        ByteBuffer.wrap(content).putInt(Integer.BYTES, FORMAT).putInt(0, checksum(content));
+        ByteBuffer.wrap(content)
+                .putInt(Integer.BYTES, hasBlocks ? FORMAT_WITH_BLOCKS : FORMAT)
+                .putInt(0, checksum(content));
         return content;
     }
 
@@ -100,6 +111,30 @@ final class CutCodec {
         }
     }
 
+    private static void writeBlocks(StoredCut cut, CodedOutputStream out) throws IOException {
+        for (Manifest.Log log : cut.manifest().logs()) {
+            out.writeInt32NoTag(cut.runs(log.name()).size());
+            for (BlockRun run : cut.runs(log.name())) {
+                out.writeStringNoTag(run.name());
+                for (BlockRun.Edge edge : List.of(run.first(), run.end())) {
+                    out.writeInt32NoTag(edge.number());
+                    out.writeInt64NoTag(edge.offset());
+                    out.writeInt64NoTag(edge.position());
+                }
+                out.writeInt64NoTag(run.from());
+                out.writeInt64NoTag(run.to());
+            }
+        }
+        for (List<BlockRun.Extent> extents : List.of(cut.extents(), cut.inheritedExtents())) {
+            out.writeInt32NoTag(extents.size());
+            for (BlockRun.Extent extent : extents) {
+                out.writeStringNoTag(extent.name());
+                out.writeInt32NoTag(extent.first());
+                out.writeInt32NoTag(extent.end());
+            }
+        }
+    }
+
     private static Manifest withPositions(
             Manifest rest, Map<String, Map<TopicPartition, CommittedOffset>> groups, Map<String, QueueCopy> queues) {
         return new Manifest(
@@ -127,9 +162,12 @@ final class CutCodec {
     static StoredCut decode(byte[] content, String tierId, CutId id) throws IOException {
         ByteBuffer header = ByteBuffer.wrap(content);
         require(content.length >= HEADER_BYTES && header.getInt() == checksum(content), "it fails its checksum");
-        require(header.getInt() == FORMAT, "it was written by a newer version of thalweg");
+        int format = header.getInt();
+        require(format == FORMAT || format == FORMAT_WITH_BLOCKS, "it was written by a newer version of thalweg");
         try (var bytes = new InflaterInputStream(new ByteArrayInputStream(content, HEADER_BYTES, header.remaining()))) {
-            return read(CodedInputStream.newInstance(bytes), tierId, id);
+            CodedInputStream in = CodedInputStream.newInstance(bytes);
+            StoredCut cut = read(in, tierId, id);
+            return format == FORMAT ? cut : readBlocks(in, cut);
         }
     }
 
@@ -141,7 +179,7 @@ final class CutCodec {
         for (int left = in.readInt32(); left > 0; left--) {
             packs.add(new Pack(in.readString(), in.readInt32(), in.readInt64()));
         }
-        require(packs.stream().allMatch(pack -> pack.name().matches("[0-9a-f-]+")), "a pack has an invalid name");
+        require(packs.stream().allMatch(pack -> pack.name().matches(NAME)), "a pack has an invalid name");
         List<String> inherited = new ArrayList<>();
         for (int left = in.readInt32(); left > 0; left--) {
             inherited.add(in.readString());
@@ -162,7 +200,7 @@ final class CutCodec {
                 exclusions.add(
                         new StoredCut.Exclusion(range.getKey(), range.getValue(), in.readInt64(), in.readInt64()));
             }
-            tails.put(log.name(), new StoredCut.Tail(pieces, cleanedEnd, exclusions));
+            tails.put(log.name(), new StoredCut.Tail(pieces, List.of(), cleanedEnd, exclusions));
         }
         Map<String, Map<TopicPartition, CommittedOffset>> groups = new TreeMap<>();
         Map<String, QueueCopy> queues = new TreeMap<>();
@@ -171,7 +209,49 @@ final class CutCodec {
             groups.putAll(positions.groups());
             queues.putAll(positions.queues());
         }
-        return new StoredCut(withPositions(manifest, groups, queues), catalog, tails, schemas, packs, inherited);
+        return new StoredCut(
+                withPositions(manifest, groups, queues),
+                catalog,
+                tails,
+                schemas,
+                packs,
+                inherited,
+                List.of(),
+                List.of());
+    }
+
+    private static StoredCut readBlocks(CodedInputStream in, StoredCut cut) throws IOException {
+        Map<LogName, StoredCut.Tail> tails = new HashMap<>();
+        for (Manifest.Log log : cut.manifest().logs()) {
+            List<BlockRun> runs = new ArrayList<>();
+            for (int left = in.readInt32(); left > 0; left--) {
+                runs.add(new BlockRun(in.readString(), edge(in), edge(in), in.readInt64(), in.readInt64()));
+            }
+            require(runs.stream().allMatch(run -> run.name().matches(NAME)), "a run has an invalid name");
+            StoredCut.Tail tail = requireNonNull(cut.tails().get(log.name()));
+            tails.put(log.name(), new StoredCut.Tail(tail.pieces(), runs, tail.cleanedEnd(), tail.exclusions()));
+        }
+        return new StoredCut(
+                cut.manifest(),
+                cut.catalog(),
+                tails,
+                cut.schemas(),
+                cut.packs(),
+                cut.inherited(),
+                extents(in),
+                extents(in));
+    }
+
+    private static BlockRun.Edge edge(CodedInputStream in) throws IOException {
+        return new BlockRun.Edge(in.readInt32(), in.readInt64(), in.readInt64());
+    }
+
+    private static List<BlockRun.Extent> extents(CodedInputStream in) throws IOException {
+        List<BlockRun.Extent> extents = new ArrayList<>();
+        for (int left = in.readInt32(); left > 0; left--) {
+            extents.add(new BlockRun.Extent(in.readString(), in.readInt32(), in.readInt32()));
+        }
+        return extents;
     }
 
     private static Piece piece(CodedInputStream in, List<Pack> packs) throws IOException {

@@ -10,6 +10,8 @@ import io.thalweg.client.api.copy.LogName;
 import io.thalweg.objectstore.ObjectStore;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
+import java.util.ArrayDeque;
+import java.util.Deque;
 import java.util.Map;
 import java.util.Optional;
 import java.util.function.Consumer;
@@ -38,33 +40,122 @@ final class CutTails {
     }
 
     long bytes(LogName log) {
-        return cut.pieces(log).stream().mapToLong(Piece::length).sum();
+        return cut.pieces(log).stream().mapToLong(Piece::length).sum()
+                + cut.runs(log).stream().mapToLong(BlockRun::bytes).sum();
     }
 
     /**
-     * Reads the pieces that overlap a range of a log.
+     * Reads the pieces and blocks that overlap a range of a log.
      *
      * @param skipped receives a note for each damaged piece; if null, damage is a failure
      */
     void read(LogName log, long from, long to, Consumer<byte[]> chunks, @Nullable Consumer<String> skipped) {
-        var chunk = new ByteArrayOutputStream();
-        long reached = 0;
+        var joiner = new Joiner(log, chunks);
+        Deque<BlockRun> runs = new ArrayDeque<>(cut.runs(log));
         for (Piece piece : cut.pieces(log)) {
+            while (!runs.isEmpty() && runs.getFirst().from() < piece.from()) {
+                read(runs.removeFirst(), from, to, joiner, skipped);
+            }
             if (piece.to() > from && piece.from() < to) {
-                byte[] batches = read(log, piece, skipped);
-                reached = requireAscending(log, batches, reached);
-                chunk.writeBytes(batches);
+                joiner.add(read(log, piece, skipped));
             }
             packs.release(piece);
+        }
+        runs.forEach(run -> read(run, from, to, joiner, skipped));
+        joiner.flush();
+    }
+
+    /** Checks the order of one log's batches, and passes them on in chunks. */
+    private final class Joiner {
+        private final LogName log;
+        private final Consumer<byte[]> chunks;
+        private ByteArrayOutputStream chunk = new ByteArrayOutputStream();
+        private long reached;
+
+        Joiner(LogName log, Consumer<byte[]> chunks) {
+            this.log = log;
+            this.chunks = chunks;
+        }
+
+        void add(byte[] batches) {
+            reached = requireAscending(log, batches, reached);
+            if (batches.length >= CHUNK_BYTES) {
+                flush();
+                chunks.accept(batches);
+                return;
+            }
+            chunk.writeBytes(batches);
             if (chunk.size() >= CHUNK_BYTES) {
+                flush();
+            }
+        }
+
+        void flush() {
+            if (chunk.size() > 0) {
                 byte[] full = chunk.toByteArray();
                 chunk = new ByteArrayOutputStream();
                 chunks.accept(full);
             }
         }
-        if (chunk.size() > 0) {
-            chunks.accept(chunk.toByteArray());
+    }
+
+    private void read(BlockRun run, long from, long to, Joiner joiner, @Nullable Consumer<String> skipped) {
+        long offset = Math.max(from, run.from());
+        long end = Math.min(to, run.to());
+        if (offset >= end) {
+            return;
         }
+        TierFailure damage = null;
+        for (int number = firstBlock(run, offset);
+                offset < end && number < run.end().number();
+                number++) {
+            Blocks.Block block;
+            try {
+                block = cuts.blocks().read(run, number);
+            } catch (TierFailure e) {
+                TieredCluster.rethrowOutage(e);
+                damage = e;
+                if (skipped == null) {
+                    break;
+                }
+                continue;
+            }
+            long start = block.header().start().offset();
+            if (damage != null && start > offset) {
+                lose(RestoreSource.loss(joiner.log, offset, Math.min(start, end), damage), skipped);
+            }
+            damage = null;
+            if (block.header().end().offset() > offset) {
+                offset = block.header().end().offset();
+                joiner.add(start < end ? block.batches() : new byte[0]);
+            }
+        }
+        if (offset < end) {
+            lose(
+                    damage == null
+                            ? "the cut has no block for offset " + offset + " of " + joiner.log
+                            : RestoreSource.loss(joiner.log, offset, end, damage),
+                    skipped);
+        }
+    }
+
+    /** The block with an offset or, if the search meets a damaged block, the run's first. */
+    private int firstBlock(BlockRun run, long offset) {
+        try {
+            return offset == run.first().offset()
+                    ? run.first().number()
+                    : cuts.blocks().find(run, offset).start().number();
+        } catch (TierFailure e) {
+            TieredCluster.rethrowOutage(e);
+            return run.first().number();
+        }
+    }
+
+    private void lose(String loss, @Nullable Consumer<String> skipped) {
+        if (skipped == null) {
+            throw damaged(loss, "restore the other records with --skip-damaged");
+        }
+        skipped.accept(loss);
     }
 
     /** Returns the offset after the last record. The target would skip or shift a batch that overlaps another. */
@@ -88,11 +179,7 @@ final class CutTails {
             return packs.read(piece);
         } catch (TierFailure e) {
             TieredCluster.rethrowOutage(e);
-            String loss = RestoreSource.loss(log, piece.from(), piece.to(), e);
-            if (skipped == null) {
-                throw damaged(loss, "restore the other records with --skip-damaged");
-            }
-            skipped.accept(loss);
+            lose(RestoreSource.loss(log, piece.from(), piece.to(), e), skipped);
             return new byte[0];
         }
     }
@@ -113,6 +200,18 @@ final class CutTails {
                 .filter(pack -> sizes.getOrDefault(cuts.key(pack), -1L) != pack.bytes())
                 .map(cuts::key)
                 .findFirst();
+    }
+
+    /** Returns a block of a log that a listing lacks. */
+    Optional<String> missingBlock(LogName log) {
+        try {
+            return cut.runs(log).stream()
+                    .flatMap(run -> cuts.blocks().unlisted(run).stream())
+                    .findFirst();
+        } catch (TierFailure e) {
+            TieredCluster.rethrowOutage(e);
+            throw e;
+        }
     }
 
     /** Whether the cluster has given up the cut since it was read. */

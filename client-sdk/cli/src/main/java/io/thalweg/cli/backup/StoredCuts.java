@@ -29,6 +29,11 @@ public record StoredCuts(TierStore store, String tierId) {
         return "continuous/" + tierId + "/packs/";
     }
 
+    /** Their keys sort after those of the cuts, because a move of the tier copies in the order of the keys. */
+    public Blocks blocks() {
+        return new Blocks(store, "continuous/" + tierId + "/runs/");
+    }
+
     public String key(Pack pack) {
         return packPrefix() + pack.name();
     }

@@ -65,7 +65,13 @@ public final class Verification {
         tails.missingPack(source.backups().store()).ifPresent(key -> {
             throw tails.damaged(key + " is missing or has the wrong size", "restore with --skip-damaged");
         });
-        if (!quick) {
+        if (quick) {
+            Workers.each(
+                    source.manifest().logs(),
+                    log -> tails.missingBlock(log.name()).ifPresent(key -> {
+                        throw tails.damaged(key + " is missing", "restore with --skip-damaged");
+                    }));
+        } else {
             tails.readSchemas(part -> {});
             Workers.each(
                     source.manifest().logs(),

@@ -2,6 +2,7 @@ package io.thalweg.cli.backup.continuous;
 
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.cli.backup.BlockRun;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Pack;
 import io.thalweg.cli.backup.Piece;
@@ -15,6 +16,7 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
@@ -24,6 +26,7 @@ import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
@@ -32,12 +35,14 @@ import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** The pieces of the next cut: those of the last committed cut, and the changes since. For one thread. */
 final class CutContent {
     /** Each kind of rewrite may take this long between two cuts. */
     private static final long REWRITE_MILLIS = 4_000;
 
+    private static final int WARNING_PERCENT = 50;
     private static final int REWRITTEN_PACKS = 4;
     private static final int REWRITTEN_BYTES_PER_NEW_BYTE = 3;
 
@@ -46,10 +51,12 @@ final class CutContent {
     private final CutSettings settings;
     private final TailReader reader;
     private final PackWriter packs;
+    private final BlockWriter blocks;
     private final Map<LogName, TailCopy> tails = new LinkedHashMap<>();
     private Map<String, Piece> schemas = new LinkedHashMap<>();
     private long schemaRevision = -1;
     private List<String> inherited = List.of();
+    private List<BlockRun.Extent> inheritedExtents = List.of();
     private long rewrittenToBytes;
 
     CutContent(StoredCuts cuts, BackupHost host, CutSettings settings, TailReader reader, LongSupplier random) {
@@ -58,6 +65,7 @@ final class CutContent {
         this.settings = settings;
         this.reader = reader;
         this.packs = new PackWriter(cuts, settings.packBytes(), host::wallMillis, random);
+        this.blocks = new BlockWriter(cuts.blocks(), settings.blockBytes(), packs::newName);
     }
 
     void resume(StoredCut cut) {
@@ -65,8 +73,10 @@ final class CutContent {
         schemas.putAll(cut.schemas());
     }
 
-    /** @param used the packs of the cut with this sequence */
-    void committed(long sequence, List<Pack> used) {
+    /** @param cut the cut with this sequence, if there is one */
+    void committed(long sequence, @Nullable StoredCut cut) {
+        List<Pack> used = cut == null ? List.of() : cut.packs();
+        inheritedExtents = cut == null ? List.of() : cut.extents();
         inherited = used.stream().map(Pack::name).toList();
         packs.continueAfter(sequence, used);
     }
@@ -77,11 +87,49 @@ final class CutContent {
     }
 
     TailCopy tail(LogName log) {
-        return tails.computeIfAbsent(log, name -> new TailCopy(name, reader, packs, host::monotonicMillis));
+        return tails.computeIfAbsent(
+                log, name -> new TailCopy(name, reader, new TailStore(packs, blocks), host::monotonicMillis));
     }
 
     Collection<TailCopy> tails() {
         return tails.values();
+    }
+
+    List<BlockRun> runs() {
+        return tails().stream().flatMap(tail -> tail.pieces().runs().stream()).toList();
+    }
+
+    /** Lets large logs use blocks as soon as the pieces exceed their limit, if the feature level allows it. */
+    void planBlocks(ClusterImage image) {
+        if (image.counters().featureLevel() >= FeatureLevel.TABLE_FAMILIES) {
+            long fullAtBytes = packs.addedBytes()
+                    + settings.maxPackedBytes()
+                    - pieces().mapToLong(Piece::length).sum();
+            blocks.enable(() -> packs.addedBytes() > fullAtBytes);
+        }
+    }
+
+    private long indexBytes() {
+        return tails().stream().mapToLong(TailCopy::heapBytes).sum();
+    }
+
+    /** A backup that has stopped at the limit without blocks needs some room to continue with them. */
+    private long maxIndexBytes() {
+        return settings.maxStateBytes() + (blocks.isEnabled() ? settings.maxStateBytes() / 4 : 0);
+    }
+
+    private String remedy() {
+        return (blocks.isEnabled() ? "" : "finalize feature level " + FeatureLevel.TABLE_FAMILIES + ", ")
+                + "let large topics upload, or increase the brokers' heap";
+    }
+
+    /** Present if the index has half of its limit. */
+    Optional<String> warning() {
+        long percent = 100 * indexBytes() / maxIndexBytes();
+        return percent < WARNING_PERCENT
+                ? Optional.empty()
+                : Optional.of("its index of the records outside the tier has " + percent
+                        + "% of the size at which it stops; " + remedy());
     }
 
     /** Fails before a cut can exhaust the broker's heap. */
@@ -96,12 +144,13 @@ final class CutContent {
                 .mapToLong(CutContent::heapBytes)
                 .sum();
         requireRoomForPositions(positionBytes);
-        if (tails().stream().mapToLong(TailCopy::heapBytes).sum() > settings.maxStateBytes()) {
+        if (indexBytes() > maxIndexBytes()) {
             throw ThalwegException.of(
                     ErrorReason.OVERLOADED,
                     Collections.max(tails(), Comparator.comparingLong(TailCopy::heapBytes))
                                     .subject()
-                            + "this and other partitions have more records outside the tier than the backup can index; let large topics upload, or increase the brokers' heap");
+                            + "this and other partitions have more records outside the tier than the backup can index; "
+                            + remedy());
         }
     }
 
@@ -132,26 +181,30 @@ final class CutContent {
         }
     }
 
-    /** Stores the remaining packs, and then the cut. Returns the cut's packs. */
-    List<Pack> store(Manifest manifest, ClusterImage roots) {
+    /** Stores the remaining packs, and then the cut. */
+    StoredCut store(Manifest manifest, ClusterImage roots) {
         packs.flush();
         Map<LogName, StoredCut.Tail> stored = new HashMap<>();
         tails.forEach((name, tail) -> stored.put(name, tail.tail()));
         List<Pack> used = packs.stored(pieces().map(Piece::pack).collect(Collectors.toSet()));
         var catalog = new Catalog(cuts.tierId(), manifest.began().toEpochMilli(), roots);
-        cuts.write(new StoredCut(manifest, catalog, stored, schemas, used, inherited));
-        return used;
+        var cut = new StoredCut(
+                manifest, catalog, stored, schemas, used, inherited, blocks.extents(runs()), inheritedExtents);
+        cuts.write(cut);
+        return cut;
     }
 
     private Stream<Piece> pieces() {
         return Stream.concat(schemas.values().stream(), tails().stream().flatMap(tail -> tail.pieces().all().stream()));
     }
 
-    /** Makes the next cut copy the content of a missing or corrupt pack again. */
-    void lose(String pack) {
-        Predicate<Piece> lost = piece -> piece.pack().equals(pack);
+    /** Makes the next cut copy the content of a missing or corrupt pack or run again. */
+    void lose(String name) {
+        Predicate<Piece> lost = piece -> piece.pack().equals(name);
         tails().stream()
-                .filter(tail -> tail.pieces().all().stream().anyMatch(lost))
+                .filter(tail -> tail.pieces().all().stream().anyMatch(lost)
+                        || tail.pieces().runs().stream()
+                                .anyMatch(run -> run.name().equals(name)))
                 .forEach(TailCopy::reset);
         schemas.values().removeIf(lost);
         schemaRevision = -1;
@@ -164,18 +217,25 @@ final class CutContent {
      */
     void rewrite(Cut completed, Predicate<String> cleanable) {
         long bytes = (long) REWRITTEN_PACKS * settings.packBytes()
-                + REWRITTEN_BYTES_PER_NEW_BYTE * (packs.addedBytes() - rewrittenToBytes);
+                + REWRITTEN_BYTES_PER_NEW_BYTE * (addedBytes() - rewrittenToBytes);
         eachTail(cleanable, budget(bytes), (tail, budget) -> tail.followCleaning(completed, budget));
         eachTail(topic -> true, budget(bytes), (tail, budget) -> tail.mergePieces(completed));
+        if (blocks.isEnabled()) {
+            eachTail(topic -> true, budget(bytes), (tail, budget) -> tail.tidyBlocks(completed, budget));
+        }
         BooleanSupplier hasBudget = budget(bytes);
         packsToRewrite().stream().takeWhile(pack -> hasBudget.getAsBoolean()).forEach(this::rewrite);
-        rewrittenToBytes = packs.addedBytes();
+        rewrittenToBytes = addedBytes();
+    }
+
+    private long addedBytes() {
+        return packs.addedBytes() + blocks.addedBytes();
     }
 
     private BooleanSupplier budget(long bytes) {
-        long endBytes = packs.addedBytes() + bytes;
+        long endBytes = addedBytes() + bytes;
         long endMillis = host.monotonicMillis() + REWRITE_MILLIS;
-        return () -> packs.addedBytes() < endBytes && host.monotonicMillis() < endMillis;
+        return () -> addedBytes() < endBytes && host.monotonicMillis() < endMillis;
     }
 
     /** A log that has had its turn moves to the end, so that a small budget starves none. */
@@ -223,7 +283,7 @@ final class CutContent {
                     moves.test(piece) ? packs.add(piece.batches(content, piece.position()), 0, 0) : piece);
             for (TailCopy tail : tails()) {
                 for (Piece piece : tail.pieces().all().stream().filter(moves).toList()) {
-                    tail.store(piece.batches(content, piece.position()), piece.from(), piece.to());
+                    tail.store().addPiece(piece.batches(content, piece.position()), piece.from(), piece.to());
                 }
             }
         } catch (TierFailure e) {

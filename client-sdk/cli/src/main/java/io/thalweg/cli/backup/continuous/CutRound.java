@@ -193,6 +193,7 @@ final class CutRound implements CopySource {
         content.tails().removeIf(tail -> !decided.logs().containsKey(tail.name()));
         topics.forEach(
                 topic -> topic.logs().forEach(log -> content.tail(log).begin(before, topic, decided, requestedMillis)));
+        content.planBlocks(before);
         content.requireRoom(cut.positions());
         lanes = content.tails().stream()
                 .filter(tail -> !tail.isComplete())

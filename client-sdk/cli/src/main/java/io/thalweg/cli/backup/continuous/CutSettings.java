@@ -12,9 +12,12 @@ import org.jspecify.annotations.Nullable;
  * @param packBytes the size of a full pack; all other sizes are proportional to it
  * @param threads how many logs are read at a time
  * @param maxStateBytes the heap for the index of the tails, and again for offsets and queue states
+ * @param maxPackedBytes the size of all pieces above which large logs are stored in blocks
  */
-public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int threads, long maxStateBytes) {
+public record CutSettings(
+        long keepMillis, long purgeMillis, int packBytes, int threads, long maxStateBytes, long maxPackedBytes) {
     private static final int MAX_PACK_BYTES = 8 << 20;
+    private static final int PACKED_PACKS = 512;
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
     /** @param undoMillis how long the tier keeps deleted segments */
@@ -23,12 +26,23 @@ public record CutSettings(long keepMillis, long purgeMillis, int packBytes, int 
         long heapBytes = Runtime.getRuntime().maxMemory();
         // Each thread may hold a pack and a few pieces.
         long packBytes = Math.min(MAX_PACK_BYTES, heapBytes / 80);
-        return new CutSettings(undoMillis, purgeMillis, (int) packBytes, CopyMode.ONCE.threads(), heapBytes / 8);
+        return new CutSettings(
+                undoMillis,
+                purgeMillis,
+                (int) packBytes,
+                CopyMode.ONCE.threads(),
+                heapBytes / 8,
+                PACKED_PACKS * packBytes);
     }
 
     /** A batch is never split, so large batches leave memory for fewer threads. */
     int threadsFor(int maxBatchBytes) {
         return Math.max(1, Math.min(threads, 2 * packBytes / maxBatchBytes));
+    }
+
+    /** A thread holds a block twice while it stores it. */
+    int blockBytes() {
+        return packBytes / 2;
     }
 
     /** The size of one read, and of a full piece. */

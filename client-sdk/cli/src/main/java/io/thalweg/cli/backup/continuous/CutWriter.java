@@ -4,8 +4,8 @@ import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
+import io.thalweg.cli.backup.BlockRun;
 import io.thalweg.cli.backup.CutId;
-import io.thalweg.cli.backup.Pack;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
 import io.thalweg.cli.copy.CopyRunner;
@@ -16,6 +16,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.LongSupplier;
@@ -77,7 +78,7 @@ public final class CutWriter {
                 Instant.ofEpochMilli(requireNonNull(cut.transactions()).timeMillis()),
                 garbage.keptFrom(sequence + 1),
                 random.getAsLong());
-        List<Pack> packs = current.store(round.manifest(id, cut), round.roots());
+        StoredCut stored = current.store(round.manifest(id, cut), round.roots());
         progress.incrementAndGet();
         if (!host.commit(
                 sequence,
@@ -85,7 +86,7 @@ public final class CutWriter {
             return false;
         }
         sequence = id.sequence();
-        current.committed(sequence, packs);
+        current.committed(sequence, stored);
         written = new Written(id, cut, round.cleanableTopics());
         return true;
     }
@@ -126,7 +127,7 @@ public final class CutWriter {
         if (stored != null) {
             resumed.resume(stored);
         }
-        resumed.committed(sequence, stored == null ? List.of() : stored.packs());
+        resumed.committed(sequence, stored);
         return resumed;
     }
 
@@ -156,9 +157,15 @@ public final class CutWriter {
         written = null;
         if (last != null) {
             CutContent current = requireNonNull(content);
+            List<BlockRun> runs = current.runs();
             current.rewrite(last.cut(), last.cleanableTopics()::contains);
-            garbage.run(last.id(), current.inherited()).forEach(current::lose);
+            garbage.run(last.id(), current.inherited(), runs).forEach(current::lose);
         }
+    }
+
+    /** Present if the backup is near a limit at which it stops. */
+    public Optional<String> warning() {
+        return Optional.ofNullable(content).flatMap(CutContent::warning);
     }
 
     /** Deletes a disabled backup once its last cut has expired. Returns whether nothing is left. */

@@ -60,6 +60,17 @@ final class Exclusions {
         }
     }
 
+    /** For a range that was read again below the stable offset, where aborted batches are control batches. */
+    void forgetAborted(long from, long to) {
+        var last = byOffset.subMap(from, true, to, false).lastEntry();
+        byOffset.subMap(from, to).values().removeIf(range -> range.producerId() == ABORTED);
+        if (last != null
+                && last.getValue().producerId() == ABORTED
+                && last.getValue().to() > to) {
+            byOffset.put(to, new Exclusion(to, last.getValue().to(), ABORTED, 0));
+        }
+    }
+
     /** As {@code LogCut.excluded}. */
     NavigableMap<Long, Long> ranges() {
         NavigableMap<Long, Long> ranges = new TreeMap<>();

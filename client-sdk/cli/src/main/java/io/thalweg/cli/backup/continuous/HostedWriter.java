@@ -14,6 +14,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BackupState;
 import java.time.Duration;
 import java.util.List;
+import java.util.Optional;
 import java.util.concurrent.TimeUnit;
 
 /** Runs a {@link CutWriter} in a broker, with a client that reads on the peer ports. */
@@ -56,6 +57,11 @@ public final class HostedWriter implements BackupProvider {
         @Override
         public void sweep() {
             cuts.sweep();
+        }
+
+        @Override
+        public Optional<String> warning() {
+            return cuts.warning();
         }
 
         @Override

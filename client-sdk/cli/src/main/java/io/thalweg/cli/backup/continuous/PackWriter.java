@@ -59,13 +59,18 @@ final class PackWriter {
             seal();
         }
         if (open.isEmpty()) {
-            openName = String.format(Locale.ROOT, "%012d-%016x", sequence, random.getAsLong());
+            openName = newName();
         }
         var piece = new Piece(openName, openBytes, content.length, crc, from, to, false);
         open.add(content);
         openBytes += content.length;
         addedBytes += content.length;
         return piece;
+    }
+
+    /** A name for a pack or a run that the next cut is the first to reference. */
+    synchronized String newName() {
+        return String.format(Locale.ROOT, "%012d-%016x", sequence, random.getAsLong());
     }
 
     private synchronized void seal() {

@@ -17,7 +17,6 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TopicId;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.BooleanSupplier;
@@ -37,9 +36,9 @@ final class TailCopy {
 
     private final LogName name;
     private final TailReader reader;
-    private final PackWriter packs;
+    private final TailStore store;
     private final LongSupplier monotonicMillis;
-    private final Pieces pieces = new Pieces();
+    private final Pieces pieces;
     private final Exclusions exclusions = new Exclusions();
     private ClusterCut.Log range = new ClusterCut.Log(0, 0, 0, 0);
     private TierRoot root = TierRoot.NONE;
@@ -72,10 +71,14 @@ final class TailCopy {
     private long replacedTo;
     private int interruptions;
 
-    TailCopy(LogName name, TailReader reader, PackWriter packs, LongSupplier monotonicMillis) {
+    /** What is left of a merge of runs. */
+    private Pieces.@Nullable Stretch merging;
+
+    TailCopy(LogName name, TailReader reader, TailStore store, LongSupplier monotonicMillis) {
         this.name = name;
         this.reader = reader;
-        this.packs = packs;
+        this.store = store;
+        this.pieces = store.pieces();
         this.monotonicMillis = monotonicMillis;
     }
 
@@ -83,6 +86,7 @@ final class TailCopy {
         confirm(cut.catalog().image());
         StoredCut.Tail tail = requireNonNull(cut.tails().get(name));
         tail.pieces().forEach(pieces::put);
+        tail.runs().forEach(pieces::put);
         cleanedEnd = tail.cleanedEnd();
         mayBeCleaned = true;
         logStart = log.tieredFrom();
@@ -177,6 +181,7 @@ final class TailCopy {
         pieces.remove(end, Long.MAX_VALUE);
         exclusions.retain(start, end);
         next = Math.max(start, Math.min(next, end));
+        store.truncated(next);
     }
 
     boolean isComplete() {
@@ -219,11 +224,21 @@ final class TailCopy {
     }
 
     private StepResult copyPiece(Cut cut) {
-        TailReader.Content content = reader.read(cut, name, next, range.end());
+        Pieces.Stretch recent = store.recentStretch(next, range.stable());
+        if (recent != null) {
+            if (!moveToBlocks(cut, recent)) {
+                store.leaveBelow(next);
+            }
+            return StepResult.ADVANCED;
+        }
+        boolean direct = next < range.stable() && store.continuesWithBlock();
+        TailReader.Content content = direct
+                ? reader.read(cut, name, next, range.end(), store.blockBytes())
+                : reader.read(cut, name, next, range.end());
         if (content == null || content.to() == next) {
             return content == null ? StepResult.OUTDATED : StepResult.IDLE;
         }
-        if (pieces.all().isEmpty()) {
+        if (pieces.isEmpty()) {
             cleanedEnd = content.compactedEnd();
             replacingEnd = 0;
             syncedMillis = requestedMillis;
@@ -235,7 +250,11 @@ final class TailCopy {
             reliesOnRetention = true;
             mayBeCleaned = true;
         }
-        store(content.bytes(), content.from(), content.to());
+        if (direct && content.length() >= store.blockBytes() && content.to() <= range.stable()) {
+            store.addBlock(content);
+        } else {
+            store.addPiece(content.bytes(), content.from(), content.to());
+        }
         for (SourceBatch each : content.batches()) {
             // Each cleaning appends control batches.
             mayBeCleaned |= each.batch().control();
@@ -253,12 +272,46 @@ final class TailCopy {
         return content.compactedEnd() != 0 && content.compactedEnd() != cleanedEnd;
     }
 
-    /** Replaces a range of offsets. */
-    void store(byte[] batches, long from, long to) {
-        if (batches.length == 0) {
-            pieces.remove(from, to);
-        } else {
-            pieces.put(packs.add(batches, from, to));
+    /** Returns false if the log no longer has the same batches. */
+    private boolean moveToBlocks(Cut cut, Pieces.Stretch stretch) {
+        long reached = readAgain(
+                cut,
+                stretch.from(),
+                stretch.to(),
+                TailStore.Form.BLOCKS,
+                content -> !isFromLaterCleaning(content),
+                () -> true);
+        exclusions.forgetAborted(stretch.from(), reached);
+        return reached == stretch.to();
+    }
+
+    /** Drops unused blocks, moves the pieces that {@link #copy} has left into blocks, and merges runs. */
+    void tidyBlocks(Cut completed, BooleanSupplier hasBudget) {
+        if (!store.trimRuns()) {
+            reset();
+        }
+        Pieces.Stretch stretch = store.oldStretch(0, range.stable());
+        while (stretch != null && hasBudget.getAsBoolean() && moveToBlocks(completed, stretch)) {
+            stretch = store.oldStretch(stretch.to(), range.stable());
+        }
+        if (hasBudget.getAsBoolean()) {
+            mergeRuns(completed, hasBudget);
+        }
+    }
+
+    /** Each writer begins its own runs. A merge can take many cuts, between which the runs may change. */
+    private void mergeRuns(Cut completed, BooleanSupplier hasBudget) {
+        Pieces.Stretch left = merging == null ? pieces.runsToMerge() : merging;
+        merging = null;
+        if (left == null) {
+            return;
+        }
+        long from = store.boundary(Math.max(start, left.from()));
+        long to = store.boundary(Math.min(pieces.runsEnd(), left.to()));
+        if (from < to && to <= range.stable()) {
+            long reached = readAgain(
+                    completed, from, to, TailStore.Form.MIXED, content -> !isFromLaterCleaning(content), hasBudget);
+            merging = from < reached && reached < to ? new Pieces.Stretch(reached, to) : null;
         }
     }
 
@@ -281,6 +334,7 @@ final class TailCopy {
                 completed,
                 Math.max(start, replacedTo),
                 replacingEnd,
+                store.formOfSurvivors(),
                 content -> content.compactedEnd() == replacingEnd,
                 () -> interruptions >= MAX_INTERRUPTIONS || hasBudget.getAsBoolean());
         if (replacedTo >= replacingEnd) {
@@ -298,6 +352,7 @@ final class TailCopy {
                     completed,
                     small.get(small.size() - 1).from(),
                     small.get(0).to(),
+                    TailStore.Form.PIECES,
                     content -> !isFromLaterCleaning(content),
                     () -> true);
         }
@@ -308,23 +363,26 @@ final class TailCopy {
      * a cleaned batch can end inside its original, which a restore would then write too.
      */
     private long readAgain(
-            Cut cut, long from, long to, Predicate<TailReader.Content> accepted, BooleanSupplier hasBudget) {
-        List<Piece> replacements = new ArrayList<>();
+            Cut cut,
+            long from,
+            long to,
+            TailStore.Form form,
+            Predicate<TailReader.Content> accepted,
+            BooleanSupplier hasBudget) {
+        TailStore.Replacement replacement = store.replace(from, form);
         long offset = from;
         long end = to;
         while (offset < end) {
-            TailReader.Content content = reader.read(cut, name, offset, end);
+            TailReader.Content content =
+                    reader.read(cut, name, offset, end, replacement.readBytes(reader.pieceBytes()));
             if (content == null || content.to() == offset || !accepted.test(content)) {
                 return from;
             }
-            if (!content.batches().isEmpty()) {
-                replacements.add(packs.add(content.bytes(), offset, content.to()));
-            }
+            replacement.add(content);
             offset = content.to();
-            end = hasBudget.getAsBoolean() ? end : Math.min(end, pieces.boundary(offset));
+            end = hasBudget.getAsBoolean() ? end : Math.min(end, store.boundary(offset));
         }
-        pieces.remove(from, offset);
-        replacements.forEach(pieces::put);
+        replacement.apply(offset);
         return offset;
     }
 
@@ -339,11 +397,16 @@ final class TailCopy {
 
     /** An estimate, which includes the encoding of a cut. */
     long heapBytes() {
-        return 256L * pieces.all().size() + 512L * exclusions.all().size();
+        return 256L * pieces.all().size()
+                + 512L * (pieces.runs().size() + exclusions.all().size());
     }
 
     Pieces pieces() {
         return pieces;
+    }
+
+    TailStore store() {
+        return store;
     }
 
     Manifest.Log log() {
@@ -351,6 +414,7 @@ final class TailCopy {
     }
 
     StoredCut.Tail tail() {
-        return new StoredCut.Tail(List.copyOf(pieces.all()), cleanedEnd, List.copyOf(exclusions.all()));
+        return new StoredCut.Tail(
+                List.copyOf(pieces.all()), List.copyOf(pieces.runs()), cleanedEnd, List.copyOf(exclusions.all()));
     }
 }

@@ -25,9 +25,16 @@ record TailReader(BackedUpCluster cluster, int pieceBytes, Runnable onRead) {
      * @param compactedEnd as {@link SourceRead#compactedEnd}; the same for all batches
      */
     record Content(List<SourceBatch> batches, long from, long to, long compactedEnd) {
+        int length() {
+            return batches.stream().mapToInt(each -> each.batch().length()).sum();
+        }
+
         byte[] bytes() {
-            ByteBuffer bytes = ByteBuffer.allocate(
-                    batches.stream().mapToInt(each -> each.batch().length()).sum());
+            return bytesAfter(0);
+        }
+
+        byte[] bytesAfter(int headerBytes) {
+            ByteBuffer bytes = ByteBuffer.allocate(headerBytes + length()).position(headerBytes);
             batches.forEach(each -> bytes.put(each.batch().bytes()));
             return bytes.array();
         }
@@ -36,11 +43,17 @@ record TailReader(BackedUpCluster cluster, int pieceBytes, Runnable onRead) {
     /** Reads about one piece. Returns null if the log has lost what the cut needs. */
     @Nullable
     Content read(Cut cut, LogName log, long from, long end) {
+        return read(cut, log, from, end, pieceBytes / 2);
+    }
+
+    /** Stops once it has {@code enoughBytes}. */
+    @Nullable
+    Content read(Cut cut, LogName log, long from, long end, int enoughBytes) {
         List<SourceBatch> batches = new ArrayList<>();
         long next = from;
         long compactedEnd = 0;
         int bytes = 0;
-        while (next < end && bytes < pieceBytes / 2) {
+        while (next < end && bytes < enoughBytes) {
             SourceRead read = fetch(cut, log, next, end - next == 1 ? 1 : pieceBytes);
             if (read == null) {
                 return null;

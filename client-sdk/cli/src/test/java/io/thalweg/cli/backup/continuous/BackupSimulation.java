@@ -4,9 +4,9 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.tier.TierFailure;
+import io.thalweg.cli.backup.BlockRun;
 import io.thalweg.cli.backup.CutId;
 import io.thalweg.cli.backup.Manifest;
-import io.thalweg.cli.backup.Pack;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.copy.ClusterCut;
@@ -38,7 +38,8 @@ final class BackupSimulation {
     private final Set<String> seen;
     private final Map<Long, Expected> expected = new HashMap<>();
     private final Deque<CutWriter> idle = new ArrayDeque<>();
-    private final Map<CutId, List<Pack>> checked = new HashMap<>();
+    private final Map<CutId, List<String>> checked = new HashMap<>();
+    private final int finalizedInRound;
     private long outageEndMillis;
 
     /** Ends a writer at any call. */
@@ -46,11 +47,15 @@ final class BackupSimulation {
         private static final long serialVersionUID = 1L;
     }
 
-    BackupSimulation(long seed, Set<String> seen) {
+    /** @param blocks whether blocks have a few batches, and are used once level 6 is finalized during the run */
+    BackupSimulation(long seed, Set<String> seen, boolean blocks) {
         this.random = new Random(new SplittableRandom(seed).nextLong());
         this.seen = seen;
+        int packBytes = blocks ? 400 << random.nextInt(3) : 1_600 << random.nextInt(5);
+        long maxPackedBytes = blocks ? random.nextInt(3) * 2_000L : 1 << 30;
+        finalizedInRound = blocks ? random.nextInt(3) * 8 : 0;
         cluster = new ModelCluster(
-                new CutSettings(seed % 3 * 120_000, 100_000, 1_600 << random.nextInt(5), 1, 1 << 30), random);
+                new CutSettings(seed % 3 * 120_000, 100_000, packBytes, 1, 1 << 30, maxPackedBytes), random);
         cluster.create("events", 2, false);
         cluster.create("table", 2, true);
         restartWriters();
@@ -93,6 +98,12 @@ final class BackupSimulation {
             }
         };
         for (int round = 0; round < rounds; round++) {
+            if (round < finalizedInRound) {
+                assertThat(cluster.bucket.keys(cluster.cuts.blocks().prefix())).isEmpty();
+            }
+            if (finalizedInRound > 0 && round <= finalizedInRound) {
+                cluster.setLevel(round < finalizedInRound ? 5 : 6);
+            }
             cluster.nowMillis += ModelCluster.INTERVAL_MILLIS;
             IntStream.range(0, 12).forEach(unused -> change());
             cluster.runTier();
@@ -206,14 +217,15 @@ final class BackupSimulation {
             }
         }
         for (CutId id : ids) {
-            // The oldest cut is the first to lose segments. The others can only have lost packs since their first
+            // The oldest cut is the first to lose segments. The others can only have lost objects since their first
             // check.
-            List<Pack> packs = id.equals(ids.get(0)) ? check(id) : checked.computeIfAbsent(id, this::check);
-            packs.forEach(pack -> cluster.bucket.get(cluster.cuts.key(pack)));
+            List<String> keys = id.equals(ids.get(0)) ? check(id) : checked.computeIfAbsent(id, this::check);
+            keys.forEach(cluster.bucket::get);
         }
     }
 
-    private List<Pack> check(CutId id) {
+    /** Returns the keys of the cut's packs and blocks. */
+    private List<String> check(CutId id) {
         StoredCut cut = cluster.cuts.read(id);
         Expected source = requireNonNull(expected.get(id.time().toEpochMilli()));
         assertThat(cut.tails().keySet()).isEqualTo(source.rows().keySet());
@@ -241,7 +253,22 @@ final class BackupSimulation {
                 seen.add("exclusion");
             }
         }
-        return cut.packs();
+        return Stream.concat(cut.packs().stream().map(cluster.cuts::key), blockKeys(cut).stream())
+                .toList();
+    }
+
+    private List<String> blockKeys(StoredCut cut) {
+        List<String> keys = new ArrayList<>();
+        for (BlockRun run : cut.tails().values().stream()
+                .flatMap(tail -> tail.runs().stream())
+                .toList()) {
+            IntStream.range(run.first().number(), run.end().number())
+                    .forEach(number -> keys.add(cluster.cuts.blocks().key(run.name(), number)));
+            seen.add(run.from() > run.first().offset() ? "run that begins in a block" : "run");
+            seen.add(run.to() < run.end().offset() ? "run that ends in a block" : "run");
+            seen.add(run.first().number() > 0 ? "trimmed run" : "run");
+        }
+        return keys;
     }
 
     private static Map<Long, Long> table(List<ModelLog.Row> rows) {
@@ -281,6 +308,11 @@ final class BackupSimulation {
                                 cut.tails().values().stream().flatMap(tail -> tail.pieces().stream()))
                         .mapToInt(piece -> cluster.cuts.read(piece).length)
                         .sum());
+        assertThat(cluster.bucket.keys(cluster.cuts.blocks().prefix()))
+                .containsExactlyInAnyOrderElementsOf(blockKeys(cut));
+        assertThat(cut.tails().values().stream().flatMap(tail -> tail.runs().stream()))
+                .allMatch(run -> run.from() == run.first().offset()
+                        && run.to() == run.end().offset());
 
         assertThat(writer.expire()).isEqualTo(cluster.settings.keepMillis() == 0);
         cluster.nowMillis += cluster.settings.keepMillis();

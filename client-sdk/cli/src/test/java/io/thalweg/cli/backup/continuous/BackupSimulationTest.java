@@ -4,19 +4,21 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import java.util.Set;
 import java.util.TreeSet;
-import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** {@code -Dbackup.seeds=N} runs more seeds, beginning with {@code -Dbackup.seed}. */
 final class BackupSimulationTest {
     private static final int SEEDS = Integer.getInteger("backup.seeds", 24);
     private static final long FIRST_SEED = Long.getLong("backup.seed", 0);
 
-    @Test
-    void shouldKeepEveryListedCutRestorableAndLeaveNoGarbage() throws InterruptedException {
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepEveryListedCutRestorableAndLeaveNoGarbage(boolean blocks) throws InterruptedException {
         Set<String> seen = new TreeSet<>();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             try {
-                var simulation = new BackupSimulation(seed, seen);
+                var simulation = new BackupSimulation(seed, seen, blocks);
                 simulation.runWithFaults(50);
                 simulation.checkRecovery();
             } catch (AssertionError | RuntimeException e) {
@@ -40,5 +42,8 @@ final class BackupSimulationTest {
                         "recovery",
                         "topic deletion",
                         "schema");
+        if (blocks) {
+            assertThat(seen).contains("run that begins in a block", "trimmed run");
+        }
     }
 }

@@ -13,12 +13,17 @@ import java.util.NavigableSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.BooleanSupplier;
+import java.util.function.Predicate;
 
 /** A bucket in memory that counts requests. A view of it has failures, late requests and stale listings. */
 final class ModelBucket implements TierStore {
     final NavigableMap<String, byte[]> objects = new TreeMap<>();
     final List<Runnable> late = new ArrayList<>();
     final Map<String, Long> counts = new TreeMap<>();
+
+    /** Selects the PUTs of the view that time out, and take effect later. */
+    Predicate<String> delays = key -> false;
+
     private NavigableSet<String> staleKeys = new TreeSet<>();
 
     long count(String name) {
@@ -31,7 +36,10 @@ final class ModelBucket implements TierStore {
         body.chunks().forEachRemaining(content::put);
         objects.put(key, content.array());
         count(key, "PUT", 1);
-        count(key, key.contains("/packs/") ? "pack bytes" : "cut bytes", body.length());
+        count(
+                key,
+                key.contains("/packs/") ? "pack bytes" : key.contains("/runs/") ? "block bytes" : "cut bytes",
+                body.length());
     }
 
     private void count(String key, String name, long amount) {
@@ -66,7 +74,7 @@ final class ModelBucket implements TierStore {
     }
 
     private static List<String> page(NavigableSet<String> keys, String prefix, String afterKey, int limit) {
-        return keys.subSet(prefix, prefix + "~").stream()
+        return keys.subSet(afterKey.startsWith(prefix) ? afterKey : prefix, prefix + "~").stream()
                 .filter(key -> key.compareTo(afterKey) > 0)
                 .limit(limit)
                 .toList();
@@ -91,7 +99,11 @@ final class ModelBucket implements TierStore {
     TierStore withFaults(BooleanSupplier fault) {
         return new TierStore() {
             private void change(Runnable effect) {
-                if (fault.getAsBoolean()) {
+                change(effect, fault.getAsBoolean());
+            }
+
+            private void change(Runnable effect, boolean fails) {
+                if (fails) {
                     late.add(effect);
                     throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "simulated timeout");
                 }
@@ -100,7 +112,7 @@ final class ModelBucket implements TierStore {
 
             @Override
             public void put(String key, Body body) {
-                change(() -> ModelBucket.this.put(key, body));
+                change(() -> ModelBucket.this.put(key, body), fault.getAsBoolean() || delays.test(key));
             }
 
             @Override

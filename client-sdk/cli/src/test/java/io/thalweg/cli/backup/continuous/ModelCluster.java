@@ -18,6 +18,7 @@ import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierLog;
 import io.thalweg.broker.tier.TierReplay;
 import io.thalweg.cli.backup.CutId;
+import io.thalweg.cli.backup.CutReads;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
@@ -162,6 +163,10 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         image = edit.image();
     }
 
+    void setLevel(int level) {
+        edit(edit -> edit.counters(edit.counters().withFeatureLevel(level)));
+    }
+
     void create(String name, int partitions, boolean compacted) {
         var id = new UUID(7, image.index());
         Map<String, String> config = Map.of(
@@ -283,9 +288,13 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
             RecordBatches.of(chunk.batches()).forEach(batches::add);
             offset = chunk.nextOffset();
         }
-        cut.pieces(log.name())
-                .forEach(piece ->
-                        RecordBatches.of(ByteBuffer.wrap(cuts.read(piece))).forEach(batches::add));
+        if (cut.runs(log.name()).isEmpty()) {
+            cut.pieces(log.name())
+                    .forEach(piece ->
+                            RecordBatches.of(ByteBuffer.wrap(cuts.read(piece))).forEach(batches::add));
+        } else {
+            batches.addAll(new CutReads(cuts, cut, log.name()).from(0, null));
+        }
         return batches.stream()
                 .filter(batch -> !batch.isControl() && !isMasked(log, batch))
                 .map(ModelLog.Row::of)
