@@ -121,6 +121,9 @@ public final class FeatureLevel {
     /** The log store spreads its tables over column families of bounded size. */
     public static final int TABLE_FAMILIES = 6;
 
+    /** The continuous backup stores large tails in runs of blocks. */
+    public static final int BACKUP_BLOCKS = 6;
+
     /** Ticks that extend leases. */
     public static final int EXTENDED_LEASES = 6;
 

@@ -101,7 +101,7 @@ final class CutContent {
 
     /** Lets large logs use blocks as soon as the pieces exceed their limit, if the feature level allows it. */
     void planBlocks(ClusterImage image) {
-        if (image.counters().featureLevel() >= FeatureLevel.TABLE_FAMILIES) {
+        if (image.counters().featureLevel() >= FeatureLevel.BACKUP_BLOCKS) {
             long fullAtBytes = packs.addedBytes()
                     + settings.maxPackedBytes()
                     - pieces().mapToLong(Piece::length).sum();
@@ -119,7 +119,7 @@ final class CutContent {
     }
 
     private String remedy() {
-        return (blocks.isEnabled() ? "" : "finalize feature level " + FeatureLevel.TABLE_FAMILIES + ", ")
+        return (blocks.isEnabled() ? "" : "finalize feature level " + FeatureLevel.BACKUP_BLOCKS + ", ")
                 + "let large topics upload, or increase the brokers' heap";
     }
 
