@@ -130,6 +130,9 @@ public final class FeatureLevel {
     /** The automatic replacement of a voter that stays down. */
     public static final int VOTER_REPLACEMENT = 6;
 
+    /** Partitions move in large groups. An older source counts their new records against its throttle. */
+    public static final int MOVE_GROUPS = 6;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 6;
 

@@ -74,10 +74,12 @@ public final class Rereplication {
             pending.clear();
             return List.of();
         }
-        MoveGroups groups = new MoveGroups(outages.rebuilds().keySet().stream()
-                .map(image::partition)
-                .filter(Objects::nonNull)
-                .toList());
+        MoveGroups groups = new MoveGroups(
+                image.counters().featureLevel(),
+                outages.rebuilds().keySet().stream()
+                        .map(image::partition)
+                        .filter(Objects::nonNull)
+                        .toList());
         List<PlannedMove> moves = take(image, lost, groups);
         if (moves.isEmpty() && nowMillis >= nextPlanMillis) {
             nextPlanMillis = nowMillis + REPLAN_MILLIS;

@@ -40,7 +40,7 @@ final class RereplicationTest {
     private long now;
 
     private static RackedCluster withRacks(String... racks) {
-        return new RackedCluster(List.of(racks), FeatureLevel.FULL_PLACEMENT);
+        return new RackedCluster(List.of(racks), FeatureLevel.MOVE_GROUPS);
     }
 
     /** Creates partitions on brokers 1 to 3, and lets broker 3 crash. */
@@ -173,6 +173,17 @@ final class RereplicationTest {
         advance(0);
 
         assertThat(advance(AFTER)).hasSize(cause == Cause.STALLED_DISK ? 1 : 0);
+    }
+
+    @Test
+    void shouldRebuildAFewReplicasAtATimeWhileOlderBrokersMayRun() {
+        cluster = new RackedCluster(List.of("", "", "", "", ""), FeatureLevel.MOVE_GROUPS - 1);
+        crash(16);
+
+        assertThat(advance(AFTER)).hasSize(10);
+        assertThat(advance(AFTER)).isEmpty();
+        moving().forEach(cluster::catchUp);
+        assertThat(advance(1)).hasSize(6);
     }
 
     @Test

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class BrokerRemovalTest implements VoterGateway {
 
-    private final LaggingMetadata metadata = new LaggingMetadata(4);
+    private final LaggingMetadata metadata = new LaggingMetadata(4, FeatureLevel.MOVE_GROUPS);
     private final MeasuredDisks disks = new MeasuredDisks();
     private final BrokerRemoval removal = new BrokerRemoval(
             metadata.view, new FreshImages(metadata.changes), metadata.changes, this, disks.pace, Runnable::run, 1);

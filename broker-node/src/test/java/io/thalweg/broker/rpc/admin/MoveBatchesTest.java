@@ -10,6 +10,7 @@ import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.codec.MalformedImageException;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.PartitionMove;
 import io.thalweg.proto.v1.ReassignPartitionsRequest;
@@ -25,7 +26,7 @@ import org.junit.jupiter.api.Test;
 
 final class MoveBatchesTest {
 
-    private LaggingMetadata metadata = cluster(2);
+    private LaggingMetadata metadata = cluster(FeatureLevel.MOVE_GROUPS);
     private final MeasuredDisks disks = new MeasuredDisks();
 
     private static LaggingMetadata cluster(int featureLevel) {
@@ -102,6 +103,13 @@ final class MoveBatchesTest {
     @Test
     void shouldBeginAFewMovesIfTheBrokersCannotBeMeasured() {
         disks.responding = false;
+
+        assertThat(step(largePlan()).getBegunCount()).isEqualTo(10);
+    }
+
+    @Test
+    void shouldBeginAFewMovesWhileOlderBrokersMayRun() {
+        metadata = cluster(FeatureLevel.MOVE_GROUPS - 1);
 
         assertThat(step(largePlan()).getBegunCount()).isEqualTo(10);
     }

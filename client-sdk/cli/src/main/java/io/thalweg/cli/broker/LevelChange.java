@@ -92,11 +92,17 @@ record LevelChange(String name, String before, String after, String note) {
                             "2",
                             "As in a cluster that began with three brokers, commits need two in-sync replicas.")),
             6,
-                    List.of(new LevelChange(
-                            "rereplication.voters",
-                            "false",
-                            "true",
-                            "Another broker replaces a voter that stays down. A configured value still applies.")));
+                    List.of(
+                            new LevelChange(
+                                    "partitions that move together",
+                                    "10",
+                                    "up to 250 per leader",
+                                    "Rebuilds, decommissions and rebalances read the disks sequentially. --parallel still applies."),
+                            new LevelChange(
+                                    "rereplication.voters",
+                                    "false",
+                                    "true",
+                                    "Another broker replaces a voter that stays down. A configured value still applies.")));
 
     /** The brokers may be newer than this command line, which must not claim that their level changes nothing. */
     static final LevelChange UNKNOWN = new LevelChange(
