@@ -53,6 +53,9 @@ final class CutContent {
     private final PackWriter packs;
     private final BlockWriter blocks;
     private final Map<LogName, TailCopy> tails = new LinkedHashMap<>();
+    private final Set<LogName> cleaningTurns = new LinkedHashSet<>();
+    private final Set<LogName> mergeTurns = new LinkedHashSet<>();
+    private final Set<LogName> tidyTurns = new LinkedHashSet<>();
     private Map<String, Piece> schemas = new LinkedHashMap<>();
     private long schemaRevision = -1;
     private List<String> inherited = List.of();
@@ -218,10 +221,10 @@ final class CutContent {
     void rewrite(Cut completed, Predicate<String> cleanable) {
         long bytes = (long) REWRITTEN_PACKS * settings.packBytes()
                 + REWRITTEN_BYTES_PER_NEW_BYTE * (addedBytes() - rewrittenToBytes);
-        eachTail(cleanable, budget(bytes), (tail, budget) -> tail.followCleaning(completed, budget));
-        eachTail(topic -> true, budget(bytes), (tail, budget) -> tail.mergePieces(completed));
+        eachTail(cleaningTurns, cleanable, budget(bytes), (tail, budget) -> tail.followCleaning(completed, budget));
+        eachTail(mergeTurns, topic -> true, budget(bytes), (tail, budget) -> tail.mergePieces(completed));
         if (blocks.isEnabled()) {
-            eachTail(topic -> true, budget(bytes), (tail, budget) -> tail.tidyBlocks(completed, budget));
+            eachTail(tidyTurns, topic -> true, budget(bytes), (tail, budget) -> tail.tidyBlocks(completed, budget));
         }
         BooleanSupplier hasBudget = budget(bytes);
         packsToRewrite().stream().takeWhile(pack -> hasBudget.getAsBoolean()).forEach(this::rewrite);
@@ -238,15 +241,24 @@ final class CutContent {
         return () -> addedBytes() < endBytes && host.monotonicMillis() < endMillis;
     }
 
-    /** A log that has had its turn moves to the end, so that a small budget starves none. */
+    /**
+     * A log that has had its turn moves to the end, so that a small budget starves none.
+     *
+     * @param turns the order of the logs for this kind of work alone
+     */
     private void eachTail(
-            Predicate<String> topics, BooleanSupplier hasBudget, BiConsumer<TailCopy, BooleanSupplier> work) {
-        for (TailCopy tail : List.copyOf(tails())) {
-            if (topics.test(tail.name().partition().topic()) && hasBudget.getAsBoolean()) {
-                tails.remove(tail.name());
-                tails.put(tail.name(), tail);
+            Set<LogName> turns,
+            Predicate<String> topics,
+            BooleanSupplier hasBudget,
+            BiConsumer<TailCopy, BooleanSupplier> work) {
+        turns.retainAll(tails.keySet());
+        turns.addAll(tails.keySet());
+        for (LogName log : List.copyOf(turns)) {
+            if (topics.test(log.partition().topic()) && hasBudget.getAsBoolean()) {
+                turns.remove(log);
+                turns.add(log);
                 try {
-                    work.accept(tail, hasBudget);
+                    work.accept(tail(log), hasBudget);
                 } catch (ThalwegException unreadable) {
                     // The pieces stay valid, and the next cut reports a partition that is still unavailable.
                 }

@@ -212,6 +212,32 @@ final class BlocksTest {
     }
 
     @Test
+    void shouldDeleteTheCleanedBlocksOfALogWhileOtherLogsExhaustTheBudget() throws InterruptedException {
+        var backup = new Backup(6, 0, 1 << 30);
+        ModelCluster cluster = backup.cluster;
+        cluster.create("events", 20, false);
+        List<ModelLog> others =
+                cluster.logs.values().stream().filter(log -> !log.compacted).toList();
+        others.forEach(log -> IntStream.range(0, 200).forEach(key -> log.append(key, ++cluster.values, null)));
+        IntStream.range(0, 200).forEach(key -> backup.log.append(key % 5, ++cluster.values, null));
+        backup.run(3, 0);
+        BlockRun old = backup.tail().runs().get(backup.tail().runs().size() - 1);
+        String cleaned = cluster.cuts.blocks().key(old.name(), old.first().number());
+        backup.log.clean(cluster.nowMillis, ModelCluster.DELETE_RETENTION_MILLIS);
+        // The run continues beyond the cleaned part, so only a trim frees its blocks.
+        IntStream.range(0, 20).forEach(key -> backup.log.append(key, ++cluster.values, null));
+
+        for (int cut = 0; cut < 20; cut++) {
+            long start = (cut * BLOCK_BATCHES + 1L) * ModelLog.BATCH_OFFSETS;
+            others.forEach(log -> cluster.expire(log, start));
+            backup.run(1, 0);
+        }
+
+        assertThat(backup.tail().runs()).anyMatch(run -> run.name().equals(old.name()));
+        assertThat(backup.blocks()).doesNotContain(cleaned);
+    }
+
+    @Test
     void shouldMergeTheRunsOfManyWriters() throws InterruptedException {
         var backup = new Backup(6, DAY_MILLIS, 1 << 30);
         for (int term = 0; term < 150; term++) {
