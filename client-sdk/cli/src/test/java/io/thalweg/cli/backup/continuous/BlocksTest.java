@@ -228,7 +228,7 @@ final class BlocksTest {
         IntStream.range(0, 20).forEach(key -> backup.log.append(key, ++cluster.values, null));
 
         for (int cut = 0; cut < 20; cut++) {
-            long start = (cut * BLOCK_BATCHES + 1L) * ModelLog.BATCH_OFFSETS;
+            long start = ((long) cut * BLOCK_BATCHES + 1) * ModelLog.BATCH_OFFSETS;
             others.forEach(log -> cluster.expire(log, start));
             backup.run(1, 0);
         }
