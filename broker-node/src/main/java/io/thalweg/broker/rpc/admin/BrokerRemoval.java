@@ -39,7 +39,7 @@ final class BrokerRemoval {
 
     private static final Logger LOG = LoggerFactory.getLogger(BrokerRemoval.class);
     /** Most moves that one call begins. */
-    private static final int MOST_BEGUN = 1_000;
+    private static final int MAX_BEGUN = 1_000;
 
     private final ImageView view;
     private final FreshImages images;
@@ -151,10 +151,8 @@ final class BrokerRemoval {
         if (moves.isEmpty()) {
             return progress(id, response);
         }
-        List<ReplicaMove> items = moves.stream()
-                .limit(MOST_BEGUN)
-                .map(move -> move.item(throttle))
-                .toList();
+        List<ReplicaMove> items =
+                moves.stream().limit(MAX_BEGUN).map(move -> move.item(throttle)).toList();
         return proposals.items(new Command.Reassign(items)).thenCompose(answer -> {
             List<PlannedMove> begun = new ArrayList<>();
             for (int at = 0; at < items.size(); at++) {
