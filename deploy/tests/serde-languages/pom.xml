@@ -18,6 +18,8 @@
 
   <properties>
     <kotlin.version>${kotlin-compiler.version}</kotlin.version>
+    <!-- The daemon would outlive the build. -->
+    <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <sdk>${maven.multiModuleProjectDirectory}/client-sdk</sdk>
     <maven.install.skip>true</maven.install.skip>
     <maven.deploy.skip>true</maven.deploy.skip>
