@@ -16,6 +16,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class BatchLoader {
     private static final int SAMPLES = 6;
+    private static final int RANGE_BYTES = 128 << 10;
+    private static final int PART_BYTES = 4 << 20;
     /** Each takes two operations for its index, and must stay open until its batches are read. */
     private static final int MAX_INDEXED_TABLES = TableFiles.MAX_OPEN / 2;
 
@@ -55,6 +57,19 @@ final class BatchLoader {
                         .mapToObj(place -> new FileRange(table.path(), place, place + 1))
                         .toList())
                 .isEmpty();
+    }
+
+    /** Loads a whole table in file order, and calls back after each part. */
+    void load(DataTable table, Runnable betweenParts) {
+        for (long part = 0; part < table.bytes(); part += PART_BYTES) {
+            List<FileRange> ranges = new ArrayList<>();
+            long end = Math.min(table.bytes(), part + PART_BYTES);
+            for (long from = part; from < end; from += RANGE_BYTES) {
+                ranges.add(new FileRange(table.path(), from, Math.min(end, from + RANGE_BYTES)));
+            }
+            disk.await(ranges);
+            betweenParts.run();
+        }
     }
 
     /**

@@ -11,8 +11,9 @@ import java.util.TreeMap;
  * log needs one disk operation for each 256 KiB instead of each batch. For one thread at a time.
  *
  * <p>A table is a <i>candidate</i> if most of its bytes are in long-lived logs whose batches lie apart, in pieces below
- * 48 KiB. Each table is examined once, and only the newest candidates are remembered. One that leaves the cache first
- * stays unsorted, so there is no backlog, and the work does not depend on the number of tables.
+ * 48 KiB. Each table is examined once, and only the newest candidates are remembered. So there is no backlog,
+ * and the work does not depend on the number of tables. A candidate that leaves the cache first is read back in file
+ * order if the bandwidth allows that, and otherwise stays unsorted.
  */
 final class EarlySort {
     /** With larger pieces, a volume of 3,000 operations per second reaches its 125 MB/s. */
@@ -37,6 +38,9 @@ final class EarlySort {
     /** The copies take at most this part of the free space above the reserve, which must be 2 GiB or more. */
     private static final int JOBS_IN_SPARE = 8;
 
+    /** Bounds the reads of a job whose tables do not stay in the cache. */
+    private static final int LOADS_PER_TABLE = 2;
+
     private final Database database;
     private final TableCatalog catalog;
     private final Lifetimes lifetimes;
@@ -47,6 +51,7 @@ final class EarlySort {
     private final NavigableMap<Long, Long> candidates = new TreeMap<>();
 
     private long examinedPosition = -1;
+    private int loadsLeft;
 
     EarlySort(Database database, TableCatalog catalog, Lifetimes lifetimes, BatchLoader loader, long tableBytes) {
         this.database = database;
@@ -60,8 +65,9 @@ final class EarlySort {
      * Returns the oldest candidates that there is room for, unless waiting for more would give longer runs.
      *
      * @param idle whether so little is written that waiting would take long
+     * @param mayRead whether tables that have left the cache may be read back
      */
-    CollectionPolicy.Job next(CollectionPolicy.Space space, boolean idle) {
+    CollectionPolicy.Job next(CollectionPolicy.Space space, boolean idle, boolean mayRead) {
         examineNewTables();
         long roomBytes = Math.min(space.spareBytes(), space.usableBytes()) / JOBS_IN_SPARE;
         if (roomBytes < WANTED_TABLES * tableBytes) {
@@ -70,13 +76,21 @@ final class EarlySort {
         boolean mayWait = !idle;
         List<TableUsage> sources = new ArrayList<>();
         long runBytes = 0;
+        int uncached = 0;
         for (Map.Entry<Long, Long> candidate : new TreeMap<>(candidates).entrySet()) {
             TableUsage table = catalog.usages().get(candidate.getKey());
             if (table == null || table.isDead() || table.expiring()) {
                 candidates.remove(candidate.getKey());
-            } else if (!loader.isCached(table.table())) {
+                continue;
+            }
+            uncached += loader.isCached(table.table()) ? 0 : 1;
+            mayWait &= uncached == 0;
+            if (uncached > 0 && !mayRead) {
                 candidates.remove(candidate.getKey());
-                mayWait = false;
+                uncached = 0;
+            } else if (uncached > 0 && sources.size() >= WANTED_TABLES && runBytes >= MIN_RUN_BYTES) {
+                // The cache has room for few tables.
+                break;
             } else if (table.liveBytes() <= roomBytes) {
                 roomBytes -= table.liveBytes();
                 runBytes += candidate.getValue();
@@ -85,10 +99,24 @@ final class EarlySort {
                 mayWait = false;
             }
         }
+        loadsLeft = LOADS_PER_TABLE * sources.size();
         boolean enough = sources.size() >= (runBytes >= WANTED_RUN_BYTES ? WANTED_TABLES : MAX_AWAITED_TABLES);
         return runBytes >= MIN_RUN_BYTES && (enough || !mayWait)
                 ? new CollectionPolicy.Job(sources, false)
                 : CollectionPolicy.Job.NONE;
+    }
+
+    /** Reads the tables of the current job back as far as necessary. Returns whether they are cached or were loaded. */
+    boolean load(CollectionPolicy.Job job, boolean mayRead, Pass pass) {
+        for (TableUsage source : job.sources()) {
+            if (catalog.usages().containsKey(source.table().first()) && !loader.isCached(source.table())) {
+                if (!mayRead || loadsLeft-- <= 0) {
+                    return false;
+                }
+                loader.load(source.table(), pass::step);
+            }
+        }
+        return true;
     }
 
     /** Drops the tables of a job that has ended or failed. Those of a job that has only paused remain candidates. */

@@ -26,6 +26,9 @@ final class GarbageCollector implements AutoCloseable {
     /** Each search costs index lookups for every log, so the interval grows up to this while nothing is found. */
     private static final int MAX_SEPARATED_TABLES = 6;
 
+    /** Of the early sort, in a row. A job that reads its tables back takes only some of the candidates. */
+    private static final int EARLY_JOBS = 4;
+
     /** Separating the batches of the newest tables precedes all other jobs. */
     private static final int NEW_TABLES = 8;
 
@@ -266,12 +269,17 @@ final class GarbageCollector implements AutoCloseable {
 
     private void sortEarly(boolean writesPause, Pass pass) {
         BooleanSupplier spare = () -> bandwidth.isLeft(writer.appendedBytes(), pass.nowMillis());
-        CollectionPolicy.Job job =
-                spare.getAsBoolean() ? earlySort.next(space(), writesPause) : CollectionPolicy.Job.NONE;
-        if (!job.sources().isEmpty()) {
+        BooleanSupplier mayRead = () -> bandwidth.isLeftForReads(pass.nowMillis());
+        for (int jobs = 0; jobs < EARLY_JOBS && spare.getAsBoolean() && (jobs == 0 || pass.hasTimeLeft()); jobs++) {
+            CollectionPolicy.Job job = earlySort.next(space(), writesPause, mayRead.getAsBoolean());
+            if (job.sources().isEmpty()) {
+                return;
+            }
+            pass.hurryWhile(diskIsFilling());
+            BooleanSupplier cached = () -> earlySort.load(job, mayRead.getAsBoolean(), pass);
             BooleanSupplier worthwhile =
-                    () -> spare.getAsBoolean() && space().spareBytes() > job.liveBytes() && isCheapToRead(job);
-            if (!copy(job, pieces(job), worthwhile, pass) || spare.getAsBoolean()) {
+                    () -> spare.getAsBoolean() && space().spareBytes() > job.liveBytes() && cached.getAsBoolean();
+            if (!cached.getAsBoolean() || !copy(job, pieces(job), worthwhile, pass) || spare.getAsBoolean()) {
                 earlySort.forget(job);
             }
         }

@@ -14,6 +14,9 @@ final class SpareBandwidth {
     /** The collector works a quarter of the time while producers write, so it could not keep up with more. */
     private static final int SPEED_PER_APPEND_RATE = 4;
 
+    /** A table that is read back passes through the volume three times. */
+    private static final int SPEED_PER_APPEND_RATE_WITH_READS = 6;
+
     /** Without a measurement, a table takes as long as on the smallest recommended volume, of 125 MB/s. */
     private static final double ASSUMED_MILLIS_PER_TABLE = 537;
 
@@ -75,8 +78,17 @@ final class SpareBandwidth {
     /** As {@link #observe}, and returns whether there is spare bandwidth. */
     boolean isLeft(long appendedBytes, long nowMillis) {
         observe(appendedBytes, nowMillis);
+        return exceedsAppendRate(SPEED_PER_APPEND_RATE, nowMillis);
+    }
+
+    /** Whether the bandwidth also allows reading the batches back before they are copied. */
+    boolean isLeftForReads(long nowMillis) {
+        return exceedsAppendRate(SPEED_PER_APPEND_RATE_WITH_READS, nowMillis);
+    }
+
+    private boolean exceedsAppendRate(int factor, long nowMillis) {
         boolean measured = speed > 0 && Math.abs(nowMillis - measuredMillis) < MEASUREMENT_MILLIS;
-        return SPEED_PER_APPEND_RATE * Math.max(appendRate, averageAppendRate)
+        return factor * Math.max(appendRate, averageAppendRate)
                 <= (measured ? speed : (double) tableBytes / ASSUMED_MILLIS_PER_TABLE);
     }
 }

@@ -155,17 +155,38 @@ final class EarlySortTest {
         }
     }
 
+    /** A host that reclaims idle memory, or a replay, can evict a table within seconds. */
     @Test
-    void shouldNeverReadTablesBackThatHaveLeftTheCache() {
+    void shouldReadEvictedTablesBackOnceAndInFileOrder() {
         volume.evicted = true;
         try (VirtualBroker broker = broker(LARGE_DISK)) {
-            write(broker, 8, CALM_MILLIS);
-            rest(broker);
-            volume.evicted = false;
+            write(broker, 18, CALM_MILLIS);
             rest(broker);
 
-            assertThat(broker.usage().copiedBytes()).isZero();
-            assertThat(volume.cold.reads()).isEmpty();
+            assertThat(broker.copiedPerProduced()).isBetween(0.9, 1.0);
+            assertThat((double) volume.cold.readBytes() / (double) broker.producedBytes())
+                    .isBetween(0.9, 1.2);
+            assertThat(volume.cold.reads().size() * 1e6 / (double) volume.cold.readBytes())
+                    .as("reads per MB")
+                    .isLessThan(12);
+            broker.restart();
+            broker.assertComplete();
+        }
+    }
+
+    /** A fifth of the volume's speed leaves room for a second write, but not for a read as well. */
+    @Test
+    void shouldNotReadTablesBackWithoutTheBandwidthForIt() {
+        volume.evicted = true;
+        try (VirtualBroker broker = broker(LARGE_DISK)) {
+            write(broker, 20, 5 * volume.millisPerTable);
+            long settled = volume.cold.readBytes();
+            long copied = broker.usage().copiedBytes();
+
+            write(broker, 12, 5 * volume.millisPerTable);
+
+            assertThat(broker.usage().copiedBytes()).isEqualTo(copied);
+            assertThat(volume.cold.readBytes()).isEqualTo(settled);
         }
     }
 
