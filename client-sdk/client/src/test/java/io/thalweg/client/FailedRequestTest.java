@@ -73,6 +73,15 @@ final class FailedRequestTest {
     }
 
     @Test
+    void shouldNotMakeTheBrokerCountRecordsForASeek() {
+        consumer.assign(List.of(ORDERS));
+        consumer.seek(ORDERS, Position.earliest());
+
+        assertThat(consumer.poll(LONG)).hasSize(1);
+        assertThat(broker.countingLookups()).isZero();
+    }
+
+    @Test
     void shouldReportAnInternalErrorThatPersists() {
         broker.refuseLookups(Integer.MAX_VALUE, ErrorReason.ERROR_REASON_INTERNAL);
 

@@ -42,6 +42,7 @@ public final class FakeBroker {
     private final int port;
     private final List<StreamObserver<?>> streams = new CopyOnWriteArrayList<>();
     private final AtomicInteger refusals = new AtomicInteger();
+    private final AtomicInteger countingLookups = new AtomicInteger();
     private final AtomicInteger lookupRefusals = new AtomicInteger();
     private final AtomicInteger requests = new AtomicInteger();
     private final AtomicInteger watchRequests = new AtomicInteger();
@@ -222,7 +223,13 @@ public final class FakeBroker {
         lookupRefusals.set(count);
     }
 
-    void receiveLookup() throws Refused {
+    /** Returns how many offset lookups have also asked for a count of records. */
+    public int countingLookups() {
+        return countingLookups.get();
+    }
+
+    void receiveLookup(boolean counts) throws Refused {
+        countingLookups.addAndGet(counts ? 1 : 0);
         if (lookupRefusals.getAndDecrement() > 0) {
             throw new Refused(refusal, "refused by the test");
         }

@@ -28,7 +28,7 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
     @Override
     public void listOffsets(ListOffsetsRequest request, StreamObserver<ListOffsetsResponse> out) {
         try {
-            broker.receiveLookup();
+            broker.receiveLookup(request.hasCountFrom());
             FakeTopic topic = cluster.topic(request.getTopic(), request.getTopicId());
             FakePartition partition = cluster.led(broker.id(), topic, request.getPartition());
             long offset = request.hasEarliest() ? partition.logStart() : partition.logEnd();

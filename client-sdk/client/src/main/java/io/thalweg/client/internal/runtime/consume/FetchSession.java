@@ -4,7 +4,7 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.admin.Backlog;
+import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.FetchSettings;
 import io.thalweg.client.api.consumer.Isolation;
@@ -244,10 +244,9 @@ final class FetchSession {
         }
     }
 
-    CompletableFuture<Backlog> locate(TopicPartition partition, UUID topicId, Position position) {
+    CompletableFuture<ListedOffset> locate(TopicPartition partition, UUID topicId, Position position) {
         return core.onLeader(
-                partition,
-                leader -> core.network().reads().listOffset(leader, topicId, partition, position, isolation));
+                partition, leader -> core.network().reads().locate(leader, topicId, partition, position, isolation));
     }
 
     /** The group's offset, or null if it has none or there is no group. */

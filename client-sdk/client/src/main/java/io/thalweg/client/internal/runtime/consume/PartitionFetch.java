@@ -151,9 +151,7 @@ final class PartitionFetch {
     private void ask(Position position) {
         UUID id = topicId;
         if (id != null) {
-            then(
-                    session.locate(partition, id, position),
-                    found -> located(found.listed().offset()));
+            then(session.locate(partition, id, position), found -> located(found.offset()));
         }
     }
 

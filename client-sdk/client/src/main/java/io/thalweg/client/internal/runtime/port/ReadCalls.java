@@ -4,6 +4,7 @@ import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Backlog;
+import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.consumer.Isolation;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -22,6 +23,10 @@ public interface ReadCalls {
             TopicPartition partition,
             Position position,
             Isolation isolation);
+
+    /** As {@link #listOffset}, but the broker does not count the records, for which it may have to read its disk. */
+    CompletableFuture<ListedOffset> locate(
+            BrokerAddress leader, UUID topicId, TopicPartition partition, Position position, Isolation isolation);
 
     /** Resolves the position for a reader of committed records. */
     default CompletableFuture<Backlog> listOffset(
