@@ -18,6 +18,8 @@ public final class Catalogue {
     /** A warm-up that makes many calls, and leaves CPU time to the JIT compilers. */
     private static final String PACED = "latency-10000";
 
+    private static final String SINGLE = "single-100b";
+
     private static final int KB = 1_000;
     private static final int SMALL = 100;
     private static final int LARGE = 10_000;
@@ -42,20 +44,7 @@ public final class Catalogue {
     public Catalogue(boolean quick) {
         consumedBytes = quick ? GB / 10 : GB;
         dayBytes = quick ? GB / 5 : 20 * GB;
-        other(
-                "single-100b",
-                "100 B, 200 producers",
-                Section.SINGLE,
-                Kind.SINGLE,
-                new Records(SMALL, 0, 200, 0, 0, 0),
-                3);
-        other(
-                "single-100b-20x",
-                "100 B, 20 producers",
-                Section.SINGLE,
-                Kind.SINGLE,
-                new Records(SMALL, 0, 20, 0, 0, 0),
-                3);
+        singles(quick);
         produce(Section.PRODUCE, "produce", DEFAULT);
         produce(Section.PRODUCE_LARGE, "large", BIG);
         partitions();
@@ -70,6 +59,17 @@ public final class Catalogue {
         tiering(quick);
         if (!quick) {
             sustained();
+        }
+    }
+
+    private void singles(boolean quick) {
+        Records many = new Records(SMALL, 0, 200, 0, 0, 0);
+        other(SINGLE, "100 B, 200 producers", Section.SINGLE, Kind.SINGLE, many, 3);
+        scenarios.add(scenarios.get(scenarios.size() - 1).with(Durability.FSYNC));
+        Records few = new Records(SMALL, 0, 20, 0, 0, 0);
+        other(SINGLE + "-20x", "100 B, 20 producers", Section.SINGLE, Kind.SINGLE, few, 3);
+        if (!quick) {
+            other(SINGLE + "-5min", "100 B, 200 producers", Section.LONG_SINGLE, Kind.SINGLE, many, 3);
         }
     }
 
@@ -338,6 +338,7 @@ public final class Catalogue {
                 named(List.of(PACED)).get(0).runsOn(step.system())
                         ? List.of(PACED, measured.name())
                         : List.of(measured.name());
+            case LONG_SINGLE -> List.of(PACED, SINGLE);
             case DAY, RETENTION -> List.of("large-1kb-12p");
             case PARTITIONS -> List.of("keys-1kb-12p");
             case CONSUME ->

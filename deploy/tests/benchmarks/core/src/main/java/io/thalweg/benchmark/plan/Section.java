@@ -6,6 +6,7 @@ import java.util.List;
 /** Scenarios that have the same figures and the same warm-up, and share a table. */
 public enum Section {
     SINGLE("Produce one record at a time, linger 0"),
+    LONG_SINGLE("Produce one record at a time for five minutes, which includes the deferred work of the store"),
     PRODUCE("Produce with Kafka's default batching (16 KB, linger 5 ms)"),
     PRODUCE_LARGE("Produce with 256 KB batches, linger 10 ms"),
     PARTITIONS("Produce with keys, to many partitions and beside them (16 KB, linger 5 ms)"),
@@ -83,7 +84,7 @@ public enum Section {
     public List<Metric> metrics() {
         return switch (this) {
             case PRODUCE, PRODUCE_LARGE, RETENTION, START -> PRODUCE_METRICS;
-            case SINGLE -> SINGLE_METRICS;
+            case SINGLE, LONG_SINGLE -> SINGLE_METRICS;
             case PARTITIONS ->
                 List.of(
                         Metric.RECORDS_PER_SECOND,

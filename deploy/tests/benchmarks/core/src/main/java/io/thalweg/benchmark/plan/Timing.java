@@ -14,12 +14,14 @@ public record Timing(int warmUp, int leadIn, int seconds) {
     private static final int RETENTION_FACTOR = 6;
 
     private static final int START_SECONDS = 60;
+    private static final int LONG_SINGLE_SECONDS = 300;
     private static final int SUSTAINED_SECONDS = 600;
 
     /** Returns the span of a measurement. */
     public Span span(Scenario scenario) {
         return switch (scenario.section()) {
             case SUSTAINED -> new Span(0, SUSTAINED_SECONDS);
+            case LONG_SINGLE -> new Span(leadIn, LONG_SINGLE_SECONDS);
             case START -> new Span(0, START_SECONDS);
             case STORED -> new Span(0, restSeconds());
             case SCALE -> new Span(5 * seconds, seconds);
