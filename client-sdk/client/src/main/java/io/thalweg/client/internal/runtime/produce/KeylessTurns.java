@@ -48,8 +48,17 @@ final class KeylessTurns {
 
     /** Counts a record towards the current run, and returns its partition. */
     int continueRun(long nowNanos, int partitions) {
-        boolean continues = nowNanos - turnStartNanos < PAUSE_NANOS && runLength.incrementAndGet() <= runLimit;
-        return continues ? partition % partitions : NONE;
+        if (nowNanos - turnStartNanos >= PAUSE_NANOS) {
+            return NONE;
+        }
+        // Not atomic, because this runs for every record. A lost count makes the run one record longer.
+        int length = runLength.getOpaque() + 1;
+        runLength.setOpaque(length);
+        int current = partition;
+        if (length > runLimit) {
+            return NONE;
+        }
+        return current < partitions ? current : current % partitions;
     }
 
     /** Begins the next run with one record, and returns its partition. */
