@@ -37,6 +37,8 @@ import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.ClientOptions;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Deadline;
+import io.thalweg.client.internal.runtime.cluster.Shared;
+import io.thalweg.client.internal.runtime.cluster.SharedThreads;
 import io.thalweg.client.internal.runtime.consume.PollConsumer;
 import io.thalweg.client.internal.runtime.listen.GroupListener;
 import io.thalweg.client.internal.runtime.listen.GroupListenerBuilder;
@@ -72,6 +74,8 @@ import org.slf4j.LoggerFactory;
 public final class ThalwegClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ThalwegClient.class);
     private static final AtomicInteger CLIENTS = new AtomicInteger();
+    private static final Shared<SharedThreads> THREADS =
+            new Shared<>(1, () -> new SharedThreads(System::nanoTime), SharedThreads::stop);
 
     private final ClientCore core;
     private final Admin admin;
@@ -102,7 +106,7 @@ public final class ThalwegClient implements AutoCloseable {
         name = "thalweg-" + CLIENTS.incrementAndGet();
         Clocks clocks = new Clocks(System::currentTimeMillis, nanoTime);
         network = new GrpcNetwork(settings, tls, credentials, options.useProxy(), clocks, SecureRandom::new);
-        core = new ClientCore(settings, options, network, UUID::randomUUID, clocks, name);
+        core = new ClientCore(settings, options, network, UUID::randomUUID, clocks, THREADS.acquire(), name);
         admin = new ClusterAdmin(core);
     }
 

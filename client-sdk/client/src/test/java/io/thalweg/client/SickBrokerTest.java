@@ -19,6 +19,7 @@ import org.junit.jupiter.api.Timeout;
 /** Broker 1 serves the client's metadata, and then becomes silent, degraded or cut off. */
 @Timeout(60)
 final class SickBrokerTest {
+    private final DeadlineClock clock = new DeadlineClock();
     private final FakeCluster cluster;
     private final FakeBroker sick;
     private final ThalwegClient client;
@@ -31,7 +32,7 @@ final class SickBrokerTest {
                 .bootstrap("127.0.0.1:" + sick.port())
                 .requestTimeout(Duration.ofMinutes(10))
                 .onStateChange((state, cause) -> states.add(state))
-                .connect();
+                .connect(clock::nanos);
     }
 
     @AfterEach
@@ -99,6 +100,24 @@ final class SickBrokerTest {
         }
         sick.stop();
         await().forever().until(() -> states.contains(ClientState.DISCONNECTED));
+    }
+
+    @Test
+    void shouldLeaveABrokerThatIgnoresAKeepalive() {
+        sick.silence().begin();
+
+        await().atMost(Duration.ofSeconds(30))
+                .until(() -> cluster.broker(2).silence().hasReceived("WatchMetadata"));
+    }
+
+    @Test
+    void shouldNotBlameABrokerForAPauseOfTheProcess() {
+        int requests = sick.watchRequests();
+
+        clock.advance(Duration.ofHours(1));
+
+        await().atMost(Duration.ofSeconds(30)).until(() -> sick.watchRequests() > requests);
+        assertThat(cluster.broker(2).silence().hasReceived("WatchMetadata")).isFalse();
     }
 
     @Test

@@ -125,6 +125,14 @@ public final class ClusterView {
         return new ClusterView(clusterId, index, brokers, nextTopics, missing, forbidden, fenced, degraded);
     }
 
+    /** Whether both views have the same brokers, topics and leaders, as after a keepalive. */
+    public boolean hasSameRoutesAs(ClusterView other) {
+        return brokers.equals(other.brokers)
+                && topics.equals(other.topics)
+                && missing.equals(other.missing)
+                && forbidden.equals(other.forbidden);
+    }
+
     /** Id of the cluster, empty before the first report. */
     public String clusterId() {
         return clusterId;

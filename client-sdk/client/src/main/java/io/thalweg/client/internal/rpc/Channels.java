@@ -18,6 +18,7 @@ import io.netty.util.concurrent.DefaultThreadFactory;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.rpc.security.ChannelSecurity;
+import io.thalweg.client.internal.runtime.cluster.Shared;
 import io.thalweg.client.internal.runtime.port.Attempts;
 import io.thalweg.stream.Dialler;
 import io.thalweg.stream.DirectChannel;
@@ -26,13 +27,14 @@ import java.net.InetSocketAddress;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.stream.Stream;
 
 /**
- * One channel per broker, on event loops of their own: one for every four CPUs, from one to four. Calls run their
- * callbacks on these threads, so they must return at once.
+ * One channel per broker. A client uses one event loop for every four CPUs, from one to four, and shares them with
+ * other clients. Calls run their callbacks on these threads, so they must return at once.
  */
 final class Channels {
     private static final int MAX_MESSAGE_BYTES = 16 << 20;
@@ -51,6 +53,13 @@ final class Channels {
     private static final Metadata.Key<String> ATTEMPT =
             Metadata.Key.of("thalweg-attempt", Metadata.ASCII_STRING_MARSHALLER);
 
+    private static final int CPUS = Runtime.getRuntime().availableProcessors();
+    private static final Shared<EventLoopGroup> LOOPS = new Shared<>(
+            NetworkPools.groups(CPUS),
+            () -> new MultiThreadIoEventLoopGroup(
+                    NetworkPools.loops(CPUS), new DefaultThreadFactory("thalweg-net", true), NioIoHandler.newFactory()),
+            group -> group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
+
     private final Map<BrokerAddress, Link> channels = new ConcurrentHashMap<>();
     private final Map<BrokerAddress, ManagedChannel> streams = new ConcurrentHashMap<>();
     /** The newest socket of each gRPC channel. gRPC's own state does not tell a TCP connect from a handshake. */
@@ -58,11 +67,14 @@ final class Channels {
 
     private final Dialler dialler;
     private final ClientInterceptor identify;
-    private final EventLoopGroup loops;
+    private final Shared<EventLoopGroup>.Lease lease = LOOPS.acquire();
+    private final EventLoopGroup loops = lease.get();
+    private final CountDownLatch released = new CountDownLatch(1);
     private final String clientId;
     private final ChannelSecurity security;
     private final boolean useProxy;
     private volatile boolean closed;
+    private volatile boolean stoppedLoops;
 
     /** @param credentials go around the channel, so that direct streams have them too */
     private record Link(ManagedChannel grpc, List<ClientInterceptor> credentials, ProxyRoute route) {}
@@ -70,9 +82,6 @@ final class Channels {
     Channels(String clientId, ChannelSecurity security, boolean useProxy) {
         this.security = security;
         this.useProxy = useProxy;
-        int threads = NetworkPools.loops(Runtime.getRuntime().availableProcessors());
-        this.loops = new MultiThreadIoEventLoopGroup(
-                threads, new DefaultThreadFactory("thalweg-net", true), NioIoHandler.newFactory());
         this.dialler = new Dialler(loops, ByteBufAllocator.DEFAULT, CONNECT_MILLIS, Channels::lookUp);
         Metadata headers = new Metadata();
         this.clientId = clientId.replaceAll("[^\\x20-\\x7e]", "?");
@@ -199,23 +208,29 @@ final class Channels {
         streams.values().forEach(ManagedChannel::shutdownNow);
         channels.values().forEach(link -> link.grpc.shutdownNow());
         sockets.clear();
-        stopLoops(TimeUnit.SECONDS.toMillis(CLOSE_SECONDS) / CLOSE_CHECK_MILLIS);
-    }
-
-    /** The wait is bounded, because the caller may be a thread that the shutdown needs. */
-    void awaitTermination() throws InterruptedException {
-        loops.terminationFuture().await(2 * CLOSE_SECONDS + 1, TimeUnit.SECONDS);
+        releaseLoops(TimeUnit.SECONDS.toMillis(CLOSE_SECONDS) / CLOSE_CHECK_MILLIS);
     }
 
     /**
-     * Stops the event loops once the channels have terminated. A channel shuts down asynchronously, and may still be
+     * Waits for the channels, and for the event loops if no other client uses them. The wait is bounded, because the
+     * caller may be a thread that the shutdown needs.
+     */
+    void awaitTermination() throws InterruptedException {
+        if (released.await(CLOSE_SECONDS + 1, TimeUnit.SECONDS) && stoppedLoops) {
+            loops.terminationFuture().await(CLOSE_SECONDS, TimeUnit.SECONDS);
+        }
+    }
+
+    /**
+     * Releases the event loops once the channels have terminated. A channel shuts down asynchronously, and may still be
      * opening a connection, for which it needs a loop. This polls because the caller may be one of the loops.
      */
-    private void stopLoops(long checksLeft) {
-        if (checksLeft == 0 || channels.values().stream().allMatch(link -> link.grpc.isTerminated())) {
-            loops.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS);
+    private void releaseLoops(long checksLeft) {
+        if (checksLeft > 0 && !channels.values().stream().allMatch(link -> link.grpc.isTerminated())) {
+            loops.schedule(() -> releaseLoops(checksLeft - 1), CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
         } else {
-            loops.schedule(() -> stopLoops(checksLeft - 1), CLOSE_CHECK_MILLIS, TimeUnit.MILLISECONDS);
+            stoppedLoops = lease.release();
+            released.countDown();
         }
     }
 }

@@ -28,6 +28,11 @@ final class NetworkPools {
         return Math.min(MAX_LOOPS, Math.max(minLoops, cpus / CPUS_PER_LOOP));
     }
 
+    /** Returns how many groups of event loops the clients share: together they have a loop for every two CPUs. */
+    static int groups(int cpus) {
+        return Math.max(1, cpus / 2 / loops(cpus));
+    }
+
     /** Gives the channel an allocator with few arenas, unless the application configures the allocators itself. */
     static NettyChannelBuilder limitArenas(NettyChannelBuilder channel) {
         boolean configured = System.getProperties().stringPropertyNames().stream()

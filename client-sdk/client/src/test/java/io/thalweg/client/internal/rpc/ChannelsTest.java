@@ -1,6 +1,7 @@
 package io.thalweg.client.internal.rpc;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 
 import io.grpc.CallOptions;
 import io.grpc.Channel;
@@ -14,11 +15,14 @@ import io.thalweg.proto.v1.ProduceServiceGrpc;
 import java.io.IOException;
 import java.net.InetAddress;
 import java.net.ServerSocket;
+import java.net.Socket;
 import java.time.Duration;
 import java.util.List;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.Timeout;
 
 final class ChannelsTest {
     @Test
@@ -35,6 +39,32 @@ final class ChannelsTest {
                         .extracting(Status::getCode)
                         .isIn(Status.Code.UNAVAILABLE, Status.Code.CANCELLED);
             }
+        }
+    }
+
+    @Test
+    @Timeout(60)
+    void shouldCloseItsSocketsWhileOtherClientsKeepTheEventLoops() throws IOException {
+        int groups = NetworkPools.groups(Runtime.getRuntime().availableProcessors());
+        List<Channels> others =
+                Stream.generate(ChannelsTest::channels).limit(groups).toList();
+        try (var silent = new ServerSocket(0, 50, InetAddress.getLoopbackAddress())) {
+            var broker = new BrokerAddress("127.0.0.1", silent.getLocalPort());
+            Channels channels = channels();
+            call(channels.to(broker));
+            call(channels.forStreams(broker));
+
+            try (Socket first = silent.accept();
+                    Socket second = silent.accept()) {
+                channels.close();
+
+                for (Socket socket : List.of(first, second)) {
+                    socket.setSoTimeout(30_000);
+                    assertThatCode(socket.getInputStream()::readAllBytes).doesNotThrowAnyException();
+                }
+            }
+        } finally {
+            others.forEach(Channels::close);
         }
     }
 

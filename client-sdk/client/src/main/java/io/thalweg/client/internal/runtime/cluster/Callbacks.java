@@ -2,62 +2,66 @@ package io.thalweg.client.internal.runtime.cluster;
 
 import io.thalweg.client.api.ThalwegException;
 import java.util.Queue;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
-import java.util.concurrent.Semaphore;
-import java.util.concurrent.SynchronousQueue;
-import java.util.concurrent.ThreadFactory;
-import java.util.concurrent.ThreadPoolExecutor;
-import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicReference;
-import java.util.concurrent.locks.LockSupport;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
  * Where all users' futures of one client complete, so that their callbacks hold up neither the network nor the loops:
- * on one thread, in order. A callback that takes long or waits does not hold up the futures behind it either: after a
- * second, another thread goes on with them. Thread-safe.
+ * one at a time and in order, on the {@link CallbackThreads}. A callback that takes long or waits does not hold up the
+ * futures behind it either: after a second, another thread goes on with them. Thread-safe.
  */
 public final class Callbacks {
     private static final Logger LOG = LoggerFactory.getLogger(Callbacks.class);
-    /** So often the owner calls {@link #look}. */
-    public static final long LOOK_MILLIS = 100;
+    private static final long LATE_NANOS = 1_000_000_000;
+    private static final long LOOK_NANOS = 100_000_000;
 
-    private static final int LOOKS_BEFORE_LATE = 10;
-    /** While one callback waits already, others probably do so too, maybe for one that is behind them. */
-    private static final int LOOKS_BEFORE_LATE_AGAIN = 2;
+    /**
+     * A late callback must also have been seen by this many further looks, because the whole process may have paused.
+     * While one callback waits already, these looks suffice: others probably wait too, maybe for one behind them.
+     */
+    private static final int LOOKS_BEFORE_LATE = 2;
+
+    private static final long FIRST_LOOK_NANOS = LATE_NANOS - LOOKS_BEFORE_LATE * LOOK_NANOS;
+
+    /** The first steps of a turn read the clock, which gives them a deadline. Longer turns are polled instead. */
+    private static final int TIMED_STEPS = 8;
+
+    /** How long a client that has delayed others stays off the shared thread. */
+    private static final long ISOLATION_NANOS = 10_000_000_000L;
 
     private static final int MOST_THREADS = 64;
-    /** Without work a thread ends after this time. */
-    private static final long IDLE_SECONDS = 10;
 
     private final Queue<Completion> queue = new ConcurrentLinkedQueue<>();
-    /** Who works on the queue, or waits for more; null if nobody does. */
+    /** Who works on the queue, or waits for its turn; null if nobody does. */
     private final AtomicReference<@Nullable Worker> worker = new AtomicReference<>();
 
-    private final ThreadPoolExecutor threads;
-    /** Tells the threads that complete futures from all others. */
-    private final ThreadLocal<Boolean> within = ThreadLocal.withInitial(() -> false);
+    /** The threads that are in a turn of this client, including those that were replaced. */
+    private final Set<Thread> running = ConcurrentHashMap.newKeySet();
 
+    private final CallbackThreads threads;
+    private final AlarmTimer timer;
+    private final Alarm look;
+    private final Runnable release;
+    private volatile long isolatedUntilNanos;
     private volatile boolean stopped;
-    /** Without a thread, each look tries again; one line in the log is enough. */
+    /** At the limit of threads, each look tries again; one line in the log is enough. */
     private volatile boolean complained;
 
-    public Callbacks(String name) {
-        this(task -> {
-            Thread thread = new Thread(task, name);
-            thread.setDaemon(true);
-            return thread;
-        });
-    }
-
-    Callbacks(ThreadFactory factory) {
-        threads = new ThreadPoolExecutor(
-                0, MOST_THREADS, IDLE_SECONDS, TimeUnit.SECONDS, new SynchronousQueue<>(), factory);
+    /** @param release called, perhaps repeatedly, once this has stopped and needs the threads no more */
+    Callbacks(CallbackThreads threads, AlarmTimer timer, Runnable release) {
+        this.threads = threads;
+        this.timer = timer;
+        this.release = release;
+        this.look = new Alarm(timer, this::look);
+        this.isolatedUntilNanos = timer.nowNanos();
     }
 
     /** Runs a task that completes one future. */
@@ -81,11 +85,8 @@ public final class Callbacks {
             return;
         }
         queue.add(futures);
-        Worker now = worker.get();
-        if (now == null) {
+        if (worker.get() == null) {
             begin(null);
-        } else {
-            now.wake();
         }
     }
 
@@ -114,32 +115,39 @@ public final class Callbacks {
      * @throws IllegalStateException if there is no such thread, as when too many callbacks wait already
      */
     public void beforeWaiting() {
+        threads.beforeWaiting();
         Worker now = worker.get();
         if (now != null && now.thread == Thread.currentThread() && !begin(now)) {
-            throw new IllegalStateException(
-                    threads.getActiveCount() + " callbacks are already blocked, and may be deadlocked:"
-                            + " do not wait in a callback, compose futures instead, as with thenCompose");
+            throw new IllegalStateException(running.size() + " callbacks are already blocked, and may be deadlocked:"
+                    + " do not wait in a callback, compose futures instead, as with thenCompose");
         }
     }
 
     /** Whether the caller is a callback: what waits for all of them must not be waited for here. */
     public boolean isWithin() {
-        return within.get();
+        return running.contains(Thread.currentThread());
     }
 
-    /** Looks whether a callback takes too long. The owner calls it every {@link #LOOK_MILLIS}. */
-    public void look() {
+    /** Looks whether a callback takes too long. The alarm stays set only while there is work. */
+    private void look() {
         Worker now = worker.get();
         if (now == null) {
             if (!queue.isEmpty()) {
                 begin(null);
             }
         } else if (now.isLate()) {
-            LOG.warn(
-                    "a callback is blocking; callbacks must not block. Other callbacks now run concurrently with it. Stack trace:",
-                    now.place());
+            Throwable place = now.place();
             begin(now);
+            threads.start(() -> warn(place)); // The log may block, which the timer must not.
+        } else {
+            look.setWithin(now.nanosUntilLook());
         }
+    }
+
+    private static void warn(Throwable place) {
+        LOG.warn(
+                "a callback is blocking; callbacks must not block. Other callbacks now run concurrently with it. Stack trace:",
+                place);
     }
 
     /** Lets another thread go on; false if there is none. Then there is no worker, and the next look tries again. */
@@ -148,29 +156,35 @@ public final class Callbacks {
         if (!worker.compareAndSet(before, next)) {
             return true;
         }
-        boolean begun = start(next);
-        if (!begun) {
+        boolean begun = hasFreeThread();
+        if (begun && before == null) {
+            submit(next);
+        } else if (!begun || !threads.start(next)) {
+            begun = false;
             worker.compareAndSet(next, null);
+        }
+        if (!begun || !running.isEmpty()) {
+            look.setWithin(LOOK_NANOS);
+        } else if (!look.isSet()) {
+            look.setWithin(FIRST_LOOK_NANOS);
         }
         return begun;
     }
 
-    /** False if no thread is free, or the process cannot have another one, which is an {@link Error}. */
-    private boolean start(Runnable task) {
-        try {
-            threads.execute(task);
-            complained = false;
-            return true;
-        } catch (RuntimeException | Error e) {
-            if (!complained) {
-                complained = true;
-                LOG.error(
-                        "no thread is available to complete futures; {} callbacks are queued until one is",
-                        threads.getActiveCount(),
-                        e);
-            }
-            return false;
+    private void submit(Worker next) {
+        boolean isolated = isolatedUntilNanos - timer.nowNanos() > 0;
+        if (!isolated || !threads.start(next)) {
+            threads.submit(next);
         }
+    }
+
+    private boolean hasFreeThread() {
+        boolean free = running.size() < MOST_THREADS;
+        if (!free && !complained) {
+            LOG.error("{} callbacks are blocked; further callbacks are queued until one returns", MOST_THREADS);
+        }
+        complained = !free;
+        return free;
     }
 
     private static boolean step(Completion futures) {
@@ -182,91 +196,95 @@ public final class Callbacks {
         }
     }
 
-    /** Nobody will look any more; what is left completes all the same. */
+    /** What is left completes all the same, on the caller's thread if there is no other. */
     public void stop() {
         stopped = true;
-        threads.setKeepAliveTime(LOOK_MILLIS, TimeUnit.MILLISECONDS);
         Worker now = worker.get();
-        if (now != null) {
-            now.wake();
+        if (now == null && !queue.isEmpty()) {
+            look.setWithin(LOOK_NANOS);
+            now = new Worker();
+            if (worker.compareAndSet(null, now) && !threads.start(now)) {
+                now.run();
+            }
+        } else if (now != null && threads.withdrawIfStranded(now)) {
+            now.run();
         }
-        if (!queue.isEmpty() && !start(this::lookToTheEnd)) {
-            Worker last = new Worker();
-            worker.set(last);
-            last.run();
+        releaseIfDone();
+    }
+
+    private void releaseIfDone() {
+        if (stopped && queue.isEmpty()) {
+            release.run();
         }
     }
 
-    private void lookToTheEnd() {
-        while (!queue.isEmpty()) {
-            look();
-            LockSupport.parkNanos(TimeUnit.MILLISECONDS.toNanos(LOOK_MILLIS));
-        }
-    }
-
-    /** One thread's work on the queue, until there is none for long or another one has taken over. */
-    private final class Worker implements Runnable {
+    /** One turn: a thread's work on the queue, until it is empty or another thread has taken over. */
+    private final class Worker implements CallbackThreads.Turn {
         private volatile @Nullable Thread thread;
         /** Written for each future, so without the price of a volatile: who looks may be a moment behind. */
         private final AtomicLong steps = new AtomicLong();
 
-        private volatile boolean idle;
-        private final Semaphore more = new Semaphore(0);
+        private volatile long timedStepNanos;
+
+        // These fields belong to the timer.
         private long stepsSeen = -1;
+        private long lateAtNanos;
         private int looks;
 
         @Override
         public void run() {
-            thread = Thread.currentThread();
-            within.set(true);
-            long begun = 0;
-            while (worker.get() == this) {
-                Completion first = queue.peek();
-                if (first != null) {
-                    steps.setRelease(++begun);
-                    if (!step(first)) {
-                        queue.remove(first);
-                    }
-                } else if (!awaitMore()) {
-                    return;
-                }
-            }
-        }
-
-        /**
-         * False if this worker has ended. The queue is looked at again after each word to those who add to it and then
-         * look here.
-         */
-        private boolean awaitMore() {
-            more.drainPermits();
-            idle = true;
+            Thread current = Thread.currentThread();
+            thread = current;
+            running.add(current);
             try {
-                if (queue.isEmpty() && !stopped && more.tryAcquire(IDLE_SECONDS, TimeUnit.SECONDS)) {
-                    return true;
-                }
-            } catch (InterruptedException e) {
-                LOG.debug("a callback interrupted its thread; the interrupt is ignored", e);
-                return true;
+                work();
             } finally {
-                idle = false;
+                running.remove(current);
             }
-            return !queue.isEmpty()
-                    || worker.compareAndSet(this, null) && !queue.isEmpty() && worker.compareAndSet(null, this);
+            // A thread that has added to the queue meanwhile may still have seen this worker.
+            if (worker.compareAndSet(this, null) && !queue.isEmpty()) {
+                begin(null);
+            }
+            releaseIfDone();
         }
 
-        void wake() {
-            if (idle) {
-                more.release();
+        private void work() {
+            long begun = 0;
+            for (Completion first = queue.peek(); first != null && worker.get() == this; first = queue.peek()) {
+                if (++begun <= TIMED_STEPS) {
+                    timedStepNanos = timer.nowNanos();
+                }
+                steps.setRelease(begun);
+                if (begun == TIMED_STEPS + 1) {
+                    look.setWithin(LOOK_NANOS);
+                }
+                if (!step(first)) {
+                    queue.remove(first);
+                }
             }
         }
 
-        /** Asked by one thread at a time: whether it is where it was at the last looks. */
+        @Override
+        public void delayedOthers() {
+            isolatedUntilNanos = timer.nowNanos() + ISOLATION_NANOS;
+        }
+
         boolean isLate() {
-            long now = steps.getAcquire();
-            looks = now == stepsSeen && !idle ? looks + 1 : 0;
-            stepsSeen = now;
-            int patience = threads.getActiveCount() > 1 ? LOOKS_BEFORE_LATE_AGAIN : LOOKS_BEFORE_LATE;
-            return now > 0 && looks >= patience;
+            long step = steps.getAcquire();
+            long now = timer.nowNanos();
+            if (step == stepsSeen) {
+                looks++;
+            } else {
+                stepsSeen = step;
+                looks = 0;
+                lateAtNanos = (step > 0 && step <= TIMED_STEPS ? timedStepNanos : now) + LATE_NANOS;
+            }
+            return step > 0 && looks >= LOOKS_BEFORE_LATE && (running.size() > 1 || now - lateAtNanos >= 0);
+        }
+
+        long nanosUntilLook() {
+            long leftNanos = lateAtNanos - timer.nowNanos() - LOOKS_BEFORE_LATE * LOOK_NANOS;
+            return stepsSeen > TIMED_STEPS || running.size() > 1 ? LOOK_NANOS : Math.max(LOOK_NANOS, leftNanos);
         }
 
         Throwable place() {

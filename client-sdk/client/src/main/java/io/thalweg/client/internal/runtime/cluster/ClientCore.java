@@ -38,6 +38,7 @@ public final class ClientCore {
     private final Network network;
     private final Supplier<UUID> callIds;
     private final Clocks clocks;
+    private final AlarmTimer timer;
     private final Loop loop;
     private final Callbacks callbacks;
     private final ClusterWatch watch;
@@ -54,6 +55,7 @@ public final class ClientCore {
             Network network,
             Supplier<UUID> callIds,
             Clocks clocks,
+            Shared<SharedThreads>.Lease threads,
             String name) {
         this.settings = settings;
         this.options = options;
@@ -62,16 +64,16 @@ public final class ClientCore {
         this.network = network;
         this.callIds = callIds;
         this.clocks = clocks;
+        this.timer = threads.get().timer();
         this.loop = new Loop(name + "-loop");
-        this.callbacks = new Callbacks(name + "-callbacks");
+        this.callbacks = new Callbacks(threads.get().callbacks(), timer, threads::release);
         this.connection = new ConnectionState(callbacks);
-        this.watch = new ClusterWatch(network, loop, clocks, settings.bootstrap(), connection);
+        this.watch = new ClusterWatch(network, loop, timer, clocks, settings.bootstrap(), connection);
         this.silentBrokers = new SilentBrokers(broker -> network.access().whoAmI(broker));
         meters.gauge(
                 "thalweg.client.connected",
                 "1 while a broker responds, otherwise 0",
                 () -> connection.state() == ClientState.CONNECTED ? 1 : 0);
-        loop.every(Callbacks.LOOK_MILLIS, callbacks::look);
     }
 
     public ClientSettings settings() {
@@ -104,6 +106,11 @@ public final class ClientCore {
 
     public Loop loop() {
         return loop;
+    }
+
+    /** Returns an alarm that is not set yet. */
+    public Alarm alarm(Runnable task) {
+        return new Alarm(timer, task);
     }
 
     public Callbacks callbacks() {

@@ -27,6 +27,7 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
@@ -40,7 +41,6 @@ import org.slf4j.LoggerFactory;
  */
 public final class ClusterWatch {
     private static final Logger LOG = LoggerFactory.getLogger(ClusterWatch.class);
-    private static final long PING_AFTER_MILLIS = 1_000;
     private static final long SILENT_AFTER_MILLIS = 3_000;
     /** After this much silence, another broker is tried as well. The cluster fences a broker after as long. */
     private static final long HEDGE_AFTER_MILLIS = 2_000;
@@ -52,7 +52,10 @@ public final class ClusterWatch {
     /** An idle stream reports about once per second, so this outlasts an ordinary election. */
     private static final int MAX_LEADERLESS_REPORTS = 4;
 
+    /** Silence is counted in these steps, but only while a response is due. */
     private static final long TICK_MILLIS = 250;
+
+    private static final int TICKS_BEFORE_PING = 5;
     /** A broker that is doubted is left at most this often: all of them may be cut off. */
     private static final long DOUBT_PAUSE_NANOS = 1_000_000_000L;
     /** Leaving a broker for this reason is no loss of the connection: it still answers. */
@@ -61,6 +64,7 @@ public final class ClusterWatch {
 
     private final Network network;
     private final Loop loop;
+    private final Alarm nextTick;
     private final Clocks clocks;
     private final Candidates candidates;
     private final ConnectionState connection;
@@ -89,10 +93,17 @@ public final class ClusterWatch {
     private long doubtedAtNanos;
     private boolean everDoubted;
 
-    ClusterWatch(Network network, Loop loop, Clocks clocks, List<BrokerAddress> bootstrap, ConnectionState connection) {
+    ClusterWatch(
+            Network network,
+            Loop loop,
+            AlarmTimer timer,
+            Clocks clocks,
+            List<BrokerAddress> bootstrap,
+            ConnectionState connection) {
         this.connection = connection;
         this.network = network;
         this.loop = loop;
+        this.nextTick = new Alarm(timer, loop.inlineIf(this::isPingNext, this::tick, this::tick));
         this.clocks = clocks;
         this.candidates = new Candidates(bootstrap);
     }
@@ -101,7 +112,6 @@ public final class ClusterWatch {
     public CompletableFuture<Void> start() {
         loop.execute(this::connect);
         loop.execute(() -> dialled.complete(null));
-        loop.every(TICK_MILLIS, this::tick);
         return connected;
     }
 
@@ -241,6 +251,7 @@ public final class ClusterWatch {
             network.connectNow(broker);
             Attempt next = new Attempt(broker);
             attempt = next;
+            tickAfter(next, 1);
             next.watch(watched, 0);
         } catch (RuntimeException e) {
             attempt = null;
@@ -248,13 +259,24 @@ public final class ClusterWatch {
         }
     }
 
+    private void tickAfter(Attempt watchedAttempt, int ticks) {
+        watchedAttempt.pendingTicks = ticks;
+        nextTick.reset(TimeUnit.MILLISECONDS.toNanos(ticks * TICK_MILLIS));
+    }
+
+    private boolean isPingNext() {
+        return attempt != null && attempt.pendingTicks == TICKS_BEFORE_PING;
+    }
+
     private void tick() {
         Attempt now = attempt;
-        if (now == null) {
+        if (now == null || nextTick.isSet()) { // The alarm was set again while this task was queued.
             return;
         }
+        now.silentTicks += now.pendingTicks;
+        tickAfter(now, 1);
         // Ticks, not time: a process that stood still itself has not had the chance to hear anything.
-        long silentMillis = ++now.silentTicks * TICK_MILLIS;
+        long silentMillis = now.silentTicks * TICK_MILLIS;
         long hedgeMillis = connected.isDone() && current == null ? HEDGE_AGAIN_MILLIS : HEDGE_AFTER_MILLIS;
         boolean hedge = silentMillis >= hedgeMillis && candidates.hasAlternativeTo(now.broker);
         if (hedge || silentMillis > SILENT_AFTER_MILLIS) {
@@ -262,7 +284,7 @@ public final class ClusterWatch {
             if ((connected.isDone() && !hedge) || overdue.putIfAbsent(now.broker, now) != null) {
                 now.close();
             }
-        } else if (silentMillis > PING_AFTER_MILLIS && !now.pinged) {
+        } else if (now.silentTicks >= TICKS_BEFORE_PING && !now.pinged) {
             now.pinged = true;
             if (now.upToDate) {
                 now.stream.keepAlive();
@@ -314,6 +336,7 @@ public final class ClusterWatch {
             return;
         }
         from.silentTicks = 0;
+        tickAfter(from, TICKS_BEFORE_PING);
         from.upToDate = from.pinged && update.index() >= view.index();
         from.pinged = false;
         String known = view.clusterId();
@@ -422,6 +445,7 @@ public final class ClusterWatch {
         private final BrokerAddress broker;
         private final MetadataStream stream;
         private int silentTicks;
+        private int pendingTicks;
         private int leaderlessReports;
         private boolean pinged;
 

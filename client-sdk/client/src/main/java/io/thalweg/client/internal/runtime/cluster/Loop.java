@@ -84,9 +84,16 @@ public final class Loop {
         }
     }
 
-    /** Runs a task again and again, with this pause between. */
-    public void every(long millis, Runnable task) {
-        executor.scheduleWithFixedDelay(guarded(task), millis, millis, TimeUnit.MILLISECONDS);
+    /**
+     * Returns a task that saves waking the loop's thread: if the loop is idle and the condition holds, {@code
+     * shortTask} runs on the calling thread. Otherwise {@code task} runs on the loop's thread.
+     */
+    public Runnable inlineIf(BooleanSupplier condition, Runnable shortTask, Runnable task) {
+        return () -> {
+            if (!tryInline(condition, shortTask)) {
+                execute(task);
+            }
+        };
     }
 
     private Runnable guarded(Runnable task) {

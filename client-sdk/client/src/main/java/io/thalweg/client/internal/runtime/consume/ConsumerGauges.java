@@ -1,6 +1,7 @@
 package io.thalweg.client.internal.runtime.consume;
 
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.internal.runtime.cluster.Alarm;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.observe.Meters;
 import java.util.HashMap;
@@ -13,11 +14,13 @@ import java.util.Set;
  * never waits and the lag of a consumer that is stuck still grows. Belongs to the client's loop.
  */
 final class ConsumerGauges {
-    private static final long ROUND_MILLIS = 1_000;
+    private static final long ROUND_NANOS = 1_000_000_000;
     /** With more partitions than this they take turns. */
     private static final int QUESTIONS_PER_ROUND = 50;
 
     private final ClientCore core;
+    private final Alarm nextRound;
+    private final Runnable stopAwaitingObserver;
     private final String group;
     private final RecordReader<?, ?> reader;
     private final ConsumerLag lag;
@@ -49,22 +52,21 @@ final class ConsumerGauges {
                         "Bytes fetched ahead of the polls",
                         () -> (double) session.buffered(),
                         tags));
-        core.loop().after(ROUND_MILLIS, this::round);
+        this.nextRound = core.alarm(() -> core.loop().execute(this::round));
+        this.stopAwaitingObserver = meters.whenObserved(() -> nextRound.setWithin(ROUND_NANOS));
     }
 
     private void round() {
         if (closed) {
             return;
         }
-        core.loop().after(ROUND_MILLIS, this::round);
-        if (core.meters().isObserved()) {
-            keepOnly(reader.assignment());
-            List<Cursor> cursors = reader.cursors();
-            for (int i = 0; i < Math.min(cursors.size(), QUESTIONS_PER_ROUND); i++) {
-                lastAsked = (lastAsked + 1) % cursors.size();
-                Cursor cursor = cursors.get(lastAsked);
-                lags.computeIfAbsent(cursor.partition(), PartitionLag::new).ask(cursor);
-            }
+        nextRound.setWithin(ROUND_NANOS);
+        keepOnly(reader.assignment());
+        List<Cursor> cursors = reader.cursors();
+        for (int i = 0; i < Math.min(cursors.size(), QUESTIONS_PER_ROUND); i++) {
+            lastAsked = (lastAsked + 1) % cursors.size();
+            Cursor cursor = cursors.get(lastAsked);
+            lags.computeIfAbsent(cursor.partition(), PartitionLag::new).ask(cursor);
         }
     }
 
@@ -79,6 +81,7 @@ final class ConsumerGauges {
 
     /** Any thread may call it. */
     void close() {
+        stopAwaitingObserver.run();
         gauges.forEach(Runnable::run);
         core.loop().execute(() -> {
             closed = true;

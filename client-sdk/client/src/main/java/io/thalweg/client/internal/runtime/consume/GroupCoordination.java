@@ -133,6 +133,7 @@ final class GroupCoordination {
                 new GroupMembership(core, new JoinRequest(settings, "", topics, pattern), wakePoller, watchdog::stall);
         liveness.subscribed(core.clocks().nowNanos());
         membership = fresh;
+        watchdog.start();
         fresh.start();
     }
 

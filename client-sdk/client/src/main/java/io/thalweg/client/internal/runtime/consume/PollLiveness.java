@@ -19,6 +19,8 @@ import org.jspecify.annotations.Nullable;
  */
 public final class PollLiveness {
     private static final long MIN_GRACE_NANOS = 5_000_000_000L;
+    /** A thread that has polled this recently is not observed. If it ends meanwhile, its grace counts from its poll. */
+    private static final long RECENT_NANOS = 1_000_000_000;
 
     private final PollLimits limits;
     private final long graceNanos;
@@ -77,6 +79,12 @@ public final class PollLiveness {
 
     synchronized long idleNanos(long nowNanos) {
         return waiting ? 0 : nowNanos - polledNanos;
+    }
+
+    /** Returns how long {@link #reasonToLeave} need not be called, because the application has polled recently. */
+    public synchronized long nanosUntilCheck(long nowNanos) {
+        Duration limit = limits.maxPollInterval();
+        return Math.min(RECENT_NANOS, limit == null ? RECENT_NANOS : Clocks.nanosOf(limit)) - idleNanos(nowNanos);
     }
 
     /** Returns the cause and its remedy, or null if the member stays. Call it often: it also observes the thread. */

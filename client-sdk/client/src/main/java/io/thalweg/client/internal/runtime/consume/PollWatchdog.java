@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.consume;
 
+import io.thalweg.client.internal.runtime.cluster.Alarm;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.group.GroupMembership;
 import io.thalweg.client.internal.runtime.observe.StallLog;
@@ -12,11 +13,11 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Reports a subscribed consumer that does not poll, and makes it leave its group when {@link PollLiveness} says so.
- * The checks run on the client's loop; any thread may call the methods.
+ * The checks run on the client's loop, and only after a pause in polling. Any thread may call the methods.
  */
 final class PollWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(PollWatchdog.class);
-    private static final long CHECK_MILLIS = 250;
+    private static final long CHECK_NANOS = 250_000_000;
 
     private final ClientCore core;
     private final String group;
@@ -24,6 +25,7 @@ final class PollWatchdog {
     private final Supplier<@Nullable GroupMembership> membership;
     private final StallLog stallLog = new StallLog(LOG);
     private final Runnable removeGauge;
+    private final Alarm nextCheck;
     private volatile Supplier<@Nullable MemberStall> handlerStall = () -> null;
     private volatile boolean closed;
 
@@ -40,14 +42,31 @@ final class PollWatchdog {
                         () -> pollStall() == null ? 0 : 1,
                         "group",
                         group);
-        core.loop().after(CHECK_MILLIS, this::check);
+        this.nextCheck = core.alarm(core.loop().inlineIf(this::isNothingDue, this::schedule, this::check));
+    }
+
+    /** Call this after each subscription. */
+    void start() {
+        nextCheck.setWithin(CHECK_NANOS);
+    }
+
+    private boolean isNothingDue() {
+        return membership.get() == null
+                || liveness.nanosUntilCheck(core.clocks().nowNanos()) > 0;
+    }
+
+    private void schedule() {
+        if (!closed && membership.get() != null) {
+            long nanos = liveness.nanosUntilCheck(core.clocks().nowNanos());
+            nextCheck.setWithin(Math.max(CHECK_NANOS, nanos));
+        }
     }
 
     private void check() {
         if (closed) {
             return;
         }
-        core.loop().after(CHECK_MILLIS, this::check);
+        schedule();
         GroupMembership member = membership.get();
         if (member == null || !member.isActive()) {
             return;

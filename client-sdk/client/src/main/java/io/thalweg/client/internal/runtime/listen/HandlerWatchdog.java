@@ -2,6 +2,7 @@ package io.thalweg.client.internal.runtime.listen;
 
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.listener.StalledHandler;
+import io.thalweg.client.internal.runtime.cluster.Alarm;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.observe.StallLog;
@@ -26,8 +27,8 @@ import org.slf4j.LoggerFactory;
  */
 public final class HandlerWatchdog {
     private static final Logger LOG = LoggerFactory.getLogger(HandlerWatchdog.class);
-    private static final long MIN_CHECK_MILLIS = 10;
-    private static final long MAX_CHECK_MILLIS = 500;
+    private static final long MIN_CHECK_NANOS = 10_000_000;
+    private static final long MAX_CHECK_NANOS = 500_000_000;
 
     private final String group;
     private final Clocks clocks;
@@ -37,6 +38,7 @@ public final class HandlerWatchdog {
     private final StallLog stallLog = new StallLog(LOG);
 
     private volatile Runnable removeGauge = () -> {};
+    private volatile @Nullable Alarm nextCheck;
     private volatile boolean closed;
 
     /** One call of the application's handler. */
@@ -51,7 +53,7 @@ public final class HandlerWatchdog {
         this.timeoutNanos = timeout == null ? Long.MAX_VALUE : Clocks.nanosOf(timeout);
     }
 
-    /** Starts the periodic checks. Without them, as in a fake, a call that is too long fails only when it returns. */
+    /** Enables the checks. Without them, as in a fake, a call that is too long fails only when it returns. */
     void start(ClientCore core) {
         removeGauge = core.meters()
                 .gauge(
@@ -60,13 +62,15 @@ public final class HandlerWatchdog {
                         () -> stalled().size(),
                         "group",
                         group);
-        check(core);
+        nextCheck = core.alarm(core.loop().inlineIf(this::isNothingDue, this::schedule, this::check));
+        schedule();
     }
 
     /** @throws TimeoutException if the call exceeded the timeout, whether the handler returned or threw */
     void call(ConsumerRecord<?, ?> record, Invocation handler) throws Exception {
         Call call = new Call(record, clocks.nowNanos());
         calls.put(call.worker, call);
+        schedule();
         try {
             handler.run();
         } catch (Exception e) {
@@ -79,12 +83,25 @@ public final class HandlerWatchdog {
         call.throwIfTimedOut(null);
     }
 
-    private void check(ClientCore core) {
+    /** The alarm is set only while a handler runs. */
+    private void schedule() {
+        Alarm alarm = nextCheck;
+        if (alarm != null && !alarm.isSet() && !closed && !calls.isEmpty()) {
+            alarm.setWithin(Math.max(MIN_CHECK_NANOS, Math.min(MAX_CHECK_NANOS, timeoutNanos / 10)));
+        }
+    }
+
+    private boolean isNothingDue() {
+        long now = clocks.nowNanos();
+        long dueNanos = Math.min(timeoutNanos, MemberStall.THRESHOLD_NANOS);
+        return calls.values().stream().allMatch(call -> now - call.startNanos < dueNanos);
+    }
+
+    private void check() {
         if (closed) {
             return;
         }
-        long tenthMillis = TimeUnit.NANOSECONDS.toMillis(timeoutNanos / 10);
-        core.loop().after(Math.max(MIN_CHECK_MILLIS, Math.min(MAX_CHECK_MILLIS, tenthMillis)), () -> check(core));
+        schedule();
         long now = clocks.nowNanos();
         List<Call> stalled = stalledCalls(now);
         if (!stalled.isEmpty()) {

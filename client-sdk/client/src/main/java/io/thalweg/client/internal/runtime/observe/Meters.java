@@ -10,6 +10,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Queue;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -36,6 +38,7 @@ public final class Meters implements ClientMetrics {
     private final Map<Meter.Id, Meter> meters = new HashMap<>();
 
     private final List<MetricListener> listeners = new CopyOnWriteArrayList<>();
+    private final Set<Runnable> awaitingObserver = ConcurrentHashMap.newKeySet();
     private final Queue<Runnable> news = new ConcurrentLinkedQueue<>();
     private final AtomicBoolean telling = new AtomicBoolean();
     private final AtomicBoolean complained = new AtomicBoolean();
@@ -50,7 +53,17 @@ public final class Meters implements ClientMetrics {
     /** Measures everything from now on. */
     public ClientMetrics observe() {
         observed = true;
+        awaitingObserver.forEach(Runnable::run);
         return this;
+    }
+
+    /** Runs a task, perhaps repeatedly, when metrics are observed. Returns what removes the task again. */
+    public Runnable whenObserved(Runnable task) {
+        awaitingObserver.add(task);
+        if (observed) {
+            task.run();
+        }
+        return () -> awaitingObserver.remove(task);
     }
 
     public boolean isObserved() {

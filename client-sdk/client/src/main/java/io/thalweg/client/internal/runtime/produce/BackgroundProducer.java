@@ -163,6 +163,7 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             loop.refuse(entry, ThalwegException.from(e));
             return;
         }
+        loop.checks().recordQueued();
         // A caller that must not block may be an event loop.
         if (queue != null && !single && maxWaitNanos > 0) {
             compressExcess(topic);

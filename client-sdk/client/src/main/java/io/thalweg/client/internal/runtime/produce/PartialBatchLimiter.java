@@ -88,7 +88,7 @@ final class PartialBatchLimiter {
         return all;
     }
 
-    private boolean hasRoom() {
+    boolean hasRoom() {
         return inFlight.size() < MAX_IN_FLIGHT;
     }
 }

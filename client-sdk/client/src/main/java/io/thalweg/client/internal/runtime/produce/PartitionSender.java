@@ -139,6 +139,24 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
         if (limitedBefore != null && limitedBefore != limitedBy) {
             limitedBefore.partialBatches().stopWaiting(this);
         }
+        if (isObstructed()) {
+            loop.checks().hurry();
+        }
+    }
+
+    /** Whether a batch waits for more than its response or its timer, or the broker's next partial batch would. */
+    private boolean isObstructed() {
+        return outstanding.isRewinding()
+                || limitedBy != null
+                || (!timerSet && queue.waiting() > 0)
+                || (connection != null && !connection.partialBatches().hasRoom());
+    }
+
+    /** Returns the age of the oldest batch, or 0 if there is none. */
+    long oldestAgeNanos(long nowNanos) {
+        ProducerBatch oldest =
+                outstanding.isEmpty() ? queue.peek() : outstanding.snapshot().get(0);
+        return oldest == null ? 0 : nowNanos - oldest.createdNanos();
     }
 
     /** Pumps after that time, or earlier if that is due already. */

@@ -41,13 +41,6 @@ final class SendLoop {
     /** Number of batches that should be able to fill at the same time in the producer's memory. */
     private static final int MIN_FILLING_BATCHES = 128;
 
-    private static final long TICK_MILLIS = 100;
-    /** A producer with more partitions checks them less often, which bounds the average cost of a tick. */
-    private static final int PARTITIONS_PER_TICK = 4_096;
-    /** A partition without an acknowledgement for so long, or for twice the usual delay, is stalled. */
-    private static final long STALLED_NANOS = 150_000_000;
-    /** What a batch that waits anyway may grow to before its records count towards the in-flight limit. */
-    private static final int WORTH_BYTES = 16 << 10;
     /** How long a topic may be missing before its records fail: it may have been created a moment ago. */
     private static final long MISSING_GRACE_NANOS = 2_000_000_000L;
 
@@ -59,6 +52,7 @@ final class SendLoop {
     private final MemoryBudget budget;
     private final ProducerMeters meters;
     private final InFlightLimit inFlightLimit;
+    private final ProducerChecks checks;
     private final Loop loop;
     private final long deliveryNanos;
     private final long lingerNanos;
@@ -80,8 +74,7 @@ final class SendLoop {
 
     private final Consumer<ClusterView> viewListener = this::viewChanged;
     private long nextCorrelation = 1;
-    private long ticks;
-    private long stalledBytes;
+    private ClusterView appliedView = ClusterView.EMPTY;
 
     SendLoop(
             ClientCore core, ProducerSettings<?, ?> settings, MemoryBudget budget, ProducerMeters meters, String name) {
@@ -94,8 +87,23 @@ final class SendLoop {
         this.deliveryNanos = Clocks.nanosOf(settings.delivery().deliveryTimeout());
         this.loop = new Loop(name);
         this.identities = new ProducerIdentities(core::initProducer, loop::execute);
+        SoftLimit softLimit = new SoftLimit(
+                budget,
+                inFlightLimit,
+                settings.batching().batchSize(),
+                topics.values(),
+                senders.values(),
+                connections.values());
+        this.checks = new ProducerChecks(
+                core,
+                loop,
+                budget,
+                softLimit,
+                Math.min(deliveryNanos, REFUSAL_GRACE_NANOS),
+                topics.values(),
+                senders.values(),
+                this::expireWaiting);
         core.watch().addListener(viewListener);
-        loop.every(TICK_MILLIS, this::tick);
     }
 
     // --- Called by any thread. ---
@@ -239,12 +247,13 @@ final class SendLoop {
     }
 
     /** One pass applies the newest view, however many changes arrive before it. */
-    private void viewChanged(ClusterView unused) {
-        if (viewPending.getAndSet(true)) {
+    private void viewChanged(ClusterView view) {
+        if (loop.tryInline(() -> isUnaffectedBy(view), () -> {}) || viewPending.getAndSet(true)) {
             return;
         }
         loop.execute(() -> {
             viewPending.set(false);
+            appliedView = view();
             topics.values().forEach(this::topicChanged);
             view().brokers().values().forEach(broker -> {
                 BrokerConnection known = connections.get(broker);
@@ -254,6 +263,15 @@ final class SendLoop {
             });
             List.copyOf(senders.values()).forEach(PartitionSender::pump);
         });
+    }
+
+    /** A keepalive must not wake an idle producer, unless that has a connection to restore. */
+    private boolean isUnaffectedBy(ClusterView view) {
+        return budget.used() == 0
+                && view.hasSameRoutesAs(appliedView)
+                && view.brokers().values().stream()
+                        .map(connections::get)
+                        .allMatch(known -> known == null || known.isReady());
     }
 
     private void topicChanged(TopicQueue topic) {
@@ -266,6 +284,9 @@ final class SendLoop {
         }
         TopicRoute route = view.topic(topic.topic());
         if (route == null) {
+            if (view.isMissing(topic.topic())) {
+                missingSince.putIfAbsent(topic.topic(), now());
+            }
             return;
         }
         missingSince.remove(topic.topic());
@@ -304,50 +325,6 @@ final class SendLoop {
         fail(entry.future(), cause);
     }
 
-    private void tick() {
-        boolean checkPartitions = ticks++ % (1 + senders.size() / PARTITIONS_PER_TICK) == 0;
-        updateLimits(checkPartitions);
-        topics.values().forEach(this::expireWaiting);
-        if (checkPartitions) {
-            List.copyOf(senders.values()).forEach(PartitionSender::expire);
-        }
-    }
-
-    /**
-     * Sets the soft limit: the in-flight limit, plus the bytes that must not hold up other records. These belong to
-     * unknown topics, to stalled partitions and to partial batches that wait. Also frees the slots that stalled partial
-     * batches take at their brokers.
-     */
-    private void updateLimits(boolean checkPartitions) {
-        long now = now();
-        long stalledSince = now - Math.max(STALLED_NANOS, 2 * inFlightLimit.meanDelayNanos(now));
-        if (checkPartitions) {
-            stalledBytes = 0;
-            for (PartitionSender sender : senders.values()) {
-                sender.updateStalled(stalledSince);
-                stalledBytes += sender.stalledBytes();
-            }
-        }
-        long uncounted = unknownTopicBytes() + stalledBytes + (inFlightLimit.isProbingRtt(now) ? 0 : fillingBytes());
-        budget.setSoftLimit(inFlightLimit.limit(now) + uncounted);
-        for (BrokerConnection connection : List.copyOf(connections.values())) {
-            connection.partialBatches().dropSentBefore(stalledSince);
-            connection.partialBatches().resumeWaiting();
-        }
-    }
-
-    private long unknownTopicBytes() {
-        return topics.values().stream().mapToLong(TopicQueue::waitingBytes).sum();
-    }
-
-    /** Partial batches that wait for others may fill until they are worth sending. */
-    private long fillingBytes() {
-        int waiting = connections.values().stream()
-                .mapToInt(connection -> connection.partialBatches().waitingSenders())
-                .sum();
-        return (long) waiting * Math.min(WORTH_BYTES, settings.batching().batchSize());
-    }
-
     private void expireWaiting(TopicQueue topic) {
         if (topic.isKnown()) {
             return;
@@ -371,6 +348,10 @@ final class SendLoop {
 
     ProducerSettings<?, ?> settings() {
         return settings;
+    }
+
+    ProducerChecks checks() {
+        return checks;
     }
 
     ProducerMeters meters() {
