@@ -35,7 +35,7 @@ final class CommittedProducers {
     /** Null until the first write of a new table. Before it, the store may still have the rows of a predecessor. */
     private ProducerStore.@Nullable Reader reader;
 
-    private boolean dirty;
+    private int dirtyRows;
     private boolean writing;
 
     /** @param stored false for an empty table; the caller clears the stored one no later than in its first write */
@@ -71,8 +71,8 @@ final class CommittedProducers {
 
     /** Sets a row, or removes it if the state is null. */
     void put(long producerId, @Nullable ProducerState state) {
-        unwritten.put(producerId, new Change(Optional.ofNullable(state), false));
-        dirty = true;
+        Change earlier = unwritten.put(producerId, new Change(Optional.ofNullable(state), false));
+        dirtyRows += earlier == null || earlier.taken() ? 1 : 0;
     }
 
     /** Reads at most {@code maxRows} stored and as many unwritten rows, bypassing the cache. Any page can be empty. */
@@ -113,7 +113,11 @@ final class CommittedProducers {
     }
 
     boolean hasDirtyRows() {
-        return dirty;
+        return dirtyRows > 0;
+    }
+
+    int dirtyRows() {
+        return dirtyRows;
     }
 
     void takeDirtyRows(List<ProducerRow> into) {
@@ -127,7 +131,7 @@ final class CommittedProducers {
                 writing = true;
             }
         }
-        dirty = false;
+        dirtyRows = 0;
     }
 
     /** The store has all rows that were taken. */

@@ -46,6 +46,9 @@ public final class ProducerTable {
     private static final int MAX_TRANSFER_BYTES = 1 << 20;
     private static final int TRANSFER_PAGE_ROWS = 128;
 
+    /** The estimated heap size of a changed row with all its batches. */
+    private static final int DIRTY_ROW_BYTES = 512;
+
     private static final ProducerCheck NEXT = new ProducerCheck.Next();
 
     private final Deque<Uncommitted> overlay = new ArrayDeque<>(0);
@@ -295,6 +298,16 @@ public final class ProducerTable {
     /** Whether {@link #takeDirtyRows} would return a row. */
     public boolean hasDirtyRows() {
         return slots.hasDirtyRows();
+    }
+
+    /**
+     * Whether the rows must be stored to keep the partition within its share of the cache's size. Changed rows cannot
+     * be evicted, and may take half of the share. Unstored batches may take all of it: after a crash, every partition
+     * reads them at the same start, and keeps them in the overlay.
+     */
+    public boolean exceedsShare(long unstoredBatchBytes) {
+        long shareBytes = cache.shareOf(cache.limitBytes());
+        return unstoredBatchBytes >= shareBytes || (long) stable().dirtyRows() * DIRTY_ROW_BYTES > shareBytes / 2;
     }
 
     /** Rows that changed since the last call, to be stored in order, together with the high watermark. */

@@ -209,7 +209,7 @@ final class MatchedState implements ReplicaState, LeaderMessage.Handler {
         positions(message.logStart(), message.highWatermark());
         if (!message.batches().isEmpty()) {
             lastDataMillis = context.nowMillis();
-            context.log().persist(context.outbox());
+            context.afterAppend();
         }
         if (context.log().isIncomplete() && message.batches().stream().anyMatch(MatchedState::closesCleaning)) {
             context.replacement().completed();

@@ -23,6 +23,7 @@ final class ReplicaContext {
     private final ReplicaIdentity identity;
     private final LogReplacement replacement;
     private final ReplicationSettings settings;
+    private final PersistTimer persistTimer;
     private final Outbox outbox = new Outbox();
     private final RecoveredCuts recoveredCuts = new RecoveredCuts(this);
     private final TierAlignment tierAlignment = new TierAlignment();
@@ -33,7 +34,6 @@ final class ReplicaContext {
     private @Nullable PartitionView view;
     private long nowMillis;
     private long wallMillis;
-    private long persistAtMillis;
     private long attempts;
     private long followAttempt;
     private LeaseState lease = LeaseState.HELD;
@@ -55,6 +55,7 @@ final class ReplicaContext {
                 logs.current(),
                 logs.previous());
         this.settings = settings;
+        this.persistTimer = new PersistTimer(identity.seed(), settings.persistMillis());
         this.state = firstState();
     }
 
@@ -166,14 +167,24 @@ final class ReplicaContext {
         become(new StoppedState(this, cause));
     }
 
+    /** The rows of an internal topic's tables wait on the heap without a bound, so they are stored with each append. */
+    void afterAppend() {
+        if (view().internal()) {
+            log().persist(outbox);
+        } else {
+            persistTimer.appended(nowMillis);
+            persistIfDue();
+        }
+    }
+
     void persistIfDue() {
-        if (nowMillis >= persistAtMillis) {
+        if (persistTimer.isDue(nowMillis) || log().mustPersist()) {
             persist();
         }
     }
 
     void persist() {
-        persistAtMillis = nowMillis + settings.persistMillis();
+        persistTimer.persisted(nowMillis);
         log().persist(outbox);
     }
 

@@ -23,6 +23,8 @@ final class ReplicaLog {
     private static final int TAIL_KEPT = 100;
     /** The last batch sets the next append time only if it is at most this far ahead of the clock. */
     private static final long FOLLOWED_MILLIS = 60 * 60 * 1_000L;
+    /** Bounds what a restart reads of this log, and what damage found by that restart can truncate. */
+    private static final long MAX_UNSTORED_BYTES = 1 << 20;
 
     private final LogHistory history;
     private final LogEnds ends;
@@ -43,6 +45,10 @@ final class ReplicaLog {
     private StoredPositions positions;
     /** The positions as the store was last asked to keep them. */
     private StoredPositions stored;
+    /** Bytes of the batches that were appended, or recovered, since the positions were last stored. */
+    private long unstoredBytes;
+    /** The offset after the newest control batch, or a lower one if that batch is known to be stored or removed. */
+    private long controlEnd;
     /** Chain hash of everything below the log end. */
     private long chain;
 
@@ -100,7 +106,7 @@ final class ReplicaLog {
         for (RecordBatch batch : tail) {
             Invariant.check(batch.baseOffset() == reached, "the recovered tail is contiguous");
             reached = batch.nextOffset();
-            producers.appended(batch);
+            track(batch);
             if (known.isPresent()) {
                 known = OptionalLong.of(batch.chainAfter(known.getAsLong()));
                 chains.put(reached, known.getAsLong());
@@ -132,8 +138,14 @@ final class ReplicaLog {
         chains.put(batch.nextOffset(), chain);
         lastAppendTimeMillis = batch.appendTimeMillis();
         lastAppendedCrc = batch.crc();
-        producers.appended(batch);
+        track(batch);
         outbox.add(new ReplicaAction.Append(batch, chain));
+    }
+
+    private void track(RecordBatch batch) {
+        producers.appended(batch);
+        unstoredBytes += batch.length();
+        controlEnd = batch.isControl() ? batch.nextOffset() : controlEnd;
     }
 
     /** Cuts the log at a batch boundary at or above the high watermark, whose chain hash is known. */
@@ -169,6 +181,7 @@ final class ReplicaLog {
 
     private void cutTo(long fromOffset, long chainThere) {
         chain = chainThere;
+        controlEnd = Math.min(controlEnd, fromOffset);
         ends.cutTo(fromOffset);
         recent.endsAt(fromOffset);
         epochs.truncated(fromOffset);
@@ -233,6 +246,7 @@ final class ReplicaLog {
     /** The log has nothing any more, and begins at an offset. */
     private void restartAt(long offset, long chainThere) {
         chain = chainThere;
+        controlEnd = 0;
         ends.restartAt(offset);
         recent.endsAt(offset);
         chains.clear();
@@ -273,10 +287,22 @@ final class ReplicaLog {
         return true;
     }
 
+    /**
+     * Whether {@link #persist} must not wait for the timer. The epoch of the watermark decides whether a recovery
+     * permits a truncation. Control batches change other derived state, which waits on the heap until it is stored.
+     */
+    boolean mustPersist() {
+        return watermarkEpoch() != stored.watermarkEpoch()
+                || controlEnd > stored.highWatermark()
+                || unstoredBytes >= MAX_UNSTORED_BYTES
+                || producers.exceedsShare(unstoredBytes);
+    }
+
     /** Asks the store for the positions and the producer rows if they changed. */
     void persist(Outbox outbox) {
         if (!positions.equals(stored) || producers.hasDirtyRows()) {
             stored = positions;
+            unstoredBytes = 0;
             storeProducers(outbox);
             outbox.add(new ReplicaAction.StorePositions(logStart(), highWatermark(), watermarkEpoch()));
         }

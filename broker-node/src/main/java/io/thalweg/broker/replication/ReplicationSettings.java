@@ -6,7 +6,7 @@ package io.thalweg.broker.replication;
  * @param replicaLagMaxMillis a holder that has not caught up for this long leaves the set
  * @param handOffMillis how long a leader that hands off may keep producers waiting before it gives up
  * @param retryMillis pause before a proposal with unknown outcome, or a refused Follow, is sent again
- * @param persistMillis how often a grown high watermark is stored without data
+ * @param persistMillis the positions and producer rows are stored after this time without an append
  * @param maxPendingAppends bound on the appends of a partition that wait for their commit
  * @param maxPendingBytes bound on their bytes
  * @param tableBytes bound on the producer rows of one message, but for the first row

@@ -14,6 +14,8 @@ record StoppedState(ReplicaContext context, String cause) implements ReplicaStat
 
     @Override
     public void enter() {
+        // No tick follows. With an older watermark, a restart would truncate the records that the stop has kept.
+        context.persist();
         announce();
         context.outbox().add(new ReplicaAction.StopReplica(cause));
     }

@@ -1,5 +1,7 @@
 package io.thalweg.broker.replication;
 
+import io.thalweg.broker.producer.ProducerCache;
+import io.thalweg.broker.producer.ProducerStore;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
@@ -8,6 +10,7 @@ import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.PeerStream;
+import io.thalweg.broker.replication.view.LogHistory;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.replication.view.RecoveredLog;
 import io.thalweg.broker.replication.view.ReplicaIdentity;
@@ -48,10 +51,15 @@ final class ReplicaFixture {
     }
 
     ReplicaFixture(ReplicationSettings settings) {
+        this(settings, SEED, new ProducerCache(Long.MAX_VALUE));
+    }
+
+    ReplicaFixture(ReplicationSettings settings, BatchSeed seed, ProducerCache cache) {
+        LogHistory history = offset -> OptionalLong.empty();
+        ProducerStore rows = new ProducerStore(null, cache.open());
         replica = new PartitionReplica(
-                new ReplicaIdentity(SEED, new BrokerId(1), new BrokerEpoch(11)),
-                RecoveredLog.empty(),
-                offset -> OptionalLong.empty(),
+                new ReplicaIdentity(seed, new BrokerId(1), new BrokerEpoch(11)),
+                new PartitionReplica.Logs(RecoveredLog.empty(), history, null, history, rows, rows),
                 settings);
         for (int broker = 1; broker <= 3; broker++) {
             status(broker, true, false);

@@ -8,8 +8,8 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /**
- * The failures that the adoption of an epoch excludes. Random seeds reach each of them only once in thousands of runs,
- * so scripts cause them. Each script also catches a {@link Mutant}.
+ * The failures that the adoption of an epoch, or a sync, excludes. Random seeds reach each of them only once in
+ * thousands of runs, so scripts cause them. Each script also catches a {@link Mutant}.
  */
 @Tag("simulator")
 final class EpochScenariosTest {
@@ -21,12 +21,20 @@ final class EpochScenariosTest {
             case "commitInAnIdleEpoch" -> Simulation.runScript(seed, "os", EpochScenariosTest::commitInAnIdleEpoch);
             case "lossWhileCatchingUp" -> Simulation.runScript(seed, "os", EpochScenariosTest::lossWhileCatchingUp);
             case "leaderWithoutEpochs" -> Simulation.runScript(seed, "fsync", EpochScenariosTest::leaderWithoutEpochs);
+            case "lossBeforeSync" -> Simulation.runScript(seed, "fsync", EpochScenariosTest::lossBeforeSync);
             default -> throw new IllegalArgumentException("unknown scenario " + script);
         };
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"undoneTruncation", "commitInAnIdleEpoch", "lossWhileCatchingUp", "leaderWithoutEpochs"})
+    @ValueSource(
+            strings = {
+                "undoneTruncation",
+                "commitInAnIdleEpoch",
+                "lossWhileCatchingUp",
+                "leaderWithoutEpochs",
+                "lossBeforeSync"
+            })
     void shouldKeepEveryInvariant(String script) {
         for (long seed = 1; seed <= SEEDS; seed++) {
             assertThat(run(script, seed).failure()).as("seed %d", seed).isNull();
@@ -99,6 +107,18 @@ final class EpochScenariosTest {
         run.elect(2);
         run.heal(1, 2);
         run.until(() -> run.replica(2).role() == ReplicaRole.LEADER);
+        run.start(3);
+    }
+
+    /** Leader 1 has written a record, loses power before the sync, and returns as one of two holders. */
+    private static void lossBeforeSync(SimScript run) {
+        run.broker(3).crashProcess();
+        run.fence(3);
+        run.pass(100);
+        run.broker(1).turn().stallSyncs(2_000);
+        run.write(1);
+        run.failPower(1);
+        run.start(1);
         run.start(3);
     }
 

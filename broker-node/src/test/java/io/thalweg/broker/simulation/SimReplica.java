@@ -23,6 +23,9 @@ final class SimReplica {
     /** Holds about two rows, so that lookups read the store, and a transfer of several pieces is staged. */
     private static final long PRODUCER_CACHE_BYTES = 700;
 
+    /** Lets positions and rows wait for the timer, so that a crash leaves a much older high watermark. */
+    private static final long LARGE_PRODUCER_CACHE_BYTES = 1 << 20;
+
     final SimBroker broker;
     final PartitionUid uid;
     final ReplicaLogs logs;
@@ -45,13 +48,14 @@ final class SimReplica {
     }
 
     static SimReplica open(SimBroker broker, Partition partition, List<StoredLog> stored) {
+        boolean large = (broker.epoch().value() + partition.uid().value()) % 2 == 0;
         ReplicaLogs.Opened opened = ReplicaLogs.open(
                 broker.store(),
                 new ReplicaIdentity(seed(partition), broker.id(), broker.epoch()),
                 new LogId(partition.uid().value()),
                 stored,
                 SimPlan.SETTINGS,
-                new ProducerCache(PRODUCER_CACHE_BYTES).open());
+                new ProducerCache(large ? LARGE_PRODUCER_CACHE_BYTES : PRODUCER_CACHE_BYTES).open());
         SimReplica replica = new SimReplica(broker, partition.uid(), seed(partition), opened);
         replica.core.allowPreviousLog(true);
         for (StoredLog log : stored) {
