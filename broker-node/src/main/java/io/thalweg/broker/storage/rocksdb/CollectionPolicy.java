@@ -19,7 +19,8 @@ import java.util.stream.Collectors;
  *   <li>Erasure: during a sweep, every table with a dead batch is copied.
  *   <li>Small files: eight tables below 4 MiB, or below 32 MiB with short runs, have a similar size.
  *   <li>Sorting: 16 tables, or fewer if the broker is idle, have batches below 8 KiB of at least 16 logs that live an
- *       hour or more. The number of logs does not matter if frames take a quarter of the table.
+ *       hour or more. The number of logs does not matter if frames take a quarter of the table. Fewer tables suffice
+ *       if they have about 200,000 batches, and 4,096 for each log.
  *   <li>Short runs: 512 MiB of tables have runs below 64 KiB that small jobs wrote.
  * </ul>
  *
@@ -50,6 +51,15 @@ final class CollectionPolicy {
 
     /** Bounds how long a job takes, and so how long its copies are on the disk twice. */
     private static final int JOB_BATCHES = 2_000_000;
+
+    /**
+     * A sorting job with four full runs of each log gains nothing from more tables. Meanwhile RocksDB would compact
+     * the index rows of their batches again and again, and the copier would read them in a sparser order.
+     */
+    private static final int SORTED_BATCHES_PER_LOG = 4 * TableCopier.MAX_RUN_BATCHES;
+
+    /** Each job ends with a flush, so it has at least as many batches as fill a table at this size. */
+    private static final int TINY_BATCH_BYTES = 320;
 
     private static final double MAX_FRAMING = 0.25;
     private static final int JOBS_IN_SPARE = 4;
@@ -161,14 +171,18 @@ final class CollectionPolicy {
     }
 
     /** A job frees its sources only at its end, and reads each batch of a journal table separately. */
-    private static List<TableUsage> limitBatches(List<TableUsage> tables, int maxBatches) {
+    private static List<TableUsage> limitBatches(List<TableUsage> tables, long maxBatches) {
         long batches = 0;
         int taken = 0;
         while (taken < tables.size() && batches < maxBatches) {
-            DataTable table = tables.get(taken++).table();
-            batches += table.hasRuns() ? 0 : table.last() - table.first() + 1;
+            batches += journalBatches(tables.get(taken++));
         }
         return tables.subList(0, taken);
+    }
+
+    private static long journalBatches(TableUsage usage) {
+        DataTable table = usage.table();
+        return table.hasRuns() ? 0 : table.last() - table.first() + 1;
     }
 
     /** Takes as many of the tables as there is room for, in their order. */
@@ -208,8 +222,12 @@ final class CollectionPolicy {
                 .filter(table -> isSortedWhole(table)
                         || (idle && table.longLived() && !table.expiring() && hasQuietLogs.test(table)))
                 .toList();
-        if (scattered.size() >= JOB_TABLES || (idle && !scattered.isEmpty())) {
-            return toCopy(scattered, space);
+        long logs = scattered.stream().mapToLong(TableUsage::liveExtents).max().orElse(0);
+        long enoughBatches = Math.max(tableBytes / TINY_BATCH_BYTES, logs * SORTED_BATCHES_PER_LOG);
+        long batches =
+                scattered.stream().mapToLong(CollectionPolicy::journalBatches).sum();
+        if (scattered.size() >= JOB_TABLES || batches >= enoughBatches || (idle && !scattered.isEmpty())) {
+            return toCopy(limitBatches(scattered, enoughBatches), space);
         }
         Job again = toCopy(tables.stream().filter(this::isSortedAgain).toList(), space);
         return again.liveBytes() >= 2 * WELL_SORTED_TABLES * tableBytes ? again : Job.NONE;

@@ -27,7 +27,7 @@ final class TableCopier {
     private static final Logger LOG = LoggerFactory.getLogger(TableCopier.class);
 
     private static final int MAX_RUN_BYTES = 1 << 20;
-    private static final int MAX_RUN_BATCHES = 1_024;
+    static final int MAX_RUN_BATCHES = 1_024;
 
     private final Database database;
     private final Heads heads;

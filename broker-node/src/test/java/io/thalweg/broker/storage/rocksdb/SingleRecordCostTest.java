@@ -57,7 +57,31 @@ final class SingleRecordCostTest {
         }
     }
 
-    /** As a leader does, stores the previous batch's high watermark and producer row with each batch. */
+    @Test
+    void shouldSortTablesOfTinyBatchesWhileWritesContinue() {
+        try (VirtualBroker broker = new VirtualBroker(directory, 1L << 40, null, false)) {
+            broker.create(0, VirtualBroker.FOR_EVER);
+
+            for (int pass = 0; pass < 4; pass++) {
+                append(broker, 1, 5_000);
+                broker.pass();
+
+                assertThat(broker.opened().tables())
+                        .filteredOn(table -> !table.hasRuns())
+                        .hasSizeLessThan(3);
+            }
+
+            broker.assertComplete();
+        }
+    }
+
+    private static void append(VirtualBroker broker, int logs, int records) {
+        for (int index = 0; index < records; index++) {
+            broker.append(index % logs, 100);
+        }
+    }
+
+    /** As the leader of an internal topic does, stores the high watermark and a row with each batch. */
     private static void produce(OpenStore opened, int producers) {
         ProducerTable table = new ProducerTable();
         LogChanges changes = new LogChanges().create(LOG, TestLog.SEED);
