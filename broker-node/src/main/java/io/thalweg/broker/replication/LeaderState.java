@@ -138,7 +138,7 @@ final class LeaderState implements ReplicaState {
             return;
         }
         admission.admit(request);
-        context.log().persist(context.outbox());
+        context.afterAppend();
         advanceCommit();
     }
 
