@@ -3,9 +3,10 @@ package io.thalweg.broker.log;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.WritableByteChannel;
+import java.util.List;
 
 /**
- * Consecutive batches in open files, which were just read into the page cache. Their lengths, offsets and stamped
+ * Consecutive batches in open files, which were just found in the page cache. Their lengths, offsets and stamped
  * fields are verified, <b>but not their checksums</b>: the receiver must verify those. They stay readable if the store
  * deletes the files. Used by one thread at a time.
  */
@@ -18,11 +19,14 @@ public interface BatchFiles extends AutoCloseable {
 
     int bytes();
 
-    /** Sends bytes from a position on without copying them, as many as the socket takes, and returns their number. */
-    int transferTo(int position, WritableByteChannel socket) throws IOException;
+    /** The stored header of each batch, from index 0. */
+    List<ByteBuffer> headers();
 
-    /** Reads all bytes from a position on. */
-    void read(int position, ByteBuffer target) throws IOException;
+    /** Sends as many of the bytes between two positions as the socket takes, without a copy; returns their number. */
+    int transferTo(int from, int to, WritableByteChannel socket) throws IOException;
+
+    /** Reads all bytes between two positions. */
+    void read(int from, int to, ByteBuffer target) throws IOException;
 
     /** May wait for the disk, because it frees the space of a deleted file. */
     @Override

@@ -70,12 +70,12 @@ final class FileReads {
 
         @Override
         public int transferTo(int position, WritableByteChannel socket) throws IOException {
-            return batches.transferTo(position, socket);
+            return batches.transferTo(position, length(), socket);
         }
 
         @Override
         public void read(int position, ByteBuffer target) throws IOException {
-            batches.read(position, target);
+            batches.read(position, length(), target);
         }
 
         @Override

@@ -1,5 +1,7 @@
 package io.thalweg.broker.storage.cache;
 
+import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Comparator;
@@ -169,6 +171,11 @@ public final class DiskReads {
     /** {@link PageCache#missing}. */
     public List<FileRange> missing(List<FileRange> ranges) {
         return cache.missing(ranges);
+    }
+
+    /** {@link PageCache#probe}. */
+    public PageCache.Probe probe(Path file, FileChannel channel) {
+        return cache.probe(file, channel);
     }
 
     /**

@@ -6,6 +6,7 @@ import java.lang.reflect.Method;
 import java.nio.ByteBuffer;
 import java.nio.MappedByteBuffer;
 import java.nio.channels.FileChannel;
+import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
@@ -16,7 +17,8 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Asks the kernel with {@code mincore}, which Java offers only for mapped files. A mapping is never accessed, so a bad
- * sector or a truncated file causes no signal. It is removed at once, because it would keep a deleted file on the disk.
+ * sector or a truncated file causes no signal. It keeps a deleted file on the disk, so it is removed at once, or when
+ * its probe is closed.
  *
  * <p>Everything counts as cached if the JVM cannot remove mappings, or if the file system has a cache of its own, as
  * ZFS does.
@@ -60,7 +62,7 @@ public final class KernelPageCache implements PageCache {
 
     @Override
     public List<FileRange> missing(List<FileRange> ranges) {
-        if (unmapper == null || (!keepsLoads && uselessLoads.get() >= MAX_USELESS_LOADS)) {
+        if (unmapper == null || isBypassed()) {
             return List.of();
         }
         List<FileRange> missing = new ArrayList<>();
@@ -72,6 +74,51 @@ public final class KernelPageCache implements PageCache {
             addMissing(unmapper, span, ranges.subList(from, to), missing);
         }
         return missing;
+    }
+
+    private boolean isBypassed() {
+        return !keepsLoads && uselessLoads.get() >= MAX_USELESS_LOADS;
+    }
+
+    @Override
+    public Probe probe(Path file, FileChannel channel) {
+        MappedByteBuffer mapping = null;
+        try {
+            if (unmapper != null && !isBypassed()) {
+                mapping = channel.map(FileChannel.MapMode.READ_ONLY, 0, Math.min(channel.size(), Integer.MAX_VALUE));
+            }
+        } catch (IOException e) {
+            LOG.debug("Cannot map {}", file, e);
+        }
+        return new MappedFile(mapping);
+    }
+
+    private final class MappedFile implements Probe {
+        private @Nullable MappedByteBuffer mapping;
+
+        MappedFile(@Nullable MappedByteBuffer mapping) {
+            this.mapping = mapping;
+        }
+
+        @Override
+        public Residency residency(long from, long to) {
+            if (mapping == null || to > mapping.capacity() || isBypassed()) {
+                return Residency.UNKNOWN;
+            }
+            return mapping.slice((int) from, (int) (to - from)).isLoaded() ? Residency.CACHED : Residency.MISSING;
+        }
+
+        @Override
+        public void close() {
+            try {
+                if (mapping != null) {
+                    Objects.requireNonNull(unmapper).unmap(mapping);
+                }
+            } catch (ReflectiveOperationException e) {
+                LOG.warn("Cannot remove the mapping of a table", e);
+            }
+            mapping = null;
+        }
     }
 
     private static void addMissing(Unmapper unmapper, FileRange span, List<FileRange> ranges, List<FileRange> missing) {

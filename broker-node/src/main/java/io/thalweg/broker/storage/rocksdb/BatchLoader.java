@@ -3,9 +3,10 @@ package io.thalweg.broker.storage.rocksdb;
 import com.google.errorprone.annotations.CanIgnoreReturnValue;
 import io.thalweg.broker.storage.cache.DiskReads;
 import io.thalweg.broker.storage.cache.FileRange;
+import io.thalweg.broker.storage.cache.PageCache;
+import java.io.IOException;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.Objects;
 import java.util.function.LongFunction;
 import java.util.stream.LongStream;
 import org.jspecify.annotations.Nullable;
@@ -23,31 +24,71 @@ final class BatchLoader {
 
     private final Database database;
     private final TableFiles tables;
+    private final TableHandles handles;
     private final DiskReads disk;
 
     /** The ranges that hold the first so many batches of a list. */
     record Located(int batches, List<FileRange> ranges) {}
 
-    BatchLoader(Database database, TableFiles tables, DiskReads disk) {
+    BatchLoader(Database database, TableFiles tables, TableHandles handles, DiskReads disk) {
         this.database = database;
         this.tables = tables;
+        this.handles = handles;
         this.disk = disk;
     }
 
     /** Judges by some of the batches, and does not wait for the disk. */
     boolean isCached(List<IndexEntry> batches) {
+        if (!hasCachedIndexes(batches)) {
+            return false;
+        }
+        List<FileRange> elsewhere = new ArrayList<>();
+        for (IndexEntry sample : samples(batches)) {
+            FileRange range = rangeOf(sample);
+            PageCache.Residency residency = range == null ? null : residencyInTable(sample, range);
+            if (residency == PageCache.Residency.MISSING) {
+                return false;
+            }
+            if (range != null && residency == null) {
+                elsewhere.add(range);
+            }
+        }
+        return disk.missing(elsewhere).isEmpty();
+    }
+
+    /** As {@link #isCached(List)}, for the parts of the tables' indexes that locate the batches. */
+    boolean hasCachedIndexes(List<IndexEntry> batches) {
+        List<IndexEntry> samples = samples(batches);
+        return disk.missing(indexRanges(samples, tables::unreadEnd)).isEmpty()
+                && disk.missing(indexRanges(samples, tables::unreadIndexPart)).isEmpty();
+    }
+
+    private static List<IndexEntry> samples(List<IndexEntry> batches) {
         List<IndexEntry> samples = new ArrayList<>(SAMPLES);
         int count = Math.min(SAMPLES, batches.size());
         for (int sample = 0; sample < count; sample++) {
             samples.add(batches.get((batches.size() - 1) * sample / Math.max(1, count - 1)));
         }
-        return disk.missing(indexRanges(samples, tables::unreadEnd)).isEmpty()
-                && disk.missing(indexRanges(samples, tables::unreadIndexPart)).isEmpty()
-                && disk.missing(samples.stream()
-                                .map(this::rangeOf)
-                                .filter(Objects::nonNull)
-                                .toList())
-                        .isEmpty();
+        return samples;
+    }
+
+    /** Returns null if the range is in the journal, or if no handle is available for its table. */
+    private PageCache.@Nullable Residency residencyInTable(IndexEntry batch, FileRange range) {
+        DataTable table = tables.find(batch.position());
+        if (table == null || !table.path().equals(range.file())) {
+            return null;
+        }
+        TableHandles.Handle handle;
+        try {
+            handle = handles.borrow(table);
+        } catch (IOException e) {
+            return null;
+        }
+        try {
+            return handle.probe().residency(range.from(), range.to());
+        } finally {
+            handles.release(handle);
+        }
     }
 
     /** Judges by some pages of the table. */

@@ -4,19 +4,19 @@ import io.thalweg.broker.log.BatchFiles;
 import io.thalweg.broker.log.LogHead;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.StoredHeader;
+import io.thalweg.broker.storage.cache.PageCache;
 import io.thalweg.broker.storage.table.BatchBlocks;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.util.ArrayList;
 import java.util.List;
-import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Prepares batches in tables to be sent with {@code sendfile}. It has the kernel read them into the page cache, so that
+ * Prepares batches in tables to be sent with {@code sendfile}. It checks that they are in the page cache, so that
  * an event loop can send them without waiting, and compares their headers with the index. Thread-safe.
  *
  * <p>It gives up at any failure. The caller then reads the batches in the normal way, which tells damage from a
@@ -30,8 +30,6 @@ final class BatchOpener implements AutoCloseable {
     /** The same for the one that reads the header of each batch in a run. */
     static final int MIN_BATCH_BYTES = 8 << 10;
 
-    static final int MAX_OPEN_FILES = 64;
-
     private static final Logger LOG = LoggerFactory.getLogger(BatchOpener.class);
 
     /** Elsewhere, a transfer to the null device need not read the file. */
@@ -39,21 +37,22 @@ final class BatchOpener implements AutoCloseable {
 
     private final Database database;
     private final TableFiles tables;
-    private final Semaphore descriptors = new Semaphore(MAX_OPEN_FILES);
+    private final TableHandles handles;
     private final RangeLoader loader = new RangeLoader();
 
     /** Batches that adjoin in a file. */
     private record Range(TableFiles.Place place, int bytes, List<IndexEntry> batches) {}
 
-    BatchOpener(Database database, TableFiles tables) {
+    BatchOpener(Database database, TableFiles tables, TableHandles handles) {
         this.database = database;
         this.tables = tables;
+        this.handles = handles;
     }
 
     /** Opens the batches, or the first of them; null if they must be read in the normal way. */
     @Nullable
     BatchFiles open(LogHead head, List<IndexEntry> batches) {
-        FileRanges files = new FileRanges(descriptors);
+        FileRanges files = new FileRanges(handles);
         boolean opened = false;
         try {
             for (Range range : LINUX ? locate(batches) : List.<Range>of()) {
@@ -99,19 +98,30 @@ final class BatchOpener implements AutoCloseable {
     }
 
     private void add(LogHead head, Range range, FileRanges files) throws IOException {
-        FileChannel file = files.open(range.place().file());
+        TableHandles.Handle handle = files.open(range.place().table());
+        FileChannel file = handle.channel();
         long place = range.place().offset();
-        loader.load(file, place, place + range.bytes());
+        requireCached(handle, place, place + range.bytes());
         files.add(file, place, range.bytes());
-        ByteBuffer bytes = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
         for (IndexEntry entry : range.batches()) {
-            BatchBlocks.readAt(file, place, RecordBatch.HEADER_BYTES, bytes.clear());
+            ByteBuffer bytes = ByteBuffer.allocate(RecordBatch.HEADER_BYTES);
+            BatchBlocks.readAt(file, place, RecordBatch.HEADER_BYTES, bytes);
             StoredHeader header = StoredHeader.of(bytes);
             if (!matches(head, entry, header)) {
                 throw new IOException(header + " does not match " + entry);
             }
-            files.count(Math.max(0, header.records()), entry.nextOffset());
+            files.count(bytes.flip(), Math.max(0, header.records()), entry.nextOffset());
             place += entry.length();
+        }
+    }
+
+    /** A page with a bad sector is never cached, but the last page of a truncated file can be. */
+    private void requireCached(TableHandles.Handle file, long from, long to) throws IOException {
+        PageCache.Residency residency = file.probe().residency(from, to);
+        if (residency == PageCache.Residency.UNKNOWN) {
+            loader.load(file.channel(), from, to);
+        } else if (residency == PageCache.Residency.MISSING || file.channel().size() < to) {
+            throw new IOException("the batches are not in the page cache");
         }
     }
 

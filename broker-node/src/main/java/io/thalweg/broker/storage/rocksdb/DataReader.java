@@ -23,6 +23,7 @@ import org.rocksdb.RocksIterator;
 final class DataReader implements AutoCloseable {
     private final Database database;
     private final TableFiles tables;
+    private final TableHandles handles;
     private final BatchOpener opener;
     private final BatchLoader loader;
     private final ReadOptions options = new ReadOptions().setFillCache(false).setVerifyChecksums(false);
@@ -30,8 +31,9 @@ final class DataReader implements AutoCloseable {
     DataReader(Database database, DiskReads disk) {
         this.database = database;
         this.tables = new TableFiles(database.rocks(), database.families());
-        this.opener = new BatchOpener(database, tables);
-        this.loader = new BatchLoader(database, tables, disk);
+        this.handles = new TableHandles(database.families().tables(), disk::probe);
+        this.opener = new BatchOpener(database, tables, handles);
+        this.loader = new BatchLoader(database, tables, handles, disk);
     }
 
     BatchLoader loader() {
@@ -152,11 +154,13 @@ final class DataReader implements AutoCloseable {
     /** Closes the open tables, so that deleted ones free their space. */
     void closeFiles() {
         tables.close();
+        handles.closeIdle();
     }
 
     /** {@link TableFiles#closeDeleted}. */
     void closeDeletedFiles() {
         tables.closeDeleted();
+        handles.closeDeleted();
     }
 
     @CanIgnoreReturnValue
@@ -212,6 +216,7 @@ final class DataReader implements AutoCloseable {
     @Override
     public void close() {
         tables.close();
+        handles.close();
         opener.close();
         options.close();
     }

@@ -6,23 +6,17 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.channels.WritableByteChannel;
-import java.nio.file.Path;
-import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.concurrent.Semaphore;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
 
-/** Batches as ranges of tables. It opens the files for itself, so that no other reader can close them. */
+/** Batches as ranges of tables. It borrows the files for itself, so that no other reader can close them. */
 final class FileRanges implements BatchFiles {
-    private static final Logger LOG = LoggerFactory.getLogger(FileRanges.class);
-
-    private final Semaphore descriptors;
-    private final Map<Path, FileChannel> files = new HashMap<>();
+    private final TableHandles handles;
+    private final Map<DataTable, TableHandles.Handle> files = new HashMap<>();
     private final List<Range> ranges = new ArrayList<>();
+    private final List<ByteBuffer> headers = new ArrayList<>();
     private long nextOffset;
     private int records;
     private int bytes;
@@ -34,27 +28,17 @@ final class FileRanges implements BatchFiles {
         }
     }
 
-    /** @param descriptors has a permit for each file that may be opened */
-    FileRanges(Semaphore descriptors) {
-        this.descriptors = descriptors;
+    FileRanges(TableHandles handles) {
+        this.handles = handles;
     }
 
-    /** Opens a file, unless it is open already. */
-    FileChannel open(Path path) throws IOException {
-        FileChannel file = files.get(path);
-        if (file != null) {
-            return file;
+    /** Borrows a table, unless it has done so already. */
+    TableHandles.Handle open(DataTable table) throws IOException {
+        TableHandles.Handle file = files.get(table);
+        if (file == null) {
+            file = handles.borrow(table);
+            files.put(table, file);
         }
-        if (!descriptors.tryAcquire()) {
-            throw new IOException("too many files wait to be sent");
-        }
-        try {
-            file = FileChannel.open(path, StandardOpenOption.READ);
-        } catch (IOException | RuntimeException e) {
-            descriptors.release();
-            throw e;
-        }
-        files.put(path, file);
         return file;
     }
 
@@ -63,7 +47,8 @@ final class FileRanges implements BatchFiles {
         bytes += length;
     }
 
-    void count(int batchRecords, long batchEnd) {
+    void count(ByteBuffer header, int batchRecords, long batchEnd) {
+        headers.add(header);
         records += batchRecords;
         nextOffset = batchEnd;
     }
@@ -84,40 +69,41 @@ final class FileRanges implements BatchFiles {
     }
 
     @Override
-    public int transferTo(int position, WritableByteChannel socket) throws IOException {
-        int at = position;
+    public List<ByteBuffer> headers() {
+        return headers;
+    }
+
+    @Override
+    public int transferTo(int from, int to, WritableByteChannel socket) throws IOException {
+        int at = from;
         for (Range range : ranges) {
-            if (at < range.end()) {
-                at += (int) range.file().transferTo(range.placeOf(at), range.end() - at, socket);
+            int end = Math.min(to, range.end());
+            if (at < end) {
+                at += (int) range.file().transferTo(range.placeOf(at), end - at, socket);
             }
             if (at < range.end()) {
                 break;
             }
         }
-        return at - position;
+        return at - from;
     }
 
     @Override
-    public void read(int position, ByteBuffer target) throws IOException {
-        int at = position;
+    public void read(int from, int to, ByteBuffer target) throws IOException {
+        int at = from;
         for (Range range : ranges) {
-            if (at < range.end()) {
-                BatchBlocks.readAt(range.file(), range.placeOf(at), range.end() - at, target);
-                at = range.end();
+            int end = Math.min(to, range.end());
+            if (at < end) {
+                BatchBlocks.readAt(range.file(), range.placeOf(at), end - at, target);
+                at = end;
             }
         }
     }
 
     @Override
     public void close() {
-        files.forEach((path, file) -> {
-            try {
-                file.close();
-            } catch (IOException e) {
-                LOG.warn("Cannot close {} after reading it", path, e);
-            }
-        });
-        descriptors.release(files.size());
+        ranges.clear();
+        files.values().forEach(handles::release);
         files.clear();
     }
 }

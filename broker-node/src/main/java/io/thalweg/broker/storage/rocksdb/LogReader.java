@@ -196,12 +196,12 @@ final class LogReader {
         if (head == null || plan.stored(true).isEmpty()) {
             return null;
         }
-        if (!data.loader().isCached(plan.batches())) {
+        BatchFiles files = data.loader().hasCachedIndexes(plan.batches()) ? data.openFiles(head, plan.batches()) : null;
+        if (files == null && !data.loader().isCached(plan.batches())) {
             // The caller's next read waits for this load, and needs no plan of its own.
             replays.miss(log, fromOffset, maxBytes, index(log, endOffsetExclusive, true), plan.batches());
-            return null;
         }
-        return data.openFiles(head, plan.batches());
+        return files;
     }
 
     /**

@@ -61,7 +61,7 @@ final class TableFiles implements AutoCloseable {
     }
 
     /** Where a batch starts. */
-    record Place(Path file, long offset) {}
+    record Place(DataTable table, long offset) {}
 
     /** Part of a table cannot be read, as with a bad sector. That is damage, not a fault of the store. */
     static final class Unreadable extends IOException {
@@ -125,10 +125,10 @@ final class TableFiles implements AutoCloseable {
             return null;
         }
         if (table.hasRuns()) {
-            return new Place(table.path(), position - table.first());
+            return new Place(table, position - table.first());
         }
         BatchBlocks blocks = open(table).index().blocksAround(position);
-        return blocks == null ? null : new Place(table.path(), blocks.valuePlace(position));
+        return blocks == null ? null : new Place(table, blocks.valuePlace(position));
     }
 
     /** Returns the end of a batch's table, if {@link #unreadIndexPart} would read that. */
@@ -157,7 +157,7 @@ final class TableFiles implements AutoCloseable {
             Place place = placeOf(position);
             return place == null
                     ? estimateRange(table, position, length)
-                    : new FileRange(place.file(), place.offset(), place.offset() + length);
+                    : new FileRange(table.path(), place.offset(), place.offset() + length);
         });
     }
 
@@ -199,7 +199,7 @@ final class TableFiles implements AutoCloseable {
             return known;
         }
         // RocksDB may still have the file, but nobody would close it again after closeDeleted.
-        if (isDeleted(table)) {
+        if (tables.isDeleted(table)) {
             throw new NoSuchFileException(table.path().toString());
         }
         OpenTable file = new OpenTable(FileChannel.open(table.path(), StandardOpenOption.READ));
@@ -210,13 +210,9 @@ final class TableFiles implements AutoCloseable {
         return file;
     }
 
-    private boolean isDeleted(DataTable table) {
-        return !table.equals(tables.byFirst().get(table.first()));
-    }
-
     /** Closes the files of deleted tables, which frees their space. */
     synchronized void closeDeleted() {
-        open.keySet().stream().filter(this::isDeleted).toList().forEach(table -> close(open.remove(table)));
+        open.keySet().stream().filter(tables::isDeleted).toList().forEach(table -> close(open.remove(table)));
     }
 
     private static void close(@Nullable OpenTable file) {

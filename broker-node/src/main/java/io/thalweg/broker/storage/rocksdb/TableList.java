@@ -37,6 +37,10 @@ final class TableList {
         return view;
     }
 
+    boolean isDeleted(DataTable table) {
+        return !table.equals(tables.get(table.first()));
+    }
+
     int count() {
         return totals.count();
     }

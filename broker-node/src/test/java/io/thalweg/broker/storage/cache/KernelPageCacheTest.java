@@ -3,6 +3,7 @@ package io.thalweg.broker.storage.cache;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.io.IOException;
+import java.nio.channels.FileChannel;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
@@ -32,6 +33,23 @@ final class KernelPageCacheTest {
 
         assertThat(cache.missing(List.of(wanted, other))).containsExactly(other);
         assertThat(Files.readString(Path.of("/proc/self/maps"))).doesNotContain(file.toString());
+    }
+
+    @Test
+    void shouldProbeWholeRangesWithoutLoadingThem() throws Exception {
+        Path file = Files.write(
+                directory.resolve("table"), new byte[BYTES], StandardOpenOption.CREATE, StandardOpenOption.SYNC);
+        try (FileChannel channel = FileChannel.open(file);
+                PageCache.Probe probe = cache.probe(file, channel)) {
+            assertThat(probe.residency(1, BYTES)).isEqualTo(PageCache.Residency.CACHED);
+            Eviction.evict(file);
+            cache.load(new FileRange(file, 1_000_001, 1_200_000));
+            cache.load(new FileRange(file, 3_000_000, 3_000_100));
+
+            assertThat(probe.residency(1_000_001, 3_000_100)).isEqualTo(PageCache.Residency.MISSING);
+            assertThat(probe.residency(1_000_001, 1_200_000)).isEqualTo(PageCache.Residency.CACHED);
+            assertThat(probe.residency(1, BYTES + 1)).isEqualTo(PageCache.Residency.UNKNOWN);
+        }
     }
 
     @Test

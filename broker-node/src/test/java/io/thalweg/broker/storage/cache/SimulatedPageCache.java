@@ -1,5 +1,6 @@
 package io.thalweg.broker.storage.cache;
 
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
@@ -34,6 +35,26 @@ public final class SimulatedPageCache implements PageCache {
         return ranges.stream()
                 .filter(range -> !pagesOf(range).allMatch(pages::contains))
                 .toList();
+    }
+
+    @Override
+    public Probe probe(Path file, FileChannel channel) {
+        return probeOf(this, file);
+    }
+
+    /** Returns a probe that asks {@link PageCache#missing}. */
+    public static Probe probeOf(PageCache cache, Path file) {
+        return new Probe() {
+            @Override
+            public Residency residency(long from, long to) {
+                return cache.missing(List.of(new FileRange(file, from, to))).isEmpty()
+                        ? Residency.CACHED
+                        : Residency.MISSING;
+            }
+
+            @Override
+            public void close() {}
+        };
     }
 
     @Override

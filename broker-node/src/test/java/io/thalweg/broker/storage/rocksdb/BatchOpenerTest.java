@@ -4,6 +4,8 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.log.BatchFiles;
+import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.log.testing.SliceFiles;
 import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
@@ -82,14 +84,19 @@ class BatchOpenerTest {
     private static void assertHas(BatchFiles files, ByteBuffer expected) throws IOException {
         assertThat(files.bytes()).isEqualTo(expected.remaining());
         for (int from : new int[] {0, 1, files.bytes() / 2, files.bytes() - 1}) {
-            ByteBuffer rest = expected.slice(from, files.bytes() - from);
-            var sent = new ByteArrayOutputStream();
-            assertThat(files.transferTo(from, Channels.newChannel(sent))).isEqualTo(rest.remaining());
-            assertThat(ByteBuffer.wrap(sent.toByteArray())).isEqualTo(rest);
-            ByteBuffer copy = ByteBuffer.allocate(rest.remaining());
-            files.read(from, copy);
-            assertThat(copy.flip()).isEqualTo(rest);
+            for (int to : new int[] {from + 1, (from + files.bytes()) / 2, files.bytes()}) {
+                ByteBuffer part = expected.slice(from, to - from);
+                var sent = new ByteArrayOutputStream();
+                assertThat(files.transferTo(from, to, Channels.newChannel(sent)))
+                        .isEqualTo(part.remaining());
+                assertThat(ByteBuffer.wrap(sent.toByteArray())).isEqualTo(part);
+                ByteBuffer copy = ByteBuffer.allocate(files.bytes());
+                files.read(from, to, copy);
+                assertThat(copy.flip()).isEqualTo(part);
+            }
         }
+        assertThat(files.headers())
+                .isEqualTo(new SliceFiles(new LogSlice(0, files.nextOffset(), expected), () -> {}).headers());
     }
 
     @Test
@@ -147,6 +154,9 @@ class BatchOpenerTest {
 
             file.truncate(start + second.length() - 1);
             assertThat(files(2)).as("in a truncated file").isNull();
+            assertThat(opened.store().openFiles(TestLog.ID, 2, 4, 1 << 20))
+                    .as("in its last page")
+                    .isNull();
         }
     }
 
@@ -155,7 +165,7 @@ class BatchOpenerTest {
         append(1, LARGE);
         ingest();
         List<BatchFiles> held = new ArrayList<>();
-        for (int i = 0; i < BatchOpener.MAX_OPEN_FILES; i++) {
+        for (int i = 0; i < TableHandles.MAX_HANDLES; i++) {
             held.add(Objects.requireNonNull(files(0)));
         }
 

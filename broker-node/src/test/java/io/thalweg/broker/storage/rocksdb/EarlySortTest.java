@@ -7,6 +7,7 @@ import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.storage.cache.FileRange;
 import io.thalweg.broker.storage.cache.PageCache;
 import io.thalweg.broker.storage.cache.SimulatedPageCache;
+import java.nio.channels.FileChannel;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.IntStream;
@@ -44,6 +45,11 @@ final class EarlySortTest {
         @Override
         public List<FileRange> missing(List<FileRange> ranges) {
             return evicted ? cold.missing(ranges) : List.of();
+        }
+
+        @Override
+        public Probe probe(Path file, FileChannel channel) {
+            return SimulatedPageCache.probeOf(this, file);
         }
 
         @Override
