@@ -54,7 +54,7 @@ final class NodeKafka {
         NewTopics newTopics = new NewTopics(settings.createsTopics(), settings.defaultPartitions());
         ClusterApis.addTo(table, parts, newTopics);
         ProduceApis.addTo(table, parts);
-        FetchApis.addTo(table, parts, fetchSessions(metrics));
+        FetchApis.addTo(table, parts, fetchSessions(metrics), settings.sendfile());
         var loggers = new LoggerConfigs(logLevels(), security.authorization().audit());
         AdminApis.addTo(
                 table, parts, newTopics, shares.groups(), shareAudit, loggers, settings.consumerSessionTimeout());

@@ -10,9 +10,11 @@ import java.util.List;
  * @param createsTopics whether a topic is created when a client asks for one that is missing
  * @param defaultPartitions the number of partitions of a new topic if the client names none
  * @param consumerSessionTimeout for members with {@code group.protocol=consumer}
+ * @param sendfile whether consumers that verify checksums may get batches that the broker has not verified
  */
 public record KafkaSettings(
         List<KafkaListenerSettings> listeners,
         boolean createsTopics,
         int defaultPartitions,
-        Duration consumerSessionTimeout) {}
+        Duration consumerSessionTimeout,
+        boolean sendfile) {}

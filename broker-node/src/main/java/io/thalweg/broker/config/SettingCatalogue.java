@@ -36,6 +36,7 @@ public final class SettingCatalogue {
     static final String KAFKA_CREATES_TOPICS = "kafka.auto.create.topics";
     static final String NUM_PARTITIONS = "num.partitions";
     static final String KAFKA_SESSION_TIMEOUT = "kafka.consumer.session.timeout";
+    static final String KAFKA_SENDFILE = "kafka.sendfile";
     static final String PEER_BIND = "listener.peer.bind";
     static final String PEER_ADVERTISED = "listener.peer.advertised";
     static final String PEER_CONNECTIONS = "listener.peer.connections";
@@ -119,6 +120,13 @@ public final class SettingCatalogue {
                     DURATION + "3s to 5m",
                     "The time without a heartbeat after which a Kafka consumer with group.protocol=consumer is removed"
                             + " from its group."),
+            new Setting(
+                    KAFKA_SENDFILE,
+                    "true",
+                    "true or false",
+                    "Whether Kafka's Java consumer may get large batches with sendfile, from feature level 6. The"
+                            + " broker then leaves their checksums to the consumer. Set it to false if consumers use"
+                            + " check.crcs=false."),
             new Setting(
                     PEER_BIND, "0.0.0.0:7401", HOST_PORT, "The address on which the broker listens for other brokers."),
             new Setting(

@@ -129,8 +129,9 @@ final class SettingsReader {
         }
         Duration session =
                 duration(SettingCatalogue.KAFKA_SESSION_TIMEOUT, Duration.ofSeconds(3), Duration.ofMinutes(5));
+        boolean sendfile = values.choice(SettingCatalogue.KAFKA_SENDFILE, new Boolean[] {true, false});
         List<KafkaListenerSettings> listeners = new KafkaListenersReader(values).read(this::optional);
-        return listeners.isEmpty() ? null : new KafkaSettings(listeners, createsTopics, partitions, session);
+        return listeners.isEmpty() ? null : new KafkaSettings(listeners, createsTopics, partitions, session, sendfile);
     }
 
     private @Nullable ListenerSettings optional(String name, String bindKey, String advertisedKey, int usualPort)

@@ -99,6 +99,10 @@ public final class KafkaAdmission {
         return transport.listener();
     }
 
+    public boolean usesTls() {
+        return transport.tlsSession() != null;
+    }
+
     /** Who is at the other end now, so that a request of many steps does not outlive its credential; any thread. */
     public Principal principal() {
         OpenSessions.Session now = session;

@@ -452,7 +452,7 @@ public final class KafkaConnection {
         ApiMessage answer = request.answer().join();
         if (call.isAnswered()) {
             short version = (short) Math.max(call.version(), request.api().oldestVersion());
-            List<ByteBuffer> frame = bare
+            ResponseFrame frame = bare
                     ? ResponseWriter.bareToken((SaslAuthenticateResponseData) answer)
                     : ResponseWriter.frame(request.correlationId(), answer, version);
             unsentAnswers++;

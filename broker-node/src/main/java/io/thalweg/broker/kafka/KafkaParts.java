@@ -59,12 +59,14 @@ public record KafkaParts(
      * @param produce the same as for our own producers, with hints to the Kafka ports
      * @param coordinators the way to the coordinator of a transaction, on any broker
      * @param memory for what goes from the disk to the network
+     * @param fileMoves threads that move unsent file payloads to memory, and close their files
      */
     public record DataPath(
             ProduceParts produce,
             ProducerIds producerIds,
             TransactionCoordinators coordinators,
-            Payload.Source memory) {}
+            Payload.Source memory,
+            Executor fileMoves) {}
 
     public ImageView view() {
         return data.produce().view();

@@ -1,8 +1,6 @@
 package io.thalweg.broker.kafka;
 
 import java.net.SocketAddress;
-import java.nio.ByteBuffer;
-import java.util.List;
 import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
@@ -21,8 +19,8 @@ public interface KafkaTransport {
     /** Runs the task on the event loop, later; from any thread. */
     void execute(Runnable task);
 
-    /** Sends the buffers one after the other. Runs {@code done} when they are sent, or never will be. */
-    void send(List<ByteBuffer> frame, Runnable done);
+    /** Runs {@code done} when the frame is sent, or never will be. */
+    void send(ResponseFrame frame, Runnable done);
 
     /** How many more bytes the unsent answers of all connections may hold; from any thread. */
     long roomForAnswers();

@@ -16,6 +16,7 @@ import thalweg.shaded.kafka.common.record.internal.BaseRecords;
 final class ResponseWriter extends ByteBufferAccessor {
 
     private final List<ByteBuffer> frame = new ArrayList<>();
+    private final List<ResponseFrame.FilePart> files = new ArrayList<>();
     private int cutAt;
 
     private ResponseWriter(int bytes) {
@@ -23,7 +24,7 @@ final class ResponseWriter extends ByteBufferAccessor {
     }
 
     /** The frame, with its length. */
-    static List<ByteBuffer> frame(int correlationId, ApiMessage answer, short version) {
+    static ResponseFrame frame(int correlationId, ApiMessage answer, short version) {
         ResponseHeaderData header = new ResponseHeaderData().setCorrelationId(correlationId);
         short headerVersion = ApiKeys.forId(answer.apiKey()).responseHeaderVersion(version);
         ObjectSerializationCache cache = new ObjectSerializationCache();
@@ -36,19 +37,19 @@ final class ResponseWriter extends ByteBufferAccessor {
         header.write(writer, cache, headerVersion);
         answer.write(writer, cache, version);
         writer.cut();
-        return writer.frame;
+        return new ResponseFrame(writer.frame, writer.files);
     }
 
     /** The frame of a SASL message that goes without an answer around it. It has no way to tell an error. */
-    static List<ByteBuffer> bareToken(SaslAuthenticateResponseData answer) {
+    static ResponseFrame bareToken(SaslAuthenticateResponseData answer) {
         byte[] token = answer.authBytes();
-        return List.of(
-                answer.errorCode() != 0
-                        ? ByteBuffer.allocate(0)
-                        : ByteBuffer.allocate(Integer.BYTES + token.length)
-                                .putInt(token.length)
-                                .put(token)
-                                .flip());
+        ByteBuffer bytes = answer.errorCode() != 0
+                ? ByteBuffer.allocate(0)
+                : ByteBuffer.allocate(Integer.BYTES + token.length)
+                        .putInt(token.length)
+                        .put(token)
+                        .flip();
+        return new ResponseFrame(List.of(bytes), List.of());
     }
 
     @Override
@@ -64,6 +65,9 @@ final class ResponseWriter extends ByteBufferAccessor {
         if (records instanceof RecordBuffers buffers) {
             cut();
             frame.addAll(buffers.pieces());
+        } else if (records instanceof FileRecords inFiles) {
+            cut();
+            files.add(new ResponseFrame.FilePart(frame.size(), inFiles.payload()));
         } else {
             super.writeRecords(records);
         }

@@ -74,6 +74,22 @@ public final class KafkaHeader {
         writeSummed(batch, into);
     }
 
+    /**
+     * Verifies a stored header without its record section. Both checksums cover that section, so Kafka's yields the sum
+     * of the section, with which ours must match. A client that verifies Kafka's checksum then completes the check.
+     *
+     * @param header {@link RecordBatch#HEADER_BYTES} from index 0, whose length and stamped fields match the index
+     * @return a batch that has only its header; null if it is damaged, of another partition, or without Kafka records
+     */
+    public static @Nullable RecordBatch verified(ByteBuffer header, BatchSeed seed) {
+        RecordBatch batch = RecordBatch.ofHeader(header);
+        int sectionBytes = batch.length() - RecordBatch.HEADER_BYTES;
+        boolean intact = batch.hasKafkaRecords()
+                && sectionBytes >= 0
+                && batch.crcMatches(seed, Crc32cSum.withoutBegin(batch.kafkaCrc(), headerSum(batch), sectionBytes));
+        return intact ? batch : null;
+    }
+
     /** A copy has its source offset in place of a sequence, and a compacted native batch may have wider numbers. */
     private static void writeSummed(RecordBatch batch, ByteBuffer into) {
         boolean producer = batch.hasProducer();

@@ -66,6 +66,11 @@ public final class RecordBatch {
         return new RecordBatch(view, start, length);
     }
 
+    /** A batch of which a buffer has only the header, from index 0. Any access to its record section fails. */
+    static RecordBatch ofHeader(ByteBuffer header) {
+        return new RecordBatch(header.slice(0, HEADER_BYTES), 0, header.getInt(BatchHeader.LENGTH_OFFSET));
+    }
+
     /**
      * Whether the remaining bytes of a buffer are the batch at an offset, possibly damaged: the header has that offset
      * or their length.
@@ -294,6 +299,15 @@ public final class RecordBatch {
         int whole = Crc32cSum.append((int) crc.getValue(), sectionSum, length - HEADER_BYTES);
         bytes.putInt(start + BatchHeader.CRC_OFFSET, whole);
         remember(before, whole);
+    }
+
+    /** As {@link #crcMatches}, from the header and the CRC-32C of the record section alone. */
+    boolean crcMatches(BatchSeed seed, int sectionSum) {
+        CRC32C crc = new CRC32C();
+        seed.update(crc);
+        crc.update(view(0, BatchHeader.BASE_OFFSET_OFFSET));
+        crc.update(view(BatchHeader.RECORD_COUNT_OFFSET, HEADER_BYTES));
+        return crc() == Crc32cSum.append((int) crc.getValue(), sectionSum, length - HEADER_BYTES);
     }
 
     private void remember(int before, int whole) {

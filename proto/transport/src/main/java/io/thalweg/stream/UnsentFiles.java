@@ -11,7 +11,7 @@ import java.util.concurrent.TimeUnit;
  * The file payloads of one connection. Moves each to memory that is still unsent after one to two periods, and bounds
  * their bytes in the channel, because Netty's water marks ignore file regions. On the event loop, except {@link #add}.
  */
-final class UnsentFiles {
+public final class UnsentFiles {
     static final long PERIOD_MILLIS = 250;
 
     private static final int MAX_BYTES_IN_CHANNEL = 1 << 20;
@@ -21,13 +21,18 @@ final class UnsentFiles {
     private long bytesInChannel;
     private boolean watching;
 
+    /** For a connection that bounds its unsent bytes itself, and writes the payloads itself. */
+    public UnsentFiles() {
+        this(() -> {});
+    }
+
     /** @param onRoom told when {@link #hasRoom} holds again */
     UnsentFiles(Runnable onRoom) {
         this.onRoom = onRoom;
     }
 
     /** Call {@link #watch} afterwards. */
-    void add(FilePayload payload) {
+    public void add(FilePayload payload) {
         unsent.add(payload);
     }
 
@@ -53,7 +58,7 @@ final class UnsentFiles {
     }
 
     /** Starts a period, unless one is running or no payload has files. */
-    void watch(ChannelHandlerContext channel) {
+    public void watch(ChannelHandlerContext channel) {
         for (FilePayload first = unsent.peek(); first != null && !first.hasFiles(); first = unsent.peek()) {
             unsent.remove();
         }

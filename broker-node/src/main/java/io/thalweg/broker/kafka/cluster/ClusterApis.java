@@ -1,6 +1,7 @@
 package io.thalweg.broker.kafka.cluster;
 
 import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.ClientSoftware;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.KafkaRelease;
 import io.thalweg.broker.kafka.KafkaTransactions;
@@ -35,13 +36,11 @@ public final class ClusterApis {
     private ClusterApis() {}
 
     public static void addTo(ApiTable table, KafkaParts parts, NewTopics newTopics) {
-        table.add(
-                ApiKeys.API_VERSIONS,
-                0,
-                4,
-                ApiVersionsRequestData.class,
-                (request, call) -> CompletableFuture.completedFuture(withFeatures(
-                        versions(table), call.version(), parts.view().image())));
+        table.add(ApiKeys.API_VERSIONS, 0, 4, ApiVersionsRequestData.class, (request, call) -> {
+            ClientSoftware.of(call.connection()).onNamed(request.clientSoftwareName());
+            return CompletableFuture.completedFuture(
+                    withFeatures(versions(table), call.version(), parts.view().image()));
+        });
         table.add(ApiKeys.METADATA, 0, 13, MetadataRequestData.class, new MetadataApi(parts, newTopics));
     }
 

@@ -1,10 +1,12 @@
 package io.thalweg.broker.kafka.fetch;
 
 import io.thalweg.broker.kafka.ApiTable;
+import io.thalweg.broker.kafka.ClientSoftware;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -20,15 +22,22 @@ final class FetchApi implements ApiTable.Handler<FetchRequestData> {
     private static final long CLEANUP_SECONDS = 10;
 
     /** What a connection keeps between its fetches. */
-    private record ConnectionState(SessionSlot slot, ReadAhead ahead, RecentRedirects redirects, TierTurns tier) {}
+    private record ConnectionState(
+            SessionSlot slot, ReadAhead ahead, RecentRedirects redirects, TierTurns tier, FileFetches files) {}
 
     private final KafkaParts parts;
     private final LedPartitions led;
     private final Executor later;
     private final ReadAhead.Shared readAhead;
     private final SessionSlot.Shared sessions;
+    private final boolean sendfile;
+    private final Executor afterFilePeriod;
+    private final SuspectRanges suspects;
 
-    FetchApi(KafkaParts parts, SessionMemory memory) {
+    FetchApi(KafkaParts parts, SessionMemory memory, boolean sendfile) {
+        this.sendfile = sendfile;
+        this.afterFilePeriod = task -> parts.timer().schedule(task, FileFetches.PERIOD_MILLIS, TimeUnit.MILLISECONDS);
+        this.suspects = new SuspectRanges(parts.partitions(), parts.data().memory(), parts.readers(), afterFilePeriod);
         this.parts = parts;
         this.led = new LedPartitions(parts);
         this.later = task -> parts.timer().schedule(task, CLEANUP_SECONDS, TimeUnit.SECONDS);
@@ -63,14 +72,29 @@ final class FetchApi implements ApiTable.Handler<FetchRequestData> {
         ReadMode mode = Isolation.mode(request.isolationLevel());
         state.ahead().onAsked();
         var context = new PartitionFetch.Context(
-                parts, led, state.ahead(), rack.isLocal() ? mode.orFollower() : mode, rack, state.tier());
+                parts,
+                led,
+                state.ahead(),
+                rack.isLocal() ? mode.orFollower() : mode,
+                rack,
+                state.tier(),
+                sendsFiles(call.connection()) ? state.files() : null);
         return new PendingFetch(context, request, call, state.slot(), use).start();
+    }
+
+    private boolean sendsFiles(KafkaConnection connection) {
+        return sendfile
+                && ClientSoftware.of(connection).verifiesChecksums()
+                && !connection.admission().usesTls()
+                && parts.view().image().counters().featureLevel() >= FeatureLevel.KAFKA_SENDFILE;
     }
 
     private ConnectionState open(KafkaConnection connection) {
         SessionSlot slot = new SessionSlot(sessions);
         connection.onClose(slot::close);
+        FileFetches files = new FileFetches(parts.partitions(), suspects, afterFilePeriod);
+        connection.onClose(files::onClosed);
         return new ConnectionState(
-                slot, new ReadAhead(readAhead), new RecentRedirects(later), new TierTurns(parts.nanos()));
+                slot, new ReadAhead(readAhead), new RecentRedirects(later), new TierTurns(parts.nanos()), files);
     }
 }

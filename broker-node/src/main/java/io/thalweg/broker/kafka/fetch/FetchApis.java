@@ -13,8 +13,9 @@ public final class FetchApis {
 
     private FetchApis() {}
 
-    public static void addTo(ApiTable table, KafkaParts parts, SessionMemory sessions) {
-        table.add(ApiKeys.FETCH, 4, 18, FetchRequestData.class, new FetchApi(parts, sessions));
+    /** @param sendfile whether clients that verify checksums may get batches from files */
+    public static void addTo(ApiTable table, KafkaParts parts, SessionMemory sessions, boolean sendfile) {
+        table.add(ApiKeys.FETCH, 4, 18, FetchRequestData.class, new FetchApi(parts, sessions, sendfile));
         table.add(ApiKeys.LIST_OFFSETS, 1, 11, ListOffsetsRequestData.class, new ListOffsetsApi(parts));
         table.add(
                 ApiKeys.OFFSET_FOR_LEADER_EPOCH, 2, 4, OffsetForLeaderEpochRequestData.class, new EpochEndsApi(parts));

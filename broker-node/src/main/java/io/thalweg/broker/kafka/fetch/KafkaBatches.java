@@ -30,6 +30,7 @@ final class KafkaBatches {
     private final boolean readsZstd;
     private long nextOffset;
     private long sentEnd;
+    private int passedBatches;
     private int records;
     private int convertedRecords;
     private boolean full;
@@ -65,11 +66,12 @@ final class KafkaBatches {
         }
         if (!isEmpty() && buffers.sizeInBytes() + batch.length() > maxBytes) {
             full = true;
-        } else if (passesAsItIs(batch)) {
+        } else if (passesAsItIs(batch, nextOffset, readsZstd)) {
             ByteBuffer header = ByteBuffer.allocate(KafkaHeader.BYTES);
             KafkaHeader.write(batch, header);
             buffers.add(header.flip());
             buffers.add(batch.recordBytes());
+            passedBatches++;
             records += batch.recordCount();
             nextOffset = batch.nextOffset();
             sentEnd = nextOffset;
@@ -79,10 +81,10 @@ final class KafkaBatches {
     }
 
     /** A sparse batch may have no record from the offset on, and some clients then ask for the same for ever. */
-    private boolean passesAsItIs(RecordBatch batch) {
+    static boolean passesAsItIs(RecordBatch batch, long offset, boolean readsZstd) {
         return batch.hasKafkaRecords()
                 && (readsZstd || batch.codecId() != Codec.ZSTD.id())
-                && !(batch.isSparse() && batch.baseOffset() < nextOffset);
+                && !(batch.isSparse() && batch.baseOffset() < offset);
     }
 
     private void convert(RecordBatch batch) {
@@ -146,6 +148,12 @@ final class KafkaBatches {
 
     boolean isEmpty() {
         return buffers.sizeInBytes() == 0;
+    }
+
+    /** Whether batches like these could be sent from their files. */
+    boolean suitSendfile() {
+        return convertedRecords == 0
+                && buffers.sizeInBytes() >= (long) KafkaFileBatches.MIN_BATCH_BYTES * passedBatches;
     }
 
     long nextOffset() {

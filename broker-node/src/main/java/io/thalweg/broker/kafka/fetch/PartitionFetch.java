@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.fetch;
 
+import io.thalweg.broker.kafka.FileRecords;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.RecordBuffers;
@@ -15,6 +16,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
+import io.thalweg.stream.FilePayload;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -35,9 +37,19 @@ final class PartitionFetch {
     /** Reads that find control batches only, after which the client is moved on and asks again. */
     private static final int MOST_EMPTY_READS = 32;
 
-    /** What the partitions of a request share. */
+    /**
+     * What the partitions of a request share.
+     *
+     * @param files null if the client must get verified copies
+     */
     record Context(
-            KafkaParts parts, LedPartitions led, ReadAhead ahead, ReadMode mode, ConsumerRack rack, TierTurns tier) {}
+            KafkaParts parts,
+            LedPartitions led,
+            ReadAhead ahead,
+            ReadMode mode,
+            ConsumerRack rack,
+            TierTurns tier,
+            @Nullable FileFetches files) {}
 
     private final KafkaParts parts;
     private final LedPartitions led;
@@ -45,6 +57,7 @@ final class PartitionFetch {
     private final ReadMode mode;
     private final ConsumerRack rack;
     private final TierTurns tier;
+    private final @Nullable FileFetches files;
     private final SessionPartition wanted;
     private final PartitionData answer;
     private @Nullable Topic topic;
@@ -73,6 +86,7 @@ final class PartitionFetch {
         this.mode = context.mode();
         this.rack = context.rack();
         this.tier = context.tier();
+        this.files = context.files();
         this.wanted = wanted;
         // Clients do not accept null for the records.
         this.answer = new PartitionData()
@@ -87,6 +101,9 @@ final class PartitionFetch {
         try {
             id = LedPartitions.partition(found, wanted.key().index());
             topic = found;
+            if (files != null) {
+                files.onRequested(id, wanted.fetchOffset());
+            }
         } catch (LedPartitions.Refused e) {
             fail(e.error());
         }
@@ -205,7 +222,7 @@ final class PartitionFetch {
     }
 
     /**
-     * Fills the answer in.
+     * Fills the answer in. If it gets {@link FileRecords}, the caller must release their payload.
      *
      * @param room what the whole answer may still take
      * @param isFirst whether the answer has no records yet; then it gets a batch of any size
@@ -221,9 +238,15 @@ final class PartitionFetch {
                 return 0;
             }
             int maxBytes = Math.max(1, Math.min(room, wanted.maxBytes()));
-            KafkaBatches batches = new KafkaBatches(offset, maxBytes, version >= FIRST_VERSION_WITH_ZSTD);
-            CommittedBatches early =
-                    ahead.take(new EarlyRead.Range(id(), offset, maxBytes, mode), positions.leaderEpoch(), memory);
+            boolean readsZstd = version >= FIRST_VERSION_WITH_ZSTD;
+            var range = new EarlyRead.Range(id(), offset, maxBytes, mode);
+            // A read-ahead exists only if this read is skipped, so it is rarely wasted.
+            KafkaFileBatches inFiles = files == null ? null : files.open(range, readsZstd);
+            if (inFiles != null) {
+                return fill(inFiles, isFirst ? Integer.MAX_VALUE : room);
+            }
+            KafkaBatches batches = new KafkaBatches(offset, maxBytes, readsZstd);
+            CommittedBatches early = ahead.take(range, positions.leaderEpoch(), memory);
             if (early != null) {
                 batches.add(early);
             }
@@ -240,6 +263,9 @@ final class PartitionFetch {
                 // More may have been committed since the positions were looked at.
                 reportEnds(positions());
             }
+            if (files != null && !batches.suitSendfile()) {
+                files.onUnsuitable(id());
+            }
             answer.setRecords(batches.buffers());
             parts.listener().onFetched(topic().id(), batches.records(), bytes);
             if (batches.convertedRecords() > 0) {
@@ -253,6 +279,27 @@ final class PartitionFetch {
             fail(Errors.CORRUPT_MESSAGE);
         }
         return 0;
+    }
+
+    private int fill(KafkaFileBatches batches, int room) throws LedPartitions.Refused {
+        var payload =
+                new FilePayload(batches, parts.data().fileMoves(), parts.data().memory());
+        try {
+            if (batches.length() > room) {
+                return DOES_NOT_FIT;
+            }
+            // More may have been committed since the positions were looked at.
+            reportEnds(positions());
+            nextOffset = batches.nextOffset();
+            parts.listener().onFetched(topic().id(), batches.records(), batches.length());
+            Objects.requireNonNull(files)
+                    .onSent(new SuspectRanges.Range(
+                            id(), wanted.fetchOffset(), nextOffset, batches.storedBytes(), mode));
+            answer.setRecords(new FileRecords(payload.retain()));
+            return batches.length();
+        } finally {
+            payload.release();
+        }
     }
 
     /** Puts the partition's offsets into the response, and returns the offset up to which the client may read. */
@@ -274,8 +321,11 @@ final class PartitionFetch {
         return nextOffset > wanted.fetchOffset();
     }
 
-    /** What the client will ask for next; null at the end, in the tier, or if the batches exceed its limit. */
+    /** What to read ahead; null at the end, in the tier, for {@code sendfile}, or if the batches exceed the limit. */
     EarlyRead.@Nullable Range rest() {
+        if (files != null && isResolved() && files.attemptsNext(id())) {
+            return null;
+        }
         boolean oversized = answer.records().sizeInBytes() > wanted.maxBytes();
         return hasFailed() || isRedirected() || oversized || nextOffset >= reportedEnd() || isInTier(nextOffset)
                 ? null

@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.fetch;
 
+import io.thalweg.broker.kafka.FileRecords;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.fetch.SessionPartition.TopicKey;
@@ -281,6 +282,9 @@ final class PendingFetch {
             Payload read = bytes <= 0 ? null : memory.take();
             if (read != null) {
                 call.whenOver(read::close);
+            }
+            if (bytes > 0 && partition.answer().records() instanceof FileRecords inFiles) {
+                call.whenOver(inFiles.payload()::release);
             }
             return bytes;
         }

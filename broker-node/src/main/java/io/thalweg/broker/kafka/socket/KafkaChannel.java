@@ -12,8 +12,10 @@ import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaListener;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.kafka.KafkaTransport;
+import io.thalweg.broker.kafka.ResponseFrame;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.proto.v1.ErrorReason;
+import io.thalweg.stream.UnsentFiles;
 import java.io.IOException;
 import java.net.SocketAddress;
 import java.nio.ByteBuffer;
@@ -57,6 +59,7 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     private final HeldBytes streams;
 
     private final KafkaConnection connection;
+    private final UnsentFiles unsentFiles = new UnsentFiles();
     /** What was read and not handed on: whole frames, then the beginning of one. */
     private ByteBuf unread = Unpooled.EMPTY_BUFFER;
 
@@ -288,13 +291,28 @@ final class KafkaChannel extends ChannelInboundHandlerAdapter implements KafkaTr
     }
 
     @Override
-    public void send(List<ByteBuffer> frame, Runnable done) {
-        ByteBuf bytes = gather(frame);
-        int length = bytes.readableBytes();
+    public void send(ResponseFrame frame, Runnable done) {
+        List<ByteBuffer> buffers = frame.buffers();
+        long length = buffers.stream().mapToLong(ByteBuffer::remaining).sum()
+                + frame.files().stream()
+                        .mapToLong(file -> file.payload().count())
+                        .sum();
+        int from = 0;
+        for (ResponseFrame.FilePart file : frame.files()) {
+            // A failure reaches exceptionCaught, which closes the connection.
+            channel.write(gather(buffers.subList(from, file.buffersBefore())), channel.voidPromise());
+            channel.write(file.payload().retain(), channel.voidPromise());
+            from = file.buffersBefore();
+        }
+        ByteBuf bytes = gather(buffers.subList(from, buffers.size()));
         ChannelFuture sent = channel.writeAndFlush(bytes);
         if (sent.isDone()) {
             done.run();
             return;
+        }
+        if (!frame.files().isEmpty()) {
+            frame.files().forEach(file -> unsentFiles.add(file.payload()));
+            unsentFiles.watch(channel.pipeline().context(this));
         }
         unsentBytes += length;
         answers.set(this, unsentBytes);

@@ -37,9 +37,9 @@ import thalweg.shaded.kafka.common.protocol.Errors;
  * starts at 3, is committed up to 6, and ends at 8.
  */
 final class PartitionFetchTest {
-    private static final TopicId TOPIC = new TopicId(new UUID(7, 7));
-    private static final BrokerId SELF = new BrokerId(1);
-    private static final short VERSION = 12;
+    static final TopicId TOPIC = new TopicId(new UUID(7, 7));
+    static final BrokerId SELF = new BrokerId(1);
+    static final short VERSION = 12;
 
     private final ImageView view = viewWithTopic();
     private boolean leading = true;
@@ -93,7 +93,7 @@ final class PartitionFetchTest {
         RequestListener listener = port(RequestListener.class, (proxy, method, arguments) -> null);
         var produce =
                 new ProduceParts(view, partitions(), new LeaderHints(view, "kafka"), listener, null, null, null, null);
-        var data = new KafkaParts.DataPath(produce, null, null, null);
+        var data = new KafkaParts.DataPath(produce, null, null, null, null);
         var parts = new KafkaParts(SELF, data, null, null, null, null, null, null, null, null, null, null);
         var context = new PartitionFetch.Context(
                 parts,
@@ -101,6 +101,7 @@ final class PartitionFetchTest {
                 null,
                 ReadMode.KAFKA_UNCOMMITTED_FROM_ANY,
                 new ConsumerRack(parts, "kafka", "", null),
+                null,
                 null);
         var wanted =
                 new SessionPartition(new SessionPartition.Key(new SessionPartition.TopicKey("t", Uuid.ZERO_UUID), 0));
@@ -123,11 +124,11 @@ final class PartitionFetchTest {
         });
     }
 
-    private static <T> T port(Class<T> type, InvocationHandler handler) {
+    static <T> T port(Class<T> type, InvocationHandler handler) {
         return type.cast(Proxy.newProxyInstance(type.getClassLoader(), new Class<?>[] {type}, handler));
     }
 
-    private static ImageView viewWithTopic() {
+    static ImageView viewWithTopic() {
         LaggingMetadata metadata = new LaggingMetadata(1, 1);
         metadata.elsewhere(
                 new Command.CreateTopic(TOPIC, "t", false, Map.of("min.insync.replicas", "1"), List.of(List.of(SELF))));

@@ -9,6 +9,7 @@ import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaListener;
 import io.thalweg.broker.kafka.KafkaService;
 import io.thalweg.broker.kafka.KafkaTransport;
+import io.thalweg.broker.kafka.ResponseFrame;
 import io.thalweg.broker.rpc.RequestListener;
 import io.thalweg.broker.rpc.authentication.AuthenticationParts;
 import io.thalweg.broker.rpc.authentication.ConnectionLogins;
@@ -174,7 +175,8 @@ final class ScriptedPort implements KafkaTransport, AuthenticationListener, Requ
     }
 
     @Override
-    public void send(List<ByteBuffer> frame, Runnable done) {
+    public void send(ResponseFrame response, Runnable done) {
+        List<ByteBuffer> frame = response.buffers();
         ByteBuffer all = ByteBuffer.allocate(
                 frame.stream().mapToInt(ByteBuffer::remaining).sum());
         frame.forEach(all::put);
