@@ -284,7 +284,7 @@ final class PendingFetch {
                 call.whenOver(read::close);
             }
             if (bytes > 0 && partition.answer().records() instanceof FileRecords inFiles) {
-                call.whenOver(inFiles.payload()::release);
+                call.whenOver(() -> inFiles.payload().release());
             }
             return bytes;
         }

@@ -79,14 +79,14 @@ final class SuspectRanges {
         if (outcome instanceof Outcome.Found<CommittedBatches> found
                 && found.value().nextOffset() > from) {
             verifySoon(range, found.value().nextOffset());
-        } else if (outcome instanceof Outcome.Refused<CommittedBatches> refused && isUnsettled(refused.refusal())) {
+        } else if (outcome instanceof Outcome.Refused<CommittedBatches> refused && needsRetry(refused.refusal())) {
             run(later, () -> verifySoon(range, from));
         } else {
             remove(range);
         }
     }
 
-    private static boolean isUnsettled(Refusal refusal) {
+    private static boolean needsRetry(Refusal refusal) {
         return refusal instanceof Refusal.Loading
                 || (refusal instanceof Refusal.ByReplica replica && replica.rejection() instanceof Rejection.Faulted);
     }

@@ -153,10 +153,10 @@ class BatchOpenerTest {
             Objects.requireNonNull(files(0)).close();
 
             file.truncate(start + second.length() - 1);
-            assertThat(files(2)).as("in a truncated file").isNull();
             assertThat(opened.store().openFiles(TestLog.ID, 2, 4, 1 << 20))
                     .as("in its last page")
                     .isNull();
+            assertThat(files(2)).as("in a truncated file").isNull();
         }
     }
 
