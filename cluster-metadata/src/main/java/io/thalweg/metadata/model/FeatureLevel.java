@@ -124,6 +124,9 @@ public final class FeatureLevel {
     /** The continuous backup stores large tails in runs of blocks. */
     public static final int BACKUP_BLOCKS = 6;
 
+    /** Kafka's Java consumer gets large batches with {@code sendfile}, and must verify their checksums. */
+    public static final int KAFKA_SENDFILE = 6;
+
     /** Ticks that extend leases. */
     public static final int EXTENDED_LEASES = 6;
 

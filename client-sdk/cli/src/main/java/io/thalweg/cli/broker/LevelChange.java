@@ -94,6 +94,11 @@ record LevelChange(String name, String before, String after, String note) {
             6,
                     List.of(
                             new LevelChange(
+                                    "kafka.sendfile",
+                                    "false",
+                                    "true",
+                                    "Kafka's Java consumers verify large batches themselves. Set it to false if they disable check.crcs."),
+                            new LevelChange(
                                     "partitions that move together",
                                     "10",
                                     "up to 250 per leader",
