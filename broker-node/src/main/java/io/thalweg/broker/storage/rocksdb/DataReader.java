@@ -8,6 +8,7 @@ import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.storage.cache.DiskReads;
+import io.thalweg.broker.storage.cache.FileRange;
 import io.thalweg.broker.storage.journal.Journal;
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -71,6 +72,18 @@ final class DataReader implements AutoCloseable {
                 check(log, head, entry, target.slice().limit(entry.length()));
                 target.position(target.position() + entry.length());
             }
+        }
+    }
+
+    /** As {@link #readAll}, through a window if the group is one tiny batch. */
+    void readGroup(LogHead head, FileOrder.Group group, ReadWindow window, ByteBuffer target) {
+        boolean tiny = group.batches().size() == 1 && group.bytes() <= ReadWindow.MAX_BATCH_BYTES;
+        FileRange range = tiny ? tables.rangeOf(group.first().position(), group.bytes()) : null;
+        ByteBuffer place = target.slice().limit(group.bytes());
+        if (range != null && window.read(range, place)) {
+            check(group.log(), head, group.first(), place.flip());
+        } else {
+            readAll(group.log(), head, group.batches(), place);
         }
     }
 

@@ -4,7 +4,7 @@ import io.thalweg.broker.record.LogId;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.function.Consumer;
+import java.util.function.BiConsumer;
 
 /**
  * Collects batches in the order of their logs, and visits them in the order of their files. A few megabytes are loaded
@@ -16,6 +16,7 @@ final class FileOrder {
 
     private static final int STEP_GROUPS = 1_024;
     private static final long STEP_COST = 8 << 20;
+    private static final long TINY_STEP_BYTES = 1 << 20;
     private static final int MAX_GROUP_BYTES = 256 << 10;
 
     private final BatchLoader loader;
@@ -62,21 +63,29 @@ final class FileOrder {
     }
 
     /** Visits each group while it is cached, and forgets them all. */
-    void visit(Pass pass, Consumer<Group> visitor) {
+    void visit(Pass pass, BiConsumer<Group, ReadWindow> visitor) {
         groups.sort(Comparator.comparingLong(group -> group.first().position()));
         int from = 0;
-        while (from < groups.size()) {
-            List<Group> step = groups.subList(from, Math.min(groups.size(), from + STEP_GROUPS));
-            int loaded = loader.await(
-                    step.stream()
-                            .map(group -> group.first().spanning(group.bytes()))
-                            .toList(),
-                    STEP_COST);
-            step.subList(0, loaded).forEach(visitor);
-            from += loaded;
-            pass.step();
+        try (ReadWindow window = new ReadWindow()) {
+            while (from < groups.size()) {
+                List<Group> step = groups.subList(from, Math.min(groups.size(), from + STEP_GROUPS));
+                int loaded = load(step);
+                step.subList(0, loaded).forEach(group -> visitor.accept(group, window));
+                from += loaded;
+                pass.step();
+            }
         }
         groups.clear();
         batches = 0;
+    }
+
+    /** Returns how many of the groups are cached now. Locating a tiny batch costs nearly as much as reading it. */
+    private int load(List<Group> step) {
+        List<IndexEntry> spans = step.stream()
+                .map(group -> group.first().spanning(group.bytes()))
+                .toList();
+        boolean tiny = step.size() == STEP_GROUPS
+                && step.stream().mapToLong(Group::bytes).sum() <= TINY_STEP_BYTES;
+        return tiny && loader.isCached(spans) ? step.size() : loader.await(spans, STEP_COST);
     }
 }

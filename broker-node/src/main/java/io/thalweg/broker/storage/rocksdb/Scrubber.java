@@ -143,17 +143,17 @@ final class Scrubber {
             extent.liveBatches(database, heads, usage.table(), batches -> {
                 reads.add(extent.log(), batches);
                 if (reads.isFull()) {
-                    reads.visit(pass, group -> check(group, pass));
+                    reads.visit(pass, (group, window) -> check(group, window, pass));
                 }
                 return true;
             });
         }
-        reads.visit(pass, group -> check(group, pass));
+        reads.visit(pass, (group, window) -> check(group, window, pass));
         budget -= MIN_BATCH_BYTES;
         table = usage.table().first() + 1;
     }
 
-    private void check(FileOrder.Group group, Pass pass) {
+    private void check(FileOrder.Group group, ReadWindow window, Pass pass) {
         LogHead head = heads.head(group.log());
         if (head == null) {
             return;
@@ -162,7 +162,7 @@ final class Scrubber {
             buffer = ByteBuffer.allocate(group.bytes());
         }
         try {
-            data.readAll(group.log(), head, group.batches(), buffer.clear());
+            data.readGroup(head, group, window, buffer.clear());
         } catch (LogDamage damage) {
             pass.suspect(damage);
         }

@@ -156,8 +156,8 @@ final class TableCopier {
             buffer = ByteBuffer.allocate((int) Math.max(reads.bytes(), Math.min(jobBytes, bufferBytes)));
         }
         Set<LogId> unverified = new HashSet<>();
-        reads.visit(pass, group -> {
-            if (!read(group)) {
+        reads.visit(pass, (group, window) -> {
+            if (!read(group, window)) {
                 unverified.add(group.log());
             }
         });
@@ -177,13 +177,13 @@ final class TableCopier {
     }
 
     /** Returns whether the batches are in the buffer, and have passed their checks. */
-    private boolean read(FileOrder.Group group) {
+    private boolean read(FileOrder.Group group, ReadWindow window) {
         LogHead head = heads.head(group.log());
         if (head == null || group.first().nextOffset() <= head.state().logStart()) {
             return false;
         }
         try {
-            data.readAll(group.log(), head, group.batches(), buffer.slice((int) group.bytesBefore(), group.bytes()));
+            data.readGroup(head, group, window, buffer.slice((int) group.bytesBefore(), group.bytes()));
             return true;
         } catch (LogDamage damage) {
             // The second read, in the order of the log, reports the first damaged batch.

@@ -11,8 +11,13 @@ import io.thalweg.broker.record.ChainHash;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.runtime.partition.StoredProducerRows;
+import java.io.IOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.condition.EnabledOnOs;
+import org.junit.jupiter.api.condition.OS;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -73,6 +78,30 @@ final class SingleRecordCostTest {
 
             broker.assertComplete();
         }
+    }
+
+    @Test
+    @EnabledOnOs(OS.LINUX)
+    void shouldCollectAndScrubTinyBatchesInFewReads() throws IOException {
+        try (VirtualBroker broker = new VirtualBroker(directory, 1L << 40, null, true)) {
+            IntStream.range(0, 4).forEach(log -> broker.create(log, VirtualBroker.FOR_EVER));
+            append(broker, 4, RECORDS);
+            long before = readCalls();
+
+            broker.passes(3);
+
+            assertThat(readCalls() - before).isLessThan(RECORDS / 2);
+            assertThat(broker.copiedPerProduced()).isGreaterThan(0.7);
+            broker.assertComplete();
+        }
+    }
+
+    private static long readCalls() throws IOException {
+        return Files.readAllLines(Path.of("/proc/thread-self/io")).stream()
+                .filter(line -> line.startsWith("syscr: "))
+                .mapToLong(line -> Long.parseLong(line.substring("syscr: ".length())))
+                .findFirst()
+                .orElseThrow();
     }
 
     private static void append(VirtualBroker broker, int logs, int records) {
