@@ -25,6 +25,7 @@ import java.util.HashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -53,6 +54,7 @@ public final class CutCensus {
     private final Map<PartitionId, CutLog> before = new HashMap<>();
     private final Map<PartitionId, CutLog> after = new HashMap<>();
     private final Set<CutTransaction> open = new LinkedHashSet<>();
+    private boolean partial;
 
     /** @param directory returns the brokers that may lead a partition */
     public CutCensus(
@@ -70,6 +72,7 @@ public final class CutCensus {
     }
 
     private CompletableFuture<TakeCutResponse> runRounds(TakeCutRequest request) {
+        partial = request.getPartial();
         return readLogs(false, before)
                 .thenCompose(done -> awaitBarrier())
                 .thenCompose(done -> readLogs(true, after))
@@ -113,9 +116,11 @@ public final class CutCensus {
                 });
     }
 
-    private static CutLog currentLog(Map<PartitionId, CutLog> logs, Topic topic, Partition partition) {
-        CutLog log = logs.get(partition.id());
-        if (log == null || log.getLeaderEpoch() < partition.leaderEpoch().value()) {
+    /** Empty if a partial cut omits the log. */
+    private Optional<CutLog> currentLog(Map<PartitionId, CutLog> logs, Topic topic, Partition partition) {
+        Optional<CutLog> log = Optional.ofNullable(logs.get(partition.id()))
+                .filter(each -> each.getLeaderEpoch() >= partition.leaderEpoch().value());
+        if (log.isEmpty() && !partial) {
             throw Rounds.unavailable("partition " + topic.name() + "-"
                     + partition.id().index() + " has no established leader, or cannot commit its records");
         }
@@ -197,8 +202,10 @@ public final class CutCensus {
             }
             if (readable.contains(topic.id())) {
                 for (Partition partition : Rounds.partitions(newest, topic)) {
-                    cut.addLogs(currentLog(after, topic, partition).toBuilder()
-                            .setStable(currentLog(before, topic, partition).getStable()));
+                    currentLog(after, topic, partition)
+                            .flatMap(last -> currentLog(before, topic, partition)
+                                    .map(first -> last.toBuilder().setStable(first.getStable())))
+                            .ifPresent(cut::addLogs);
                 }
             } else if (requested.contains(topic.id())) {
                 throw Rounds.unavailable("a topic has just been created");

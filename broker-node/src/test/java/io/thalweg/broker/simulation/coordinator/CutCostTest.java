@@ -162,6 +162,16 @@ final class CutCostTest {
     }
 
     @Test
+    void shouldOmitOnlyTheUnavailableLogsFromAPartialCut() {
+        second.logEpoch = 0;
+        var request = TakeCutRequest.newBuilder().addAllTopicIds(TOPICS).setPartial(true);
+
+        assertThat(await(census().take(request.build())).getLogsList())
+                .hasSize(PARTITIONS / 2)
+                .allMatch(log -> log.getPartition() % 2 == 0);
+    }
+
+    @Test
     void shouldListATopicThatOnlyAnotherBrokerKnowsYet() {
         cluster.topics.apply(SimTopics.creation(new TopicId(new UUID(0, 8)), "new", 1, Map.of()));
         ClusterImage next = cluster.topics.image();

@@ -34,6 +34,15 @@ public interface Copying extends StoredLogs {
     }
 
     /**
+     * As {@link #cut}, but omits the logs of unavailable partitions instead of failing. A transaction of the cut may
+     * have written to them. The cut still has the offsets that groups have committed in them. Brokers of release 0.5.0
+     * fail as for {@link #cut}.
+     */
+    default Optional<ClusterCut> partialCut(Map<String, UUID> topics) {
+        return cut(topics);
+    }
+
+    /**
      * Creates a topic that begins with the tiered records of another topic. Requires feature level 5, and the
      * permission to enable tiering. Fails with {@code INVALID_CONFIG}, and creates nothing, if tiering is off or a
      * broker cannot read those records.

@@ -39,8 +39,11 @@ final class CutCall {
         topics.forEach((name, id) -> names.put(Ids.toBytes(id), name));
     }
 
-    CompletableFuture<ClusterCut> start() {
-        var request = TakeCutRequest.newBuilder().addAllTopicIds(names.keySet()).build();
+    CompletableFuture<ClusterCut> start(boolean partial) {
+        var request = TakeCutRequest.newBuilder()
+                .addAllTopicIds(names.keySet())
+                .setPartial(partial)
+                .build();
         return UnaryCall.<TakeCutResponse, TakeCutResponse>start(
                         response -> stub().takeCut(request, new UnlessUnsupported<>(broker, "cuts", 5, response)),
                         cut -> cut)

@@ -78,8 +78,8 @@ final class GrpcCopyCalls implements CopyCalls {
     }
 
     @Override
-    public CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics) {
-        return new CutCall(channels.to(broker), broker, attemptMillis, topics).start();
+    public CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics, boolean partial) {
+        return new CutCall(channels.to(broker), broker, attemptMillis, topics).start(partial);
     }
 
     @Override

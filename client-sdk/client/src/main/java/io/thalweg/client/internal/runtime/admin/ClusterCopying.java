@@ -109,8 +109,17 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public Optional<ClusterCut> cut(Map<String, UUID> topics) {
+        return cut(topics, false);
+    }
+
+    @Override
+    public Optional<ClusterCut> partialCut(Map<String, UUID> topics) {
+        return cut(topics, true);
+    }
+
+    private Optional<ClusterCut> cut(Map<String, UUID> topics, boolean partial) {
         try {
-            return Optional.of(await(core.onAny(broker -> calls.cut(broker, topics))));
+            return Optional.of(await(core.onAny(broker -> calls.cut(broker, topics, partial))));
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
                 throw e;

@@ -37,7 +37,7 @@ public interface CopyCalls {
             BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes, boolean withOpen);
 
     /** Takes a cut, and reads all pages of its offsets. */
-    CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics);
+    CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics, boolean partial);
 
     /** A fetch that may wait; tells whether it has found a batch. */
     CompletableFuture<Boolean> awaitCommit(BrokerAddress leader, LogName log, long offset, long waitMillis);
