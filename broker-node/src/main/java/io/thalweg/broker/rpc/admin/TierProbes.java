@@ -49,6 +49,7 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
 
     private static final long PEER_MARGIN_MILLIS = 2_000;
     private static final String PREFIX = "probes/";
+    private static final String NO_RESPONSE = "no response within ";
     private static final int MAX_LISTED = 1_000;
     private static final byte[] CONTENT =
             "Written by `thalweg cluster tiering enable`; safe to delete.".getBytes(UTF_8);
@@ -81,7 +82,7 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
     CompletableFuture<Void> check(TierLocation location, List<Broker> brokers, long nonce) {
         ProbeTierRequest request = requestFor(location).setNonce(nonce).build();
         return attempt(request, store -> step("write", () -> store.put(marker(request), CONTENT)))
-                .thenCompose(problem -> verdict(self, location, problem))
+                .thenCompose(problem -> verdict(self, location, request, problem))
                 .thenCompose(written -> {
                     CompletableFuture<Void> all = askAll(brokers, location, request);
                     return all.handle((done, failure) -> attempt(request, store -> store.delete(marker(request))))
@@ -98,7 +99,8 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
 
     /** Makes requests on this broker only, and fails with their problem. */
     CompletableFuture<Void> run(TierLocation location, Consumer<TierStore> requests) {
-        return attempt(requestFor(location).build(), requests).thenCompose(problem -> verdict(self, location, problem));
+        ProbeTierRequest request = requestFor(location).build();
+        return attempt(request, requests).thenCompose(problem -> verdict(self, location, request, problem));
     }
 
     private static ProbeTierRequest.Builder requestFor(TierLocation location) {
@@ -112,7 +114,8 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
 
     private CompletableFuture<Void> askAll(List<Broker> brokers, TierLocation location, ProbeTierRequest request) {
         return CompletableFuture.allOf(brokers.stream()
-                .map(broker -> ask(broker, request).thenCompose(problem -> verdict(broker.id(), location, problem)))
+                .map(broker ->
+                        ask(broker, request).thenCompose(problem -> verdict(broker.id(), location, request, problem)))
                 .toArray(CompletableFuture<?>[]::new));
     }
 
@@ -200,7 +203,7 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
     private CompletableFuture<String> attempt(ProbeTierRequest request, Consumer<TierStore> requests) {
         return CompletableFuture.supplyAsync(() -> problemOf(request, requests), executor)
                 .completeOnTimeout(
-                        "no response within " + timeoutMillis
+                        NO_RESPONSE + timeoutMillis
                                 + " ms; check the endpoint, the network and the source of the broker's credentials",
                         timeoutMillis,
                         TimeUnit.MILLISECONDS);
@@ -235,7 +238,15 @@ public final class TierProbes extends PeerTierServiceGrpc.PeerTierServiceImplBas
         return PREFIX + HexFormat.of().toHexDigits(request.getNonce());
     }
 
-    private static CompletableFuture<Void> verdict(BrokerId broker, TierLocation location, String problem) {
+    /** A timeout need not come from a setting. For a source, it is a rejection, so that the restore replays it. */
+    private static CompletableFuture<Void> verdict(
+            BrokerId broker, TierLocation location, ProbeTierRequest request, String problem) {
+        if (problem.startsWith(NO_RESPONSE) && request.getSource().isEmpty()) {
+            return rejection(
+                    ErrorReason.ERROR_REASON_TIMED_OUT,
+                    "Broker " + broker + " has not finished its test of " + location + ": " + problem
+                            + ". If the broker or the store is only busy, try again.");
+        }
         return problem.isEmpty()
                 ? CompletableFuture.allOf()
                 : rejection(

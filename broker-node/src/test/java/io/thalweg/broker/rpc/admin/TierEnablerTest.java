@@ -121,7 +121,7 @@ final class TierEnablerTest {
         List<Runnable> queued = new ArrayList<>();
         executor = queued::add;
 
-        assertRejected(PLACE, ErrorReason.ERROR_REASON_INVALID_CONFIG, "Broker 1", "no response");
+        assertRejected(PLACE, ErrorReason.ERROR_REASON_TIMED_OUT, "Broker 1", "no response");
         queued.forEach(Runnable::run);
         assertThat(bucket.requests()).isZero();
     }
