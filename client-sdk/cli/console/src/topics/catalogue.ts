@@ -72,6 +72,11 @@ export const CATALOGUE: Record<string, Description> = {
     section: "advanced",
     choices: { false: "No", true: "Yes" },
   },
+  "backup.enable": {
+    label: "Include in backups",
+    section: "advanced",
+    choices: { true: "Yes", false: "No" },
+  },
   "key.schema.validation": {
     label: "Require a schema id in keys",
     section: "advanced",

@@ -171,6 +171,7 @@
     These topic settings differ as docs/kafka.md explains. Kafka's limit for a batch is 1 MiB plus 12 header bytes,
     and Thalweg's is 1 MiB, which is the largest batch that the Java client sends by default.
   differences:
+    - "* | *.configs[backup.enable]: absent -> present"
     - "* | *.configs[durability]: absent -> present"
     - "* | *.configs[key.schema.validation]: absent -> present"
     - "* | *.configs[value.schema.validation]: absent -> present"

@@ -60,6 +60,10 @@ final class RoundTripIT {
             + " min.compaction.lag.ms=7 min.insync.replicas=1 retention.bytes=1GB retention.ms=9d"
             + " compression.type=lz4 message.timestamp.type=LogAppendTime errors.deadletterqueue.group.enable=true";
     private static final String VALIDATION = " key.schema.validation=id value.schema.validation=id";
+
+    /** A backup omits such a topic unless it is named, so {@code BackupExclusionIT} copies this setting. */
+    private static final String EXCLUSION = " backup.enable=false";
+
     private static final String QUEUE_SETTINGS = "errors.deadletterqueue.copy.record.enable=false order=key"
             + " errors.deadletterqueue.topic.name=all.dead retry.backoff.max.ms=2h retry.backoff.ms=1h"
             + " schedule=timestamp share.assignment.interval.ms=0 share.assignor.offload.enable=false"
@@ -149,7 +153,7 @@ final class RoundTripIT {
                 .containsExactlyInAnyOrder(
                         names(String.join(" ", COPIED.keySet()) + " " + String.join(" ", LEFT_BEHIND.keySet())));
         assertThat(TopicSetting.all().stream().map(TopicSetting::name))
-                .containsExactlyInAnyOrder(names(TOPIC_SETTINGS + VALIDATION));
+                .containsExactlyInAnyOrder(names(TOPIC_SETTINGS + VALIDATION + EXCLUSION));
         assertThat(ShareSettingCatalogue.ALL.stream().map(setting -> setting.name()))
                 .containsExactlyInAnyOrder(names(QUEUE_SETTINGS));
     }

@@ -23,6 +23,7 @@ public record TopicConfig(
         TimestampType timestampType,
         boolean acceptsDeadLetters,
         SchemaValidation schemaValidation,
+        boolean backedUp,
         Map<String, String> inert) {
 
     public static final String RETENTION_MS = "retention.ms";
@@ -34,6 +35,7 @@ public record TopicConfig(
     public static final String COMPRESSION_TYPE = "compression.type";
     public static final String TIMESTAMP_TYPE = "message.timestamp.type";
     public static final String DEAD_LETTERS = "errors.deadletterqueue.group.enable";
+    public static final String BACKUP_ENABLE = "backup.enable";
 
     /** Largest allowed {@code max.message.bytes}: a batch must fit the 16 MiB messages of brokers and all clients. */
     public static final int MAX_MESSAGE_BYTES_LIMIT = 15 << 20;
@@ -67,6 +69,7 @@ public record TopicConfig(
                 TopicSetting.TIMESTAMP_TYPE.read(settings),
                 TopicSetting.DEAD_LETTERS.read(settings),
                 TopicConfigParser.schemaValidation(settings),
+                TopicSetting.BACKUP_ENABLE.read(settings),
                 TopicConfigParser.inert(settings));
     }
 
@@ -133,6 +136,7 @@ public record TopicConfig(
                 timestampType,
                 acceptsDeadLetters,
                 schemaValidation,
+                backedUp,
                 inert);
     }
 }

@@ -148,6 +148,15 @@ public record TopicSetting<T>(
             config -> config.schemaValidation().values(),
             "id rejects a value without a schema id of the subject TOPIC-value; none accepts any value."));
 
+    static final TopicSetting<Boolean> BACKUP_ENABLE = add(new TopicSetting<>(
+            TopicConfig.BACKUP_ENABLE,
+            TopicConfig.BACKUP_ENABLE,
+            FeatureLevel.BACKUP_EXCLUSION,
+            SettingSyntax.BOOLEAN,
+            true,
+            TopicConfig::backedUp,
+            "false excludes the topic from new backups. It does not stop tiering."));
+
     private static <T> TopicSetting<T> add(TopicSetting<T> setting) {
         BY_NAME.put(setting.name, setting);
         return setting;

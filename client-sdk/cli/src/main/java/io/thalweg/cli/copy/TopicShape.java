@@ -41,6 +41,11 @@ public record TopicShape(String name, UUID id, int partitions, int replicas, Map
         return setting.endsWith(".replication.throttled.replicas");
     }
 
+    /** Whether backups include the topic by default. */
+    public boolean isBackedUp() {
+        return !"false".equals(config.get("backup.enable"));
+    }
+
     public boolean isCompacted() {
         return config.getOrDefault("cleanup.policy", "").contains("compact");
     }

@@ -114,6 +114,7 @@ final class ConfigChangesTest {
                         "message.timestamp.type",
                         "key.schema.validation",
                         "value.schema.validation",
+                        "backup.enable",
                         "errors.deadletterqueue.group.enable");
     }
 
