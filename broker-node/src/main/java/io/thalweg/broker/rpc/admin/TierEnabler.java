@@ -225,7 +225,7 @@ public record TierEnabler(
                 .toList();
         if (!excluded.isEmpty()) {
             int named = Math.min(excluded.size(), MAX_NAMED_TOPICS);
-            warnings.add("These topics are not uploaded, because they have " + TierConfig.ENABLE + "=false or "
+            warnings.add("These topics are not tiered, because they have " + TierConfig.ENABLE + "=false or "
                     + TierConfig.COPY_DISABLE + "=true: " + String.join(", ", excluded.subList(0, named))
                     + (named < excluded.size() ? " and " + (excluded.size() - named) + " more." : "."));
         }

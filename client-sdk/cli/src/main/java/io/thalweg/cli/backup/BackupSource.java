@@ -18,12 +18,14 @@ import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.copy.LogName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.stream.Collectors;
@@ -38,6 +40,12 @@ final class BackupSource implements CopySource {
     private final Map<LogName, Lane> lanes = new LinkedHashMap<>();
     private List<TopicShape> shapes;
     private boolean whole;
+
+    /** The topics that have {@code backup.enable=false}. */
+    private final Set<String> excluded = new HashSet<>();
+
+    /** The topics that are left out because a partition cannot be read, and the failure. For any thread. */
+    private final Map<String, ThalwegException> unavailable = new ConcurrentSkipListMap<>();
 
     /** @param newLogs returns a log for each partition of a topic */
     BackupSource(
@@ -56,13 +64,16 @@ final class BackupSource implements CopySource {
     }
 
     /** A log whose topic may be deleted. */
-    private record Lane(LogName name, LogBackup log, SourceCluster source) implements CopyLane {
+    private record Lane(LogName name, LogBackup log, SourceCluster source, Map<String, ThalwegException> unavailable)
+            implements CopyLane {
         @Override
         public StepResult copy(Cut cut) {
             try {
                 return log.copy(cut);
             } catch (ThalwegException e) {
-                if (e instanceof RetriableException || !source.isDeleted(name)) {
+                if (e instanceof RetriableException) {
+                    unavailable.putIfAbsent(name.partition().topic(), e);
+                } else if (!source.isDeleted(name)) {
                     throw noBackup("read " + name, e);
                 }
                 return StepResult.OUTDATED;
@@ -85,10 +96,31 @@ final class BackupSource implements CopySource {
         adopt(shapes);
     }
 
-    private void adopt(List<TopicShape> current) {
+    /** Only its exact name includes a topic that has {@code backup.enable=false}. */
+    static boolean includes(TopicChoice choice, TopicShape topic) {
+        return topic.isBackedUp() || choice.named().contains(topic.name());
+    }
+
+    private boolean isChosen(String topic) {
+        return choice.has(topic) && !excluded.contains(topic) && !unavailable.containsKey(topic);
+    }
+
+    private void adopt(List<TopicShape> found) {
+        for (TopicShape topic : found) {
+            if (!includes(choice, topic) && excluded.add(topic.name())) {
+                notes.accept("topic " + topic.name() + " is skipped, because it has backup.enable=false;"
+                        + " to include it, name it with --topic");
+            }
+        }
+        List<TopicShape> current =
+                found.stream().filter(topic -> isChosen(topic.name())).toList();
+        if (current.isEmpty() && !unavailable.isEmpty()) {
+            var first = unavailable.entrySet().iterator().next();
+            throw noBackup("read topic " + first.getKey(), first.getValue());
+        }
         Set<UUID> ids = Set.copyOf(TopicShape.ids(current).values());
         shapes.stream()
-                .filter(shape -> !ids.contains(shape.id()))
+                .filter(shape -> !ids.contains(shape.id()) && isChosen(shape.name()))
                 .forEach(shape ->
                         notes.accept("topic " + shape.name() + " was deleted during the backup and is skipped"));
         lanes.keySet().removeIf(log -> !ids.contains(log.topicId()));
@@ -98,7 +130,7 @@ final class BackupSource implements CopySource {
                 List<LogBackup> logs = newLogs.apply(shape);
                 shape.logs()
                         .forEach(name -> lanes.putIfAbsent(
-                                name, new Lane(name, logs.get(name.partition().partition()), source)));
+                                name, new Lane(name, logs.get(name.partition().partition()), source, unavailable)));
             }
         }
     }
@@ -111,7 +143,7 @@ final class BackupSource implements CopySource {
             TopicShape shape = known.get(listed.topicId());
             if (shape != null && shape.partitions() >= listed.partitions()) {
                 current.add(shape);
-            } else if (choice.has(listed.name())) {
+            } else if (isChosen(listed.name())) {
                 current.addAll(source.describe(List.of(listed.name())));
             }
         }
@@ -140,10 +172,44 @@ final class BackupSource implements CopySource {
         lanes.forEach((name, lane) -> lane.log().withJobs(withJobs.contains(name.partition())));
         try {
             return Optional.of(source.cut(request, shapes, queues, whole))
-                    .filter(cut -> SourceCluster.matches(cut, shapes, choice::has));
+                    .filter(cut -> SourceCluster.matches(cut, shapes, this::isChosen));
         } catch (ThalwegException e) {
+            if (whole && e instanceof RetriableException && findUnavailable(e)) {
+                return Optional.empty();
+            }
             throw noBackup("take a cut", e);
         }
+    }
+
+    /** Returns whether unavailable partitions explain the failure of a cut. */
+    private boolean findUnavailable(ThalwegException failure) {
+        Set<LogName> available;
+        try {
+            available = source.logs()
+                    .partialCut(TopicShape.ids(shapes))
+                    .map(cut -> cut.logs().keySet())
+                    .orElse(lanes.keySet());
+        } catch (ThalwegException e) {
+            return false;
+        }
+        List<TopicShape> affected = shapes.stream()
+                .filter(topic -> !available.containsAll(topic.logs()))
+                .toList();
+        affected.forEach(topic -> unavailable.put(topic.name(), failure));
+        return !affected.isEmpty();
+    }
+
+    /** Fails if the stored backup lacks a chosen topic, so that a script does not prune the complete ones. */
+    void requireComplete(String id) {
+        unavailable.values().stream().findFirst().ifPresent(cause -> {
+            throw ThalwegException.of(
+                    cause.reason(),
+                    "backup " + id + " is stored, but lacks these topics, which have unavailable partitions: "
+                            + String.join(", ", unavailable.keySet())
+                            + ". Keep the earlier backups, which have them. " + cause.getMessage(),
+                    cause.details(),
+                    cause);
+        });
     }
 
     @Override

@@ -97,11 +97,14 @@ public final class ClusterBackup {
         Map<LogName, Manifest.Log> earlier = reusableLogs(previous, before);
         ExportedAccess access = withAccess ? source.access("add --without-access") : null;
         List<TopicShape> shapes = source.topics(choice);
-        if (shapes.isEmpty()) {
+        List<TopicShape> included = shapes.stream()
+                .filter(topic -> BackupSource.includes(choice, topic))
+                .toList();
+        if (included.isEmpty()) {
             requireOnlyAccessExists(access, previous);
         }
         if (previous != null) {
-            noteOmissions(previous, shapes, withAccess);
+            noteOmissions(previous, included, withAccess);
         }
         // A concurrent pruning spares only the files of the newest backup.
         List<Manifest.SchemaFile> reusable =
@@ -129,6 +132,7 @@ public final class ClusterBackup {
                 made.set(manifest);
                 return true;
             });
+            cluster.requireComplete(id);
         }
         return requireNonNull(made.get());
     }
@@ -185,7 +189,9 @@ public final class ClusterBackup {
      */
     private void requireOnlyAccessExists(@Nullable ExportedAccess access, @Nullable Manifest previous) {
         if (!source.logs().topics().isEmpty()) {
-            throw nothingSelected("--topic and --exclude select none of the cluster's topics", "check these options");
+            throw nothingSelected(
+                    "--topic and --exclude select none of the cluster's topics",
+                    "check these options, and the topics' setting backup.enable");
         }
         // Subjects outlive their topics, so they must not disable this check after all topics were deleted.
         boolean hadTopics = previous != null && !previous.topics().isEmpty();
@@ -202,6 +208,7 @@ public final class ClusterBackup {
 
     private void noteOmissions(Manifest previous, List<TopicShape> topics, boolean withAccess) {
         Omissions.ofBackup(previous, TopicShape.ids(topics).keySet()).ifPresent(terminal::note);
+        Omissions.ofReplaced(previous, topics).ifPresent(terminal::note);
         ExportedAccess access = previous.access();
         if (!withAccess && access != null && !access.encoded().isEmpty()) {
             terminal.note("this backup leaves out the previous backup's users, ACLs and quotas; pruning will remove"

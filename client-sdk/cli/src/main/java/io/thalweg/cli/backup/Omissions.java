@@ -1,13 +1,17 @@
 package io.thalweg.cli.backup;
 
+import io.thalweg.cli.copy.TopicShape;
 import java.time.Instant;
 import java.util.Collection;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableSet;
 import java.util.Optional;
 import java.util.TreeSet;
+import java.util.UUID;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 
 /**
  * Warnings about topics that older backups contain and a newer one does not. Such a topic is easily lost: a restore
@@ -32,6 +36,21 @@ public final class Omissions {
                         + names(missing) + "; pruning will remove their records from the store");
     }
 
+    /** For topics that were created again since an earlier backup, as in a cluster that has come back empty. */
+    static Optional<String> ofReplaced(Manifest earlier, Collection<TopicShape> topics) {
+        Map<String, UUID> ids = TopicShape.ids(topics);
+        NavigableSet<String> replaced = earlier.topics().stream()
+                .map(Manifest.Topic::shape)
+                .filter(topic -> !ids.getOrDefault(topic.name(), topic.id()).equals(topic.id()))
+                .map(TopicShape::name)
+                .collect(Collectors.toCollection(TreeSet::new));
+        return replaced.isEmpty()
+                ? Optional.empty()
+                : Optional.of(replaced.size() + " topics were created again after backup " + earlier.id()
+                        + ", such as " + names(replaced) + "; later backups lack their earlier records, which --id "
+                        + earlier.id() + " restores until it is pruned");
+    }
+
     /** For a restore of the newest backup: the selected topics that only older backups contain. */
     public static Optional<String> ofRestore(Backups backups, Manifest newest, Predicate<String> selected) {
         List<String> older = backups.ids().stream()
@@ -41,11 +60,19 @@ public final class Omissions {
                 topicsOf(backups, older.subList(Math.max(0, older.size() - MAX_OLDER_BACKUPS), older.size()));
         newest.topicNames().forEach(missing::remove);
         missing.removeIf(selected.negate());
+        List<TopicShape> topics = newest.only(selected).topics().stream()
+                .map(Manifest.Topic::shape)
+                .toList();
+        Optional<String> replaced = IntStream.rangeClosed(1, Math.min(older.size(), MAX_OLDER_BACKUPS))
+                .mapToObj(back -> older.get(older.size() - back))
+                .flatMap(id -> backups.readable(id).flatMap(each -> ofReplaced(each, topics)).stream())
+                .findFirst();
         return missing.isEmpty()
-                ? Optional.empty()
+                ? replaced
                 : Optional.of("the newest backup lacks " + missing.size() + " of the older backups' topics, such as "
                         + names(missing)
-                        + "; find them with `thalweg backup list -o json`, and restore them with --id");
+                        + "; find them with `thalweg backup list -o json`, and restore them with --id"
+                        + replaced.map("; "::concat).orElse(""));
     }
 
     /** For a pruning that has not been applied yet: the topics whose last backup it removes. */

@@ -1,6 +1,9 @@
 package io.thalweg.cli.backup.command;
 
 import io.thalweg.cli.broker.TieringView;
+import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.TopicChoice;
+import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.option.TierOptions;
@@ -10,8 +13,12 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.TieringState;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.TierConfig;
+import io.thalweg.metadata.model.TopicConfig;
 import java.time.Instant;
+import java.util.List;
 import java.util.concurrent.Callable;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -23,6 +30,8 @@ import picocli.CommandLine.Parameters;
         name = "enable",
         description = "Back up the cluster continuously to the tier's location. With LOCATION, also enable tiering.")
 final class BackupEnable implements Callable<Integer> {
+
+    private static final int MAX_NAMED_TOPICS = 10;
 
     private final Terminal terminal;
 
@@ -60,6 +69,7 @@ final class BackupEnable implements Callable<Integer> {
                         .forEach(terminal::note);
             }
             TieringState enabled = cluster.await(admin.enableBackup());
+            noteScope(new SourceCluster(client).topics(new TopicChoice()));
             Instant after = enabled.now();
             TieringState state = TieringView.await(
                     admin,
@@ -78,5 +88,39 @@ final class BackupEnable implements Callable<Integer> {
             output.print(terminal, () -> TieringView.json(state), () -> TieringView.backup(state) + "\n");
         }
         return 0;
+    }
+
+    /** Tiering and the backup store records in the same bucket, and each has its own setting. */
+    private void noteScope(List<TopicShape> topics) {
+        note(
+                topics,
+                topic -> topic.isBackedUp() && stopsTiering(topic),
+                "the backup stores these topics in the bucket although they are not tiered; to keep one out, also set "
+                        + TopicConfig.BACKUP_ENABLE + "=false");
+        String excluded = "the backup omits these topics, which have " + TopicConfig.BACKUP_ENABLE + "=false";
+        Predicate<TopicShape> local = topic -> stopsTiering(topic) || topic.isCompacted();
+        note(
+                topics,
+                topic -> !topic.isBackedUp() && local.test(topic),
+                excluded + "; records that were uploaded earlier stay in the bucket until they expire");
+        note(
+                topics,
+                topic -> !topic.isBackedUp() && !local.test(topic),
+                excluded + ", but tiering still uploads them unless you set " + TierConfig.ENABLE + "=false");
+    }
+
+    private static boolean stopsTiering(TopicShape topic) {
+        return "false".equals(topic.config().get(TierConfig.ENABLE))
+                || "true".equals(topic.config().get(TierConfig.COPY_DISABLE));
+    }
+
+    private void note(List<TopicShape> topics, Predicate<TopicShape> kind, String text) {
+        List<String> names =
+                topics.stream().filter(kind).map(TopicShape::name).sorted().toList();
+        if (!names.isEmpty()) {
+            int named = Math.min(names.size(), MAX_NAMED_TOPICS);
+            terminal.note(text + ": " + String.join(", ", names.subList(0, named))
+                    + (named < names.size() ? " and " + (names.size() - named) + " more" : ""));
+        }
     }
 }
