@@ -314,6 +314,13 @@ groups:
         annotations:
           summary: "The continuous backup lacks the last {{ $value | humanizeDuration }}."
           runbook: docs/operations/alerts.md#thalwegcontinuousbackupbehind
+      - alert: ThalwegContinuousBackupDamaged
+        expr: max by (job) (thalweg_backup_damaged) == 1
+        for: 2m
+        labels: {severity: critical}
+        annotations:
+          summary: The bucket lacks objects of the continuous backup.
+          runbook: docs/operations/alerts.md#thalwegcontinuousbackupdamaged
   - name: thalweg-security
     rules:
       - alert: ThalwegNotSecured

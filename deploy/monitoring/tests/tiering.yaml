@@ -139,3 +139,18 @@ tests:
             exp_annotations:
               summary: The continuous backup lacks the last 3m 20s.
               runbook: docs/operations/alerts.md#thalwegcontinuousbackupbehind
+
+  # The writer repairs the first loss with its next cut.
+  - interval: 1m
+    input_series:
+      - series: thalweg_backup_damaged{job="thalweg", instance="b1"}
+        values: 0 1 0 1x5
+    alert_rule_test:
+      - {alertname: ThalwegContinuousBackupDamaged, eval_time: 4m, exp_alerts: []}
+      - alertname: ThalwegContinuousBackupDamaged
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: thalweg}
+            exp_annotations:
+              summary: The bucket lacks objects of the continuous backup.
+              runbook: docs/operations/alerts.md#thalwegcontinuousbackupdamaged

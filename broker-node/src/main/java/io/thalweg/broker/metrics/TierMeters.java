@@ -49,6 +49,14 @@ public final class TierMeters {
                 "thalweg.backup.age.seconds",
                 "Age of the continuous backup, which is what a loss of the cluster would lose",
                 () -> (double) health.get().ageMillis() / MILLIS_PER_SECOND);
+        gauge(
+                "thalweg.backup.cut.age.seconds",
+                "Age of the newest cut, even if some partitions are further behind",
+                () -> (double) health.get().cutAgeMillis() / MILLIS_PER_SECOND);
+        gauge(
+                "thalweg.backup.damaged",
+                "1 if the bucket lacks an object of the newest cut",
+                () -> health.get().damaged() ? 1 : 0);
     }
 
     public void reads(RemoteReads reads) {

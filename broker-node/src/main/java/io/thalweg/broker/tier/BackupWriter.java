@@ -11,6 +11,15 @@ import java.util.Optional;
  */
 public interface BackupWriter extends AutoCloseable {
 
+    /** Begins the {@link #defect} of a cut whose objects are missing. */
+    String DAMAGED = "the continuous backup cannot be restored in full: ";
+
+    /** Begins the {@link #defect} of a cut in which some partitions are behind. */
+    String PARTIAL = "the continuous backup is partial: ";
+
+    /** Begins the {@link #defect} of a cut that may lack records of an earlier one. */
+    String RETAINING = "the continuous backup keeps an earlier cut: ";
+
     /** Stores and commits a cut. Called once per interval while the backup is on. */
     void write() throws InterruptedException;
 
@@ -19,6 +28,9 @@ public interface BackupWriter extends AutoCloseable {
 
     /** Names a limit that the backup is about to reach, and the remedy. Called after each successful sweep. */
     Optional<String> warning();
+
+    /** What is wrong with the last cut. Called after each sweep, even one that has failed. */
+    Optional<String> defect();
 
     /** Deletes what has expired, and returns whether nothing is left. Called instead while the backup is off. */
     boolean expire() throws InterruptedException;

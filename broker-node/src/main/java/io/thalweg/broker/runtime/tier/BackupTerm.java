@@ -127,12 +127,16 @@ final class BackupTerm implements BackupWriter.Term {
             return open.expire();
         }
         open.write();
+        String found;
         try {
             open.sweep();
-            sweepProblem = open.warning().map(BackupHealth.NEAR_LIMIT::concat).orElse("");
+            found = open.warning().map(BackupHealth.NEAR_LIMIT::concat).orElse("");
         } catch (RuntimeException e) {
-            sweepProblem = "its old objects stay in the bucket, because " + describe(e);
+            found = "its old objects stay in the bucket, because " + describe(e);
         }
+        sweepProblem = open.defect()
+                .map(text -> text.substring(0, Math.min(text.length(), MAX_PROBLEM_CHARS)))
+                .orElse(found);
         return false;
     }
 

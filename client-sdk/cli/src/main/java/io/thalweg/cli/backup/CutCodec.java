@@ -19,13 +19,17 @@ import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.zip.Deflater;
 import java.util.zip.DeflaterOutputStream;
 import java.util.zip.InflaterInputStream;
+import org.jspecify.annotations.Nullable;
 
 /** A {@link StoredCut} as bytes: a CRC-32C of the remainder, a format number, and the compressed components. Pure. */
 final class CutCodec {
@@ -33,6 +37,12 @@ final class CutCodec {
 
     /** Only for a cut that has or inherits blocks, so that release 0.5.0 reads any other. */
     private static final int FORMAT_WITH_BLOCKS = 2;
+
+    /**
+     * Only for a cut that is partial or retains another, which release 0.5.0 would restore without a warning. In the
+     * other formats, that release ignores the {@link CutCoverage} at the end.
+     */
+    private static final int FORMAT_WITH_WARNINGS = 3;
 
     private static final String NAME = "[0-9a-f-]+";
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
@@ -43,14 +53,21 @@ final class CutCodec {
 
     static byte[] encode(StoredCut cut) {
         boolean hasBlocks = !cut.extents().isEmpty() || !cut.inheritedExtents().isEmpty();
+        CutCoverage coverage = cut.coverage();
+        int format = coverage.isPartial() || coverage.retained() != null
+                ? FORMAT_WITH_WARNINGS
+                : hasBlocks ? FORMAT_WITH_BLOCKS : FORMAT;
         var bytes = new ByteArrayOutputStream();
         bytes.writeBytes(new byte[HEADER_BYTES]);
         var deflater = new Deflater(Deflater.BEST_SPEED);
         try (var compressed = new DeflaterOutputStream(bytes, deflater)) {
             CodedOutputStream out = CodedOutputStream.newInstance(compressed);
             write(cut, out);
-            if (hasBlocks) {
+            if (format != FORMAT) {
                 writeBlocks(cut, out);
+            }
+            if (!coverage.equals(CutCoverage.COMPLETE)) {
+                writeCoverage(cut.manifest(), coverage, out);
             }
             out.flush();
         } catch (IOException e) {
@@ -59,9 +76,7 @@ final class CutCodec {
             deflater.end();
         }
         byte[] content = bytes.toByteArray();
-        ByteBuffer.wrap(content)
-                .putInt(Integer.BYTES, hasBlocks ? FORMAT_WITH_BLOCKS : FORMAT)
-                .putInt(0, checksum(content));
+        ByteBuffer.wrap(content).putInt(Integer.BYTES, format).putInt(0, checksum(content));
         return content;
     }
 
@@ -135,6 +150,28 @@ final class CutCodec {
         }
     }
 
+    private static void writeCoverage(Manifest manifest, CutCoverage coverage, CodedOutputStream out)
+            throws IOException {
+        for (Manifest.Topic topic : manifest.topics()) {
+            out.writeBoolNoTag(coverage.transactional().contains(topic.shape().id()));
+            for (Manifest.Log log : topic.logs()) {
+                write(coverage.behind().get(log.name()), out);
+            }
+        }
+        write(coverage.positions(), out);
+        CutCoverage.Retained retained = coverage.retained();
+        write(retained == null ? null : retained.until(), out);
+        if (retained != null) {
+            out.writeStringNoTag(retained.cut().toString());
+            out.writeInt64NoTag(retained.enabledMillis());
+            out.writeStringNoTag(String.join(",", retained.topics()));
+        }
+    }
+
+    private static void write(@Nullable Instant time, CodedOutputStream out) throws IOException {
+        out.writeSInt64NoTag(time == null ? -1 : time.toEpochMilli());
+    }
+
     private static Manifest withPositions(
             Manifest rest, Map<String, Map<TopicPartition, CommittedOffset>> groups, Map<String, QueueCopy> queues) {
         return new Manifest(
@@ -163,11 +200,12 @@ final class CutCodec {
         ByteBuffer header = ByteBuffer.wrap(content);
         require(content.length >= HEADER_BYTES && header.getInt() == checksum(content), "it fails its checksum");
         int format = header.getInt();
-        require(format == FORMAT || format == FORMAT_WITH_BLOCKS, "it was written by a newer version of thalweg");
+        require(format >= FORMAT && format <= FORMAT_WITH_WARNINGS, "it was written by a newer version of thalweg");
         try (var bytes = new InflaterInputStream(new ByteArrayInputStream(content, HEADER_BYTES, header.remaining()))) {
             CodedInputStream in = CodedInputStream.newInstance(bytes);
             StoredCut cut = read(in, tierId, id);
-            return format == FORMAT ? cut : readBlocks(in, cut);
+            cut = format == FORMAT ? cut : readBlocks(in, cut);
+            return in.isAtEnd() ? cut : readCoverage(in, cut);
         }
     }
 
@@ -217,7 +255,8 @@ final class CutCodec {
                 packs,
                 inherited,
                 List.of(),
-                List.of());
+                List.of(),
+                CutCoverage.COMPLETE);
     }
 
     private static StoredCut readBlocks(CodedInputStream in, StoredCut cut) throws IOException {
@@ -239,7 +278,48 @@ final class CutCodec {
                 cut.packs(),
                 cut.inherited(),
                 extents(in),
-                extents(in));
+                extents(in),
+                cut.coverage());
+    }
+
+    private static StoredCut readCoverage(CodedInputStream in, StoredCut cut) throws IOException {
+        Set<UUID> transactional = new HashSet<>();
+        Map<LogName, Instant> behind = new HashMap<>();
+        for (Manifest.Topic topic : cut.manifest().topics()) {
+            if (in.readBool()) {
+                transactional.add(topic.shape().id());
+            }
+            for (Manifest.Log log : topic.logs()) {
+                Instant time = time(in);
+                if (time != null) {
+                    behind.put(log.name(), time);
+                }
+            }
+        }
+        Instant positions = time(in);
+        Instant until = time(in);
+        CutCoverage.Retained retained = until == null
+                ? null
+                : new CutCoverage.Retained(
+                        CutId.parse(in.readString()).orElseThrow(() -> new IOException("it retains an invalid cut")),
+                        until,
+                        in.readInt64(),
+                        List.of(in.readString().split(",")));
+        return new StoredCut(
+                cut.manifest(),
+                cut.catalog(),
+                cut.tails(),
+                cut.schemas(),
+                cut.packs(),
+                cut.inherited(),
+                cut.extents(),
+                cut.inheritedExtents(),
+                new CutCoverage(behind, positions, transactional, retained));
+    }
+
+    private static @Nullable Instant time(CodedInputStream in) throws IOException {
+        long millis = in.readSInt64();
+        return millis < 0 ? null : Instant.ofEpochMilli(millis);
     }
 
     private static BlockRun.Edge edge(CodedInputStream in) throws IOException {

@@ -39,6 +39,10 @@ final class CutTails {
                 PackReader.MAX_BYTES);
     }
 
+    CutCoverage coverage() {
+        return cut.coverage();
+    }
+
     long bytes(LogName log) {
         return cut.pieces(log).stream().mapToLong(Piece::length).sum()
                 + cut.runs(log).stream().mapToLong(BlockRun::bytes).sum();

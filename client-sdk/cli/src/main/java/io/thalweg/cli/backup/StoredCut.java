@@ -26,7 +26,8 @@ public record StoredCut(
         List<Pack> packs,
         List<String> inherited,
         List<BlockRun.Extent> extents,
-        List<BlockRun.Extent> inheritedExtents) {
+        List<BlockRun.Extent> inheritedExtents,
+        CutCoverage coverage) {
 
     /**
      * The part of a log that is not in the tier.

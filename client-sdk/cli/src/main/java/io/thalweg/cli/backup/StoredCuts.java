@@ -46,13 +46,29 @@ public record StoredCuts(TierStore store, String tierId) {
         }
         CutId newest = listed.get(listed.size() - 1);
         // The metadata protects the segments of the newest cut, and the catalogs protect those of the others.
-        long oldestIndex = Catalog.oldestIndex(store, tierId);
+        long catalogIndex = Math.min(newest.imageIndex(), Catalog.oldestIndex(store, tierId));
         long keptFrom = listed.stream().mapToLong(CutId::keptFrom).max().orElseThrow();
+        long oldestIndex = listed.stream().anyMatch(id -> id.sequence() >= keptFrom && id.imageIndex() < catalogIndex)
+                ? Math.min(catalogIndex, retainedIndex(newest))
+                : catalogIndex;
         Map<Long, CutId> bySequence = new TreeMap<>();
         listed.forEach(id -> bySequence.put(id.sequence(), id));
         return bySequence.values().stream()
                 .filter(id -> id.equals(newest) || (id.sequence() >= keptFrom && id.imageIndex() >= oldestIndex))
                 .toList();
+    }
+
+    /** The metadata also protects the segments of a cut that the newest one retains, and of all later cuts. */
+    private long retainedIndex(CutId newest) {
+        try {
+            CutCoverage.Retained retained = read(newest).coverage().retained();
+            return retained == null ? Long.MAX_VALUE : retained.cut().imageIndex();
+        } catch (TierFailure e) {
+            if (!e.isDamage()) {
+                throw e;
+            }
+            return Long.MAX_VALUE;
+        }
     }
 
     /** The last of these cuts that was taken at or before a time. */
@@ -88,6 +104,19 @@ public record StoredCuts(TierStore store, String tierId) {
             return CutCodec.decode(content, tierId, id);
         } catch (IOException | IllegalArgumentException e) {
             throw new TierFailure(TierFailure.Kind.CORRUPT, key + " cannot be used: " + e.getMessage(), e);
+        }
+    }
+
+    /** Asks for the object itself, because a listing may be stale. */
+    public boolean isMissing(String key) {
+        try {
+            store.get(key, 0, 1);
+            return false;
+        } catch (TierFailure e) {
+            if (!e.isDamage()) {
+                throw e;
+            }
+            return true;
         }
     }
 

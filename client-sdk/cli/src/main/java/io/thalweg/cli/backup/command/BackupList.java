@@ -1,6 +1,7 @@
 package io.thalweg.cli.backup.command;
 
 import io.thalweg.cli.backup.Backups;
+import io.thalweg.cli.backup.CutCoverage;
 import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.SourceFinder;
 import io.thalweg.cli.backup.Verification;
@@ -45,13 +46,15 @@ final class BackupList implements Callable<Integer> {
                             manifest -> view.add(manifest, inventory.hasAll(manifest) ? "finished" : "damaged"),
                             () -> view.addUnreadable(id));
         }
-        cuts.forEach((id, readable) -> readable.ifPresentOrElse(
-                cut -> view.add(
-                        cut.manifest(),
-                        Verification.hasPacks(cut) ? "continuous" : "damaged",
-                        cut.bytes(cut.manifest())),
-                () -> view.addUnreadable(id)));
+        cuts.forEach((id, readable) -> readable.ifPresentOrElse(cut -> add(view, cut), () -> view.addUnreadable(id)));
         view.printAll(terminal, output);
         return 0;
+    }
+
+    private void add(BackupView view, RestoreSource cut) {
+        CutCoverage coverage = CutCoverage.of(cut);
+        coverage.describe(cut.manifest(), (topic, note) -> terminal.note(note));
+        String state = coverage.isPartial() ? "partial" : "continuous";
+        view.add(cut.manifest(), Verification.hasPacks(cut) ? state : "damaged", cut.bytes(cut.manifest()), coverage);
     }
 }

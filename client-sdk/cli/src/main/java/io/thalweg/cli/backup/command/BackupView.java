@@ -1,5 +1,8 @@
 package io.thalweg.cli.backup.command;
 
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.cli.backup.CutCoverage;
 import io.thalweg.cli.backup.CutId;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.option.OutputOptions;
@@ -8,6 +11,8 @@ import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.Words;
+import io.thalweg.client.api.copy.LogName;
+import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 
@@ -24,15 +29,15 @@ final class BackupView {
     /** @param bytes the size to show, which may include the segments of a tier */
     static void print(Terminal terminal, OutputOptions output, Manifest manifest, String state, long bytes) {
         var view = new BackupView();
-        view.add(manifest, state, bytes);
+        view.add(manifest, state, bytes, CutCoverage.COMPLETE);
         output.print(terminal, () -> view.json.get(0), view.table::text);
     }
 
     void add(Manifest manifest, String state) {
-        add(manifest, state, manifest.bytes());
+        add(manifest, state, manifest.bytes(), CutCoverage.COMPLETE);
     }
 
-    void add(Manifest manifest, String state, long bytes) {
+    void add(Manifest manifest, String state, long bytes, CutCoverage coverage) {
         boolean access = manifest.access() != null;
         table.row(
                 label(manifest),
@@ -62,7 +67,23 @@ final class BackupView {
                 "newBytes",
                 manifest.newBytes(),
                 "needsTier",
-                manifest.needsTier()));
+                manifest.needsTier(),
+                "behind",
+                manifest.logs().stream()
+                        .map(Manifest.Log::name)
+                        .filter(coverage.behind()::containsKey)
+                        .map(log -> behind(log, requireNonNull(coverage.behind().get(log))))
+                        .toList()));
+    }
+
+    private static Object behind(LogName log, Instant time) {
+        return Json.object(
+                "topic",
+                log.partition().topic(),
+                "partition",
+                log.partition().partition(),
+                "time",
+                time.equals(Instant.EPOCH) ? null : time.toString());
     }
 
     /** The id of a cut is too long for a table, and --as-of selects a cut by its time. */

@@ -19,6 +19,9 @@ public interface BackedUpCluster {
     /** As {@code SourceCluster.cut}, with whole transactions. */
     Cut cut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues);
 
+    /** As {@link #cut}, without the logs of unavailable partitions. */
+    Cut partialCut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues);
+
     /** As {@code Copying.readCut}. */
     SourceRead read(ClusterCut cut, LogName log, long offset, int maxBytes);
 }

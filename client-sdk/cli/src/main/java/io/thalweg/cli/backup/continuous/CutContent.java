@@ -1,8 +1,11 @@
 package io.thalweg.cli.backup.continuous;
 
+import static java.util.Objects.requireNonNull;
+
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.cli.backup.BlockRun;
+import io.thalweg.cli.backup.CutCoverage;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Pack;
 import io.thalweg.cli.backup.Piece;
@@ -17,19 +20,25 @@ import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.TierRoot;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.Collections;
 import java.util.Comparator;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
@@ -61,6 +70,15 @@ final class CutContent {
     private List<String> inherited = List.of();
     private List<BlockRun.Extent> inheritedExtents = List.of();
     private long rewrittenToBytes;
+    private @Nullable StoredCut last;
+
+    /** Filled on demand. */
+    private final Map<LogName, Manifest.Log> lastLogs = new HashMap<>();
+
+    private final Set<UUID> transactional = new HashSet<>();
+
+    /** The logs whose read has failed since the last commit. For any thread. */
+    private final Set<LogName> failed = ConcurrentHashMap.newKeySet();
 
     CutContent(StoredCuts cuts, BackupHost host, CutSettings settings, TailReader reader, LongSupplier random) {
         this.cuts = cuts;
@@ -74,6 +92,7 @@ final class CutContent {
     void resume(StoredCut cut) {
         cut.manifest().logs().forEach(log -> tail(log.name()).resume(log, cut));
         schemas.putAll(cut.schemas());
+        transactional.addAll(cut.coverage().transactional());
     }
 
     /** @param cut the cut with this sequence, if there is one */
@@ -82,6 +101,61 @@ final class CutContent {
         inheritedExtents = cut == null ? List.of() : cut.extents();
         inherited = used.stream().map(Pack::name).toList();
         packs.continueAfter(sequence, used);
+        last = cut;
+        lastLogs.clear();
+        failed.clear();
+    }
+
+    /** The last committed cut, if it is usable. */
+    @Nullable
+    StoredCut last() {
+        return last;
+    }
+
+    /** Notes a failed read, and returns whether the log has had its retry, or is behind anyway. For any thread. */
+    boolean failsAgain(LogName log) {
+        StoredCut cut = last;
+        return !failed.add(log) || (cut != null && cut.coverage().behind().containsKey(log));
+    }
+
+    /** The present topics in which this or an earlier writer has read a transactional batch. */
+    Set<UUID> transactionalTopics() {
+        tails().stream()
+                .filter(TailCopy::sawTransaction)
+                .forEach(tail -> transactional.add(tail.name().topicId()));
+        transactional.retainAll(tails.keySet().stream().map(LogName::topicId).collect(Collectors.toSet()));
+        return Set.copyOf(transactional);
+    }
+
+    /**
+     * Returns a log to its state in the last cut.
+     *
+     * @param strictly whether a log that the last cut lacks must also do without its tier
+     */
+    TailCopy hold(LogName log, ClusterImage image, boolean strictly) {
+        StoredCut cut = last;
+        boolean known = cut != null && cut.tails().containsKey(log);
+        if (known && tail(log).isHeld()) {
+            return tail(log);
+        }
+        tails.remove(log);
+        TailCopy tail = tail(log);
+        Partition partition = requireNonNull(tail.partitionIn(image));
+        if (cut != null && known) {
+            tail.resume(requireNonNull(lastLogs(cut).get(log)), cut);
+            partition = requireNonNull(tail.partitionIn(cut.catalog().image()));
+        } else if (strictly) {
+            partition = TailCopy.withLog(partition, partition.recoveryEpoch(), 0, TierRoot.NONE);
+        }
+        tail.hold(partition);
+        return tail;
+    }
+
+    private Map<LogName, Manifest.Log> lastLogs(StoredCut cut) {
+        if (lastLogs.isEmpty()) {
+            cut.manifest().logs().forEach(log -> lastLogs.put(log.name(), log));
+        }
+        return lastLogs;
     }
 
     /** The names of the last committed cut's packs. */
@@ -185,14 +259,22 @@ final class CutContent {
     }
 
     /** Stores the remaining packs, and then the cut. */
-    StoredCut store(Manifest manifest, ClusterImage roots) {
+    StoredCut store(Manifest manifest, ClusterImage roots, CutCoverage coverage) {
         packs.flush();
         Map<LogName, StoredCut.Tail> stored = new HashMap<>();
         tails.forEach((name, tail) -> stored.put(name, tail.tail()));
         List<Pack> used = packs.stored(pieces().map(Piece::pack).collect(Collectors.toSet()));
         var catalog = new Catalog(cuts.tierId(), manifest.began().toEpochMilli(), roots);
         var cut = new StoredCut(
-                manifest, catalog, stored, schemas, used, inherited, blocks.extents(runs()), inheritedExtents);
+                manifest,
+                catalog,
+                stored,
+                schemas,
+                used,
+                inherited,
+                blocks.extents(runs()),
+                inheritedExtents,
+                coverage);
         cuts.write(cut);
         return cut;
     }
@@ -201,10 +283,11 @@ final class CutContent {
         return Stream.concat(schemas.values().stream(), tails().stream().flatMap(tail -> tail.pieces().all().stream()));
     }
 
-    /** Makes the next cut copy the content of a missing or corrupt pack or run again. */
+    /** Makes the next cut copy the content of a missing or corrupt pack or run again. A held log keeps the rest. */
     void lose(String name) {
         Predicate<Piece> lost = piece -> piece.pack().equals(name);
         tails().stream()
+                .filter(tail -> !tail.isHeld())
                 .filter(tail -> tail.pieces().all().stream().anyMatch(lost)
                         || tail.pieces().runs().stream()
                                 .anyMatch(run -> run.name().equals(name)))
@@ -217,8 +300,9 @@ final class CutContent {
      * Reduces the pieces, packs and unused bytes of the next cut.
      *
      * @param cleanable tests whether the brokers may clean a topic
+     * @param damaged receives the name of each pack that is missing or corrupt
      */
-    void rewrite(Cut completed, Predicate<String> cleanable) {
+    void rewrite(Cut completed, Predicate<String> cleanable, Consumer<String> damaged) {
         long bytes = (long) REWRITTEN_PACKS * settings.packBytes()
                 + REWRITTEN_BYTES_PER_NEW_BYTE * (addedBytes() - rewrittenToBytes);
         eachTail(cleaningTurns, cleanable, budget(bytes), (tail, budget) -> tail.followCleaning(completed, budget));
@@ -227,7 +311,7 @@ final class CutContent {
             eachTail(tidyTurns, topic -> true, budget(bytes), (tail, budget) -> tail.tidyBlocks(completed, budget));
         }
         BooleanSupplier hasBudget = budget(bytes);
-        packsToRewrite().stream().takeWhile(pack -> hasBudget.getAsBoolean()).forEach(this::rewrite);
+        packsToRewrite().stream().takeWhile(pack -> hasBudget.getAsBoolean()).forEach(pack -> rewrite(pack, damaged));
         rewrittenToBytes = addedBytes();
     }
 
@@ -254,7 +338,7 @@ final class CutContent {
         turns.retainAll(tails.keySet());
         turns.addAll(tails.keySet());
         for (LogName log : List.copyOf(turns)) {
-            if (topics.test(log.partition().topic()) && hasBudget.getAsBoolean()) {
+            if (topics.test(log.partition().topic()) && !tail(log).isHeld() && hasBudget.getAsBoolean()) {
                 turns.remove(log);
                 turns.add(log);
                 try {
@@ -287,7 +371,7 @@ final class CutContent {
         return chosen;
     }
 
-    private void rewrite(Pack pack) {
+    private void rewrite(Pack pack, Consumer<String> damaged) {
         try {
             byte[] content = cuts.store().get(cuts.key(pack));
             Predicate<Piece> moves = piece -> piece.pack().equals(pack.name());
@@ -303,6 +387,7 @@ final class CutContent {
                 throw e;
             }
             lose(pack.name());
+            damaged.accept(pack.name());
         }
     }
 }

@@ -92,7 +92,7 @@ final class CutGarbage {
             }
             return packs.stream()
                     .filter(running.unlisted::contains)
-                    .filter(pack -> isMissing(cuts.packPrefix() + pack))
+                    .filter(pack -> cuts.isMissing(cuts.packPrefix() + pack))
                     .toList();
         }
         return List.of();
@@ -132,19 +132,6 @@ final class CutGarbage {
             }
             // Nothing is known to be garbage until this cut has expired too.
             return new Sweep(0, List.of(), List.of(), packs);
-        }
-    }
-
-    /** A listing may be stale. */
-    private boolean isMissing(String key) {
-        try {
-            cuts.store().get(key, 0, 1);
-            return false;
-        } catch (TierFailure e) {
-            if (!e.isDamage()) {
-                throw e;
-            }
-            return true;
         }
     }
 
@@ -250,7 +237,7 @@ final class CutGarbage {
             return number != null
                     && number >= run.first().number()
                     && number < run.end().number()
-                    && isMissing(cuts.blocks().key(run.name(), number));
+                    && cuts.isMissing(cuts.blocks().key(run.name(), number));
         }
     }
 }

@@ -4,26 +4,32 @@ import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.rpc.access.AccessExport;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
+import io.thalweg.cli.backup.CutCoverage;
 import io.thalweg.cli.backup.CutId;
 import io.thalweg.cli.backup.Manifest;
+import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.copy.CopyLane;
 import io.thalweg.cli.copy.CopySource;
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.QueueCopy;
-import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.client.api.copy.LogName;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageEdit;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
+import java.time.Instant;
 import java.util.Base64;
 import java.util.Collection;
 import java.util.Comparator;
@@ -34,12 +40,13 @@ import java.util.Objects;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
-/** Brings the content up to one cut of all topics. Runs once. */
+/** Brings the content up to one cut of all topics that are not excluded. Runs once. */
 final class CutRound implements CopySource {
     private static final int MAX_OUTDATED_CUTS = 20;
 
@@ -53,6 +60,9 @@ final class CutRound implements CopySource {
     private static final long MAX_QUEUE_AGE_MILLIS = 10_000;
 
     private static final long IMAGE_INTERVAL_MILLIS = 1_000;
+
+    /** Each failed read may have taken the request timeout, so the leader's other logs are not tried. */
+    private static final int MAX_TIMEOUTS_PER_LEADER = 3;
 
     private record Failure(TailCopy tail, RuntimeException cause) {}
 
@@ -72,6 +82,13 @@ final class CutRound implements CopySource {
     private volatile ClusterImage recent;
     private int attempts;
     private volatile String outdatedBy = "";
+    private HeldLogs held;
+
+    /** The logs that this round has given up, and why. */
+    private final Map<LogName, String> givenUp = new ConcurrentHashMap<>();
+
+    private final Map<LogName, Integer> outdatedCuts = new ConcurrentHashMap<>();
+    private final Map<Optional<BrokerId>, Integer> timeouts = new ConcurrentHashMap<>();
 
     /** Lanes do not throw, so that none is still running when the round has failed. */
     private volatile @Nullable Failure failure;
@@ -83,6 +100,7 @@ final class CutRound implements CopySource {
         this.before = image;
         this.recent = image;
         this.after = image;
+        this.held = new HeldLogs(content, image, List.of());
     }
 
     private final class Lane implements CopyLane {
@@ -98,6 +116,9 @@ final class CutRound implements CopySource {
             if (failure != null || isOverdue()) {
                 return StepResult.OUTDATED;
             }
+            if (timeouts.getOrDefault(leader(), 0) >= MAX_TIMEOUTS_PER_LEADER) {
+                return giveUp(tail.subject() + "the reads from its leader time out");
+            }
             try {
                 tail.skipUploads(recentImage(), requireNonNull(cut.transactions()));
                 StepResult result = tail.isComplete() ? StepResult.DONE : tail.copy(cut);
@@ -111,9 +132,16 @@ final class CutRound implements CopySource {
                 if (result == StepResult.OUTDATED) {
                     outdatedBy = tail.subject()
                             + "records are deleted or compacted before the backup has read them; increase the topic's retention or min.compaction.lag.ms";
+                    if (outdatedCuts.merge(tail.name(), 1, Integer::sum) >= MAX_OUTDATED_CUTS / 4 && mayGiveUp()) {
+                        return giveUp(outdatedBy);
+                    }
                 }
                 return result;
             } catch (ThalwegException e) {
+                if (mayGiveUp()) {
+                    timeouts.merge(leader(), e instanceof RetriableException ? 1 : 0, Integer::sum);
+                    return giveUp(tail.subject() + e.getMessage());
+                }
                 failure = new Failure(
                         tail, ThalwegException.of(e.reason(), tail.subject() + e.getMessage(), e.details(), e));
             } catch (RuntimeException e) {
@@ -121,6 +149,24 @@ final class CutRound implements CopySource {
             }
             return StepResult.OUTDATED;
         }
+
+        private Optional<BrokerId> leader() {
+            return Optional.ofNullable(requireNonNull(tail.partitionIn(before)).leader());
+        }
+
+        private boolean mayGiveUp() {
+            return allowsPartialCuts() && content.failsAgain(tail.name());
+        }
+
+        private StepResult giveUp(String cause) {
+            givenUp.put(tail.name(), cause);
+            held.add(tail.name(), cause);
+            return StepResult.DONE;
+        }
+    }
+
+    private boolean allowsPartialCuts() {
+        return before.counters().featureLevel() >= FeatureLevel.PARTIAL_CUTS;
     }
 
     private ClusterImage recentImage() {
@@ -182,30 +228,77 @@ final class CutRound implements CopySource {
         recent = before;
         topics = shapes(before);
         Map<String, UUID> ids = TopicShape.ids(topics);
-        Cut cut = cluster.cut(
-                request,
-                topics,
-                QueueCopy.select(queues, name -> Objects.equals(ids.get(name), queueTopics.get(name)), true));
-        if (!SourceCluster.matches(cut, topics, name -> true)) {
+        Cut cut = cut(
+                request, QueueCopy.select(queues, name -> Objects.equals(ids.get(name), queueTopics.get(name)), true));
+        ClusterCut decided = requireNonNull(cut.transactions());
+        Set<LogName> logs =
+                topics.stream().flatMap(topic -> topic.logs().stream()).collect(Collectors.toSet());
+        if (!decided.topics().equals(visibleTopics())
+                || !logs.containsAll(decided.logs().keySet())) {
             return Optional.empty();
         }
-        ClusterCut decided = requireNonNull(cut.transactions());
-        content.tails().removeIf(tail -> !decided.logs().containsKey(tail.name()));
-        topics.forEach(
-                topic -> topic.logs().forEach(log -> content.tail(log).begin(before, topic, decided, requestedMillis)));
+        content.tails().removeIf(tail -> !logs.contains(tail.name()));
+        begin(decided);
         content.planBlocks(before);
         content.requireRoom(cut.positions());
+        Map<LogName, Instant> wasBehind = lastCoverage().behind();
         lanes = content.tails().stream()
-                .filter(tail -> !tail.isComplete())
-                .sorted(Comparator.comparing(tail -> !tail.isUrgent()))
+                .filter(tail -> !tail.isHeld() && !tail.isComplete())
+                .sorted(Comparator.comparing((TailCopy tail) -> wasBehind.containsKey(tail.name()))
+                        .thenComparing(tail -> !tail.isUrgent()))
                 .map(Lane::new)
                 .toList();
         return Optional.of(cut);
     }
 
+    private CutCoverage lastCoverage() {
+        StoredCut last = content.last();
+        return last == null ? CutCoverage.COMPLETE : last.coverage();
+    }
+
+    /** The client retries a complete cut until its timeout, so an election does not make a cut partial. */
+    private Cut cut(Cut request, Map<String, QueueCopy> selected) {
+        if (!allowsPartialCuts()) {
+            return cluster.cut(request, topics, selected);
+        }
+        if (!lastCoverage().isPartial()) {
+            try {
+                return cluster.cut(request, topics, selected);
+            } catch (RetriableException unavailable) {
+                // The image also shows the broker that the writer does not hang.
+                recent = host.image();
+            }
+        }
+        return cluster.partialCut(request, topics, selected);
+    }
+
+    private Map<String, UUID> visibleTopics() {
+        return before.topics().stream()
+                .filter(topic -> !topic.hidden())
+                .collect(Collectors.toMap(Topic::name, topic -> topic.id().value()));
+    }
+
+    private void begin(ClusterCut decided) {
+        held = new HeldLogs(content, before, topics);
+        for (TopicShape topic : topics) {
+            for (LogName log : topic.logs()) {
+                String cause = decided.logs().containsKey(log)
+                        ? givenUp.get(log)
+                        : content.tail(log).subject() + "it has no leader, or cannot commit its records";
+                if (cause != null) {
+                    held.add(log, cause);
+                }
+            }
+        }
+        held.apply();
+        topics.forEach(topic -> topic.logs().stream()
+                .filter(log -> !held.contains(log))
+                .forEach(log -> content.tail(log).begin(before, topic, decided, requestedMillis)));
+    }
+
     private static List<TopicShape> shapes(ClusterImage image) {
         return image.topics().stream()
-                .filter(topic -> !topic.hidden())
+                .filter(topic -> !topic.hidden() && topic.config().backedUp())
                 .map(topic -> shape(image, topic))
                 .toList();
     }
@@ -230,7 +323,8 @@ final class CutRound implements CopySource {
     public Cut cover(Cut cut) {
         after = host.image();
         content.copySchemas(after);
-        return cut;
+        held.apply();
+        return cut.with(held.positions(cut.positions()), cut.transactions());
     }
 
     int maxBatchBytes() {
@@ -242,29 +336,26 @@ final class CutRound implements CopySource {
 
     /** Whether the covered cut may be stored. */
     boolean confirm() {
-        return content.tails().stream().allMatch(tail -> tail.confirm(after));
+        return content.tails().stream().allMatch(tail -> tail.isHeld() || tail.confirm(after));
     }
 
-    /** No root of {@link #roots} is older than the image with this index. */
-    long imageIndex() {
-        return before.index();
+    HeldLogs held() {
+        return held;
     }
 
     /** The image from before the cut, with the tier roots that the tails continue. */
     ClusterImage roots() {
-        List<TailCopy> advanced = content.tails().stream()
-                .filter(tail -> !tail.root()
-                        .equals(requireNonNull(tail.partitionIn(before)).tier()))
-                .toList();
-        if (advanced.isEmpty()) {
-            return before;
-        }
         var edit = new ImageEdit(before, before.index() + 1);
-        for (TailCopy tail : advanced) {
-            Partition partition = requireNonNull(tail.partitionIn(before));
-            edit.put(partition.tiered(tail.root(), tail.log().tieredFrom()));
+        boolean changed = false;
+        for (TailCopy tail : content.tails()) {
+            Partition present = requireNonNull(tail.partitionIn(before));
+            Partition stored = tail.stored(present);
+            if (!stored.equals(present)) {
+                edit.put(stored);
+                changed = true;
+            }
         }
-        return edit.image();
+        return changed ? edit.image() : before;
     }
 
     /** The cut has everything that was acknowledged before this wall clock time, also by queues. */

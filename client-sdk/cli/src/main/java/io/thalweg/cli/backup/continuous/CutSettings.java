@@ -35,6 +35,11 @@ public record CutSettings(
                 PACKED_PACKS * packBytes);
     }
 
+    /** How long the last cut before a loss of records is kept: three days, or less if deleted records are erased. */
+    long retainMillis() {
+        return 3 * purgeMillis;
+    }
+
     /** A batch is never split, so large batches leave memory for fewer threads. */
     int threadsFor(int maxBatchBytes) {
         return Math.max(1, Math.min(threads, 2 * packBytes / maxBatchBytes));

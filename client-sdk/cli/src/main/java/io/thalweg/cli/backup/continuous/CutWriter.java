@@ -2,9 +2,11 @@ package io.thalweg.cli.backup.continuous;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.broker.tier.BackupWriter;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.cli.backup.BlockRun;
+import io.thalweg.cli.backup.CutCoverage;
 import io.thalweg.cli.backup.CutId;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
@@ -13,6 +15,7 @@ import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.copy.schedule.CopyMode;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
@@ -36,6 +39,7 @@ public final class CutWriter {
     private final CutSettings settings;
     private final LongSupplier random;
     private final CutGarbage garbage;
+    private final CutAudit audit;
     private final AtomicLong progress = new AtomicLong();
 
     /** Continues the commit with {@link #sequence}. */
@@ -43,6 +47,8 @@ public final class CutWriter {
 
     private long sequence;
     private @Nullable Written written;
+    private CutRetention retention = new CutRetention(null, false);
+    private Optional<String> partial = Optional.empty();
 
     public CutWriter(BackedUpCluster cluster, BackupHost host, TierStore store, String tierId, CutSettings settings) {
         this(cluster, host, new StoredCuts(store, tierId), settings, new SecureRandom()::nextLong);
@@ -55,6 +61,7 @@ public final class CutWriter {
         this.settings = settings;
         this.random = random;
         this.garbage = new CutGarbage(cuts, host, settings.keepMillis());
+        this.audit = new CutAudit(cuts);
     }
 
     /** Stores and commits one cut. Returns false if another writer has committed first. */
@@ -72,21 +79,30 @@ public final class CutWriter {
         }
         var round = new CutRound(cluster, host, current, image);
         Cut cut = copy(round);
-        var id = new CutId(
-                sequence + 1,
-                round.imageIndex(),
-                Instant.ofEpochMilli(requireNonNull(cut.transactions()).timeMillis()),
-                garbage.keptFrom(sequence + 1),
-                random.getAsLong());
-        StoredCut stored = current.store(round.manifest(id, cut), round.roots());
+        Instant time = Instant.ofEpochMilli(requireNonNull(cut.transactions()).timeMillis());
+        ClusterImage roots = round.roots();
+        CutCoverage coverage = roots.counters().featureLevel() < FeatureLevel.PARTIAL_CUTS
+                ? CutCoverage.COMPLETE
+                : round.held().coverage(retention.next(current.tails(), roots, time, settings.retainMillis()));
+        long keptFrom = garbage.keptFrom(sequence + 1);
+        long keptIndex = round.held().imageIndex();
+        CutCoverage.Retained retained = coverage.retained();
+        if (retained != null) {
+            keptFrom = Math.min(keptFrom, retained.cut().sequence());
+            keptIndex = Math.min(keptIndex, retained.cut().imageIndex());
+        }
+        var id = new CutId(sequence + 1, round.held().imageIndex(), time, keptFrom, random.getAsLong());
+        StoredCut stored = current.store(round.manifest(id, cut), roots, coverage);
         progress.incrementAndGet();
-        if (!host.commit(
-                sequence,
-                new BackupHost.Commit(id.sequence(), id.toString(), round.coveredMillis(), id.imageIndex()))) {
+        long coveredMillis = coverage.oldest().map(Instant::toEpochMilli).orElse(round.coveredMillis());
+        if (!host.commit(sequence, new BackupHost.Commit(id.sequence(), id.toString(), coveredMillis, keptIndex))) {
             return false;
         }
         sequence = id.sequence();
         current.committed(sequence, stored);
+        retention = new CutRetention(stored, false);
+        audit.committed(stored);
+        partial = round.held().summary();
         written = new Written(id, cut, round.cleanableTopics());
         return true;
     }
@@ -113,6 +129,7 @@ public final class CutWriter {
         StoredCut stored = id == null ? null : readIfIntact(id);
         long highest = highestSequence(listed, last);
         sequence = last.sequence();
+        retention = retention(last, stored, listed);
         // After a rollback of the metadata, the bucket is ahead, and the packs of the committed cut may be garbage.
         if (highest > sequence + 1 || (id != null && stored == null)) {
             if (!startOver(last, highest + 1)) {
@@ -129,6 +146,22 @@ public final class CutWriter {
         }
         resumed.committed(sequence, stored);
         return resumed;
+    }
+
+    private CutRetention retention(BackupHost.Commit last, @Nullable StoredCut committed, List<CutId> listed) {
+        if (highestSequence(listed, last) > last.sequence() + 1) {
+            return new CutRetention(readIfIntact(listed.get(listed.size() - 1)), true);
+        }
+        if (committed != null || last.sequence() == 0) {
+            return new CutRetention(committed, false);
+        }
+        // A writer has started over, and has committed no cut since.
+        CutId newest = cuts.listFrom(0).stream()
+                .filter(id -> id.sequence() < last.sequence()
+                        && !garbage.hasExpired(id.time().toEpochMilli()))
+                .reduce((earlier, later) -> later)
+                .orElse(null);
+        return new CutRetention(newest == null ? null : readIfIntact(newest), false);
     }
 
     private @Nullable StoredCut readIfIntact(CutId id) {
@@ -158,9 +191,38 @@ public final class CutWriter {
         if (last != null) {
             CutContent current = requireNonNull(content);
             List<BlockRun> runs = current.runs();
-            current.rewrite(last.cut(), last.cleanableTopics()::contains);
-            garbage.run(last.id(), current.inherited(), runs).forEach(current::lose);
+            current.rewrite(last.cut(), last.cleanableTopics()::contains, audit::add);
+            for (String lost : garbage.run(last.id(), current.inherited(), runs)) {
+                audit.add(lost);
+                current.lose(lost);
+            }
         }
+    }
+
+    /** Looks for missing objects of the last cut, which the next one replaces. Call it before {@link #sweep}. */
+    public void audit() {
+        if (written != null) {
+            CutContent current = requireNonNull(content);
+            try {
+                audit.step(requireNonNull(current.last()), host.monotonicMillis());
+            } finally {
+                audit.lost().forEach(current::lose);
+            }
+        }
+    }
+
+    /** What is wrong with the last cut, in the form of {@link BackupWriter#defect}. */
+    public Optional<String> defect() {
+        Optional<CutCoverage.Retained> retained = Optional.ofNullable(retention.previous())
+                .map(cut -> cut.coverage().retained());
+        return audit.damage()
+                .map(BackupWriter.DAMAGED::concat)
+                .or(() -> partial.map(BackupWriter.PARTIAL::concat))
+                .or(() -> retained.map(kept -> BackupWriter.RETAINING + "the cut of "
+                        + kept.cut().time() + " may have records that a recovery or a rollback has lost."
+                        + " Restore them with `thalweg backup restore --as-of "
+                        + kept.cut().time() + " --prefix PREFIX`. Deletions in the bucket wait until "
+                        + kept.until() + ", or until you disable and enable the backup"));
     }
 
     /** Present if the backup is near a limit at which it stops. */

@@ -56,7 +56,16 @@ public final class HostedWriter implements BackupProvider {
 
         @Override
         public void sweep() {
-            cuts.sweep();
+            try {
+                cuts.audit();
+            } finally {
+                cuts.sweep();
+            }
+        }
+
+        @Override
+        public Optional<String> defect() {
+            return cuts.defect();
         }
 
         @Override

@@ -74,6 +74,11 @@ final class TailCopy {
     /** What is left of a merge of runs. */
     private Pieces.@Nullable Stretch merging;
 
+    /** While the copy keeps an earlier state, the partition of that state. */
+    private @Nullable Partition held;
+
+    private boolean sawTransaction;
+
     TailCopy(LogName name, TailReader reader, TailStore store, LongSupplier monotonicMillis) {
         this.name = name;
         this.reader = reader;
@@ -96,8 +101,64 @@ final class TailCopy {
         tail.exclusions().forEach(exclusions::add);
     }
 
+    /** Keeps the copy as it is until the next {@link #begin}. A copy without a state begins above the tier. */
+    void hold(Partition partition) {
+        held = partition;
+        root = partition.tier();
+        recoveryEpoch = partition.recoveryEpoch();
+        if (next == 0) {
+            logStart = partition.trimmedTo();
+            start = Math.max(logStart, root.endOffset());
+            next = start;
+        }
+    }
+
+    boolean isHeld() {
+        return held != null;
+    }
+
+    /** Whether a later image has dropped a segment of the root. */
+    boolean needsSegmentsBefore(ClusterImage later) {
+        return !root.isEmpty()
+                && !Objects.equals(
+                        root.first(), requireNonNull(partitionIn(later)).tier().first());
+    }
+
+    /** Returns the partition as a cut stores it: with the root that the pieces continue. */
+    Partition stored(Partition present) {
+        if (held != null) {
+            return withLog(present, held.recoveryEpoch(), held.trimmedTo(), root);
+        }
+        return root.equals(present.tier()) ? present : present.tiered(root, logStart);
+    }
+
+    /** Returns a partition with other records. */
+    static Partition withLog(Partition of, long recoveryEpoch, long trimmedTo, TierRoot tier) {
+        return new Partition(
+                of.number(),
+                of.topic(),
+                of.position(),
+                of.replicas(),
+                of.leader(),
+                of.leaderEpoch(),
+                of.version(),
+                of.holders(),
+                of.faults(),
+                recoveryEpoch,
+                of.recoveries(),
+                of.reassignment(),
+                of.removalIndex(),
+                trimmedTo,
+                tier);
+    }
+
+    boolean sawTransaction() {
+        return sawTransaction;
+    }
+
     /** @param beforeMillis a monotonic time before the request of the cut, which was made after the image was read */
     void begin(ClusterImage image, TopicShape topic, ClusterCut cut, long beforeMillis) {
+        held = null;
         confirm(image);
         Partition partition = requireNonNull(partitionIn(image));
         range = requireNonNull(cut.logs().get(name));
@@ -137,11 +198,6 @@ final class TailCopy {
         if (keepsStart && tier.endOffset() > next && tier.endOffset() <= range.stable()) {
             startAbove(tier, cut);
         }
-    }
-
-    /** The root that the pieces continue. */
-    TierRoot root() {
-        return root;
     }
 
     /** Checks the reads so far against a later image. Returns false, and starts over, if they may be invalid. */
@@ -259,6 +315,7 @@ final class TailCopy {
             // Each cleaning appends control batches.
             mayBeCleaned |= each.batch().control();
             lastEpoch = each.batch().leaderEpoch();
+            sawTransaction |= each.isTransactional();
             if (!each.batch().control() && !requireNonNull(cut.transactions()).contains(name, each)) {
                 exclusions.add(new StoredCut.Exclusion(
                         each.batch().offset(), each.batch().nextOffset(), each.producerId(), each.transactionNumber()));
@@ -392,6 +449,10 @@ final class TailCopy {
 
     /** Begins a message about this log, in the form that the health report hides from unauthorized users. */
     String subject() {
+        return subject(name);
+    }
+
+    static String subject(LogName name) {
         return "partition " + name.partition().topic() + "/" + name.partition().partition() + ": ";
     }
 

@@ -5,13 +5,17 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.cli.backup.BlockRun;
+import io.thalweg.cli.backup.CutCoverage;
 import io.thalweg.cli.backup.CutId;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.model.FeatureLevel;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.ArrayDeque;
 import java.util.ArrayList;
 import java.util.Collections;
@@ -32,6 +36,9 @@ import java.util.stream.Stream;
  */
 final class BackupSimulation {
     private record Expected(ClusterCut cut, Map<LogName, List<ModelLog.Row>> rows, int schemas) {}
+
+    /** No transaction writes to this topic. */
+    private static final String PLAIN = "scratch";
 
     private final Random random;
     private final ModelCluster cluster;
@@ -58,12 +65,17 @@ final class BackupSimulation {
                 new CutSettings(seed % 3 * 120_000, 100_000, packBytes, 1, 1 << 30, maxPackedBytes), random);
         cluster.create("events", 2, false);
         cluster.create("table", 2, true);
+        cluster.create(PLAIN, 1, false);
         restartWriters();
     }
 
     private void expect(ClusterCut cut) {
         Map<LogName, List<ModelLog.Row>> rows = new HashMap<>();
-        cluster.logs.forEach((name, log) -> rows.put(name, log.committed()));
+        cluster.logs.forEach((name, log) -> {
+            if (requireNonNull(cut.positions().get("g")).containsKey(name.partition())) {
+                rows.put(name, log.committed());
+            }
+        });
         expected.put(cut.timeMillis(), new Expected(cut, rows, cluster.schemas));
     }
 
@@ -107,6 +119,7 @@ final class BackupSimulation {
             cluster.nowMillis += ModelCluster.INTERVAL_MILLIS;
             IntStream.range(0, 12).forEach(unused -> change());
             cluster.runTier();
+            changeAvailability();
             if (oneIn(25, "outage")) {
                 outageEndMillis = cluster.nowMillis + random.nextInt(400_000);
             } else if (oneIn(60, "rollback")) {
@@ -123,6 +136,20 @@ final class BackupSimulation {
         }
     }
 
+    private void changeAvailability() {
+        ModelLog log = List.copyOf(cluster.logs.values()).get(random.nextInt(cluster.logs.size()));
+        if (oneIn(10, "unavailable partition")) {
+            (random.nextBoolean() ? cluster.offline : cluster.unreadable).add(log.name);
+        } else if (random.nextInt(4) == 0) {
+            cluster.offline.clear();
+            cluster.unreadable.clear();
+        } else if (random.nextInt(8) == 0
+                && cluster.allowsPartialCuts()
+                && log.name.partition().topic().equals(PLAIN)) {
+            cluster.configure(log, "backup.enable", Boolean.toString(random.nextBoolean()));
+        }
+    }
+
     private void runWriter() {
         CutWriter writer = idle.pop();
         try {
@@ -134,9 +161,13 @@ final class BackupSimulation {
             } else {
                 seen.add("overtaken");
             }
+            writer.audit();
             writer.sweep();
         } catch (TierFailure | ThalwegException e) {
             assertThat(e.getMessage()).containsAnyOf("simulated", "before the backup has read them");
+            assertThat(String.valueOf(e.getMessage()).contains("without a leader") && cluster.allowsPartialCuts())
+                    .as("an offline partition has stopped the backup")
+                    .isFalse();
         } catch (Killed e) {
             writer = cluster.writer();
         } catch (InterruptedException e) {
@@ -167,7 +198,7 @@ final class BackupSimulation {
     private void change() {
         ModelLog log = List.copyOf(cluster.logs.values()).get(random.nextInt(cluster.logs.size()));
         List<ModelLog.Transaction> open = cluster.open;
-        int writer = random.nextInt(open.size() + 2);
+        int writer = log.name.partition().topic().equals(PLAIN) ? open.size() : random.nextInt(open.size() + 2);
         long value = ++cluster.values;
         log.append(
                 random.nextInt(20),
@@ -216,6 +247,7 @@ final class BackupSimulation {
                 }
             }
         }
+        checkRetention(ids);
         for (CutId id : ids) {
             // The oldest cut is the first to lose segments. The others can only have lost objects since their first
             // check.
@@ -224,13 +256,81 @@ final class BackupSimulation {
         }
     }
 
+    /** A cut with a shorter log retains an earlier cut, unless a writer that missed the loss has given that one up. */
+    private void checkRetention(List<CutId> ids) {
+        BackupHost.Commit commit = cluster.commits.get(cluster.commits.size() - 1);
+        if (ids.isEmpty() || !ids.get(ids.size() - 1).toString().equals(commit.cut())) {
+            return;
+        }
+        CutId newest = ids.get(ids.size() - 1);
+        StoredCut cut = cluster.cuts.read(newest);
+        CutCoverage.Retained retained = cut.coverage().retained();
+        if (retained != null) {
+            long sequence = retained.cut().sequence();
+            assertThat(newest.keptFrom()).isLessThanOrEqualTo(sequence);
+            assertThat(commit.imageIndex()).isLessThanOrEqualTo(retained.cut().imageIndex());
+            if (cluster.cuts.listFrom(0).stream().allMatch(id -> id.keptFrom() <= sequence)) {
+                assertThat(ids).extracting(CutId::sequence).contains(sequence);
+                seen.add("retained cut");
+            }
+        } else if (cut.catalog().image().counters().featureLevel() >= FeatureLevel.PARTIAL_CUTS) {
+            CutId.parse(cluster.commits.get(cluster.commits.size() - 2).cut())
+                    .filter(ids::contains)
+                    .ifPresent(previous -> requireNoShorterLog(cut, cluster.cuts.read(previous)));
+        }
+    }
+
+    private static void requireNoShorterLog(StoredCut cut, StoredCut previous) {
+        Map<LogName, Long> ends = new HashMap<>();
+        cut.manifest().logs().forEach(log -> ends.put(log.name(), log.end()));
+        assertThat(previous.manifest().logs())
+                .filteredOn(log -> log.end() > log.tieredFrom())
+                .allMatch(log -> ends.getOrDefault(log.name(), Long.MAX_VALUE) >= log.end());
+    }
+
+    /** The logs with transactions and the offsets are all of one time, and no offset is beyond its log. */
+    private void checkCoverage(StoredCut cut, Expected source) {
+        CutCoverage coverage = cut.coverage();
+        Instant frozen = coverage.positions();
+        List<LogName> transactional = cut.tails().keySet().stream()
+                .filter(log -> coverage.transactional().contains(log.topicId()))
+                .toList();
+        assertThat(transactional).noneMatch(log -> log.partition().topic().equals(PLAIN));
+        if (frozen != null) {
+            assertThat(coverage.behind().keySet()).containsAll(transactional);
+            seen.add("held transactions");
+        } else {
+            assertThat(transactional).noneMatch(coverage.behind()::containsKey);
+            seen.add(coverage.isPartial() ? "partial cut" : "cut");
+        }
+        if (!coverage.isPartial()) {
+            assertThat(cut.manifest().queues()).containsOnlyKeys("jobs");
+            assertThat(cut.manifest().groups()).isEqualTo(source.cut().positions());
+            return;
+        }
+        Expected taken = frozen == null ? source : expected.get(frozen.toEpochMilli());
+        for (Manifest.Log log : cut.manifest().logs()) {
+            CommittedOffset stored = cut.manifest()
+                    .groups()
+                    .getOrDefault("g", Map.of())
+                    .get(log.name().partition());
+            if (taken != null && stored != null) {
+                CommittedOffset offset = requireNonNull(taken.cut().positions().get("g"))
+                        .get(log.name().partition());
+                long limit = Math.min(log.end(), requireNonNull(offset).offset());
+                assertThat(stored.offset()).isBetween(frozen == null ? limit : 0, limit);
+            } else {
+                assertThat(frozen).isNotNull();
+            }
+        }
+    }
+
     /** Returns the keys of the cut's packs and blocks. */
     private List<String> check(CutId id) {
         StoredCut cut = cluster.cuts.read(id);
         Expected source = requireNonNull(expected.get(id.time().toEpochMilli()));
         assertThat(cut.tails().keySet()).isEqualTo(source.rows().keySet());
-        assertThat(cut.manifest().queues()).containsOnlyKeys("jobs");
-        assertThat(cut.manifest().groups()).isEqualTo(source.cut().positions());
+        checkCoverage(cut, source);
         if (cut.catalog().image().index() > id.imageIndex()) {
             seen.add("skipped upload");
         }
@@ -239,10 +339,16 @@ final class BackupSimulation {
         assertThat(versions.size()).isGreaterThanOrEqualTo(source.schemas());
         for (Manifest.Log log : cut.manifest().logs()) {
             List<ModelLog.Row> restored = cluster.restore(cut, log);
-            List<ModelLog.Row> rows = requireNonNull(source.rows().get(log.name()));
+            Expected state = expected.get(
+                    cut.coverage().behind().getOrDefault(log.name(), id.time()).toEpochMilli());
+            if (state == null || !state.rows().containsKey(log.name())) {
+                assertThat(log.end()).as("a log that no cut has had").isEqualTo(log.start());
+                continue;
+            }
+            List<ModelLog.Row> rows = requireNonNull(state.rows().get(log.name()));
             assertThat(log.end())
                     .isEqualTo(
-                            requireNonNull(source.cut().logs().get(log.name())).end());
+                            requireNonNull(state.cut().logs().get(log.name())).end());
             if (log.name().partition().topic().equals("table")) {
                 assertThat(table(restored)).isEqualTo(table(rows));
                 rows = rows.stream().filter(Set.copyOf(restored)::contains).toList();
@@ -282,6 +388,9 @@ final class BackupSimulation {
     void checkRecovery() throws InterruptedException {
         cluster.fault = () -> false;
         cluster.onCut = this::expect;
+        cluster.offline.clear();
+        cluster.unreadable.clear();
+        cluster.logs.values().forEach(log -> cluster.configure(log, "backup.enable", "true"));
         cluster.bucket.late.forEach(Runnable::run);
         cluster.open.forEach(transaction -> transaction.open = false);
         cluster.open.clear();

@@ -41,6 +41,9 @@ final class BackupSimulationTest {
                         "retention",
                         "recovery",
                         "topic deletion",
+                        "partial cut",
+                        "held transactions",
+                        "retained cut",
                         "schema");
         if (blocks) {
             assertThat(seen).contains("run that begins in a block", "trimmed run");

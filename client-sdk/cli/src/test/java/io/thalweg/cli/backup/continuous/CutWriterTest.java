@@ -271,7 +271,7 @@ final class CutWriterTest {
     }
 
     @Test
-    void shouldNameAPartitionThatOutdatesEveryCut() {
+    void shouldNameAPartitionThatOutdatesEveryCut() throws InterruptedException {
         cluster.create("t", 1, false);
         firstLog().append(0, 1, null);
         cluster.onCut = cut -> {
@@ -279,6 +279,11 @@ final class CutWriterTest {
             firstLog().append(0, 1, null);
         };
 
+        cluster.setLevel(5);
         assertThatThrownBy(writer::write).hasMessageStartingWith("partition t/0: records are deleted");
+
+        cluster.setLevel(6);
+        cluster.cycle(writer);
+        assertThat(writer.defect().orElseThrow()).contains("partition t/0: records are deleted");
     }
 }

@@ -57,6 +57,7 @@ import io.thalweg.metadata.model.Recovery;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.schema.CompressedText;
 import io.thalweg.metadata.model.schema.SchemaType;
@@ -66,10 +67,12 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BooleanSupplier;
@@ -101,6 +104,14 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
 
     /** Runs before each call of a writer, and decides whether the call fails. */
     BooleanSupplier fault = () -> false;
+
+    /** Cuts and reads of these logs fail. */
+    final Set<LogName> offline = new HashSet<>();
+
+    /** Only reads of these logs fail. */
+    final Set<LogName> unreadable = new HashSet<>();
+
+    long enabledMillis;
 
     Consumer<ClusterCut> onCut = cut -> {};
 
@@ -163,6 +174,10 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         image = edit.image();
     }
 
+    boolean allowsPartialCuts() {
+        return image.counters().featureLevel() >= FeatureLevel.PARTIAL_CUTS;
+    }
+
     void setLevel(int level) {
         edit(edit -> edit.counters(edit.counters().withFeatureLevel(level)));
     }
@@ -181,6 +196,17 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         new TopicShape(name, id, partitions, 1, config)
                 .logs()
                 .forEach(log -> logs.put(log, new ModelLog(log, compacted, image.index())));
+    }
+
+    void configure(ModelLog log, String name, String value) {
+        Topic topic = requireNonNull(image.topic(log.id().topic()));
+        apply(new Command.AlterTopic(
+                topic.id(),
+                topic.version(),
+                Map.of(name, value),
+                Set.of(),
+                topic.partitions().size(),
+                List.of()));
     }
 
     void deleteTopicOf(ModelLog log) {
@@ -324,6 +350,14 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
 
     @Override
     public Cut cut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues) {
+        if (topics.stream().flatMap(topic -> topic.logs().stream()).anyMatch(offline::contains)) {
+            throw ThalwegException.of(ErrorReason.OFFSET_NOT_YET_AVAILABLE, "simulated partition without a leader");
+        }
+        return partialCut(request, topics, queues);
+    }
+
+    @Override
+    public Cut partialCut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues) {
         call();
         Map<String, UUID> requested = TopicShape.ids(topics);
         var cut = new ClusterCut(
@@ -337,6 +371,7 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
                         .put(name.partition(), new CommittedOffset(log.stable(), -1, ""));
             }
         });
+        cut.logs().keySet().removeAll(offline);
         onCut.accept(cut);
         return request.with(new ReaderPositions(cut.positions(), queues, GroupSettings.NONE), cut);
     }
@@ -348,6 +383,9 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         ModelLog log = logs.get(name);
         if (log == null) {
             throw ThalwegException.of(ErrorReason.TOPIC_NOT_FOUND, "deleted");
+        }
+        if (offline.contains(name) || unreadable.contains(name)) {
+            throw ThalwegException.of(ErrorReason.CORRUPT_BATCH, "simulated failure of a partition");
         }
         return log.read(offset, maxBytes);
     }
@@ -388,7 +426,8 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         commits.add(next);
         var cut = new BackupState.Cut(next.sequence(), next.cut(), next.timeMillis(), next.imageIndex());
         edit(edit -> edit.tiering(requireNonNull(edit.tiering())
-                .withBackup(new BackupState(BackupState.Mode.ON, 0, BackupState.Writer.NONE, cut, "", edit.index()))));
+                .withBackup(new BackupState(
+                        BackupState.Mode.ON, enabledMillis, BackupState.Writer.NONE, cut, "", edit.index()))));
     }
 
     @Override
