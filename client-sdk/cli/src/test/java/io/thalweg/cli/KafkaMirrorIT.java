@@ -255,7 +255,8 @@ final class KafkaMirrorIT {
             // The producers have written to partition 0 only.
             target.produce("moved", 0, 1, Compression.NONE);
             source.run("topic trim moved --partition 1 --before latest --yes").ended(0);
-            await(() -> exitCode.isDone() || target.records("moved", 1).isEmpty());
+            await(() -> err.toString(UTF_8).contains("TARGET_HAS_RECORDS")
+                    || target.records("moved", 1).isEmpty());
 
             assertThat(target.records("moved", 1)).hasSize(5);
             assertThat(err.toString(UTF_8)).contains("TARGET_HAS_RECORDS");

@@ -10,6 +10,7 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
+import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
@@ -110,6 +111,30 @@ final class MirrorOutageIT {
                 write(producer, ALL);
                 awaitCopies(mirror, target, ALL);
             }
+        }
+    }
+
+    @Test
+    void shouldCompleteCutsWithoutAnUnavailableTopic() {
+        try (var source = new CopiedCluster(directory.resolve("source"), 3);
+                var target = new CopiedCluster(directory.resolve("target"))) {
+            source.run("topic create orders --partitions 2 --replicas 3").ended(0);
+            source.run("topic create scratch --partitions 3 --replicas 1").ended(0);
+            source.produce("orders", 0, 20, Compression.NONE);
+            source.produce("scratch", 0, 20, Compression.NONE);
+            source.commit("billing", "orders", 1);
+            source.commit("billing", "scratch", 2);
+            try (var mirror =
+                    new RunningMirror("--timeout 10m --replicas 1 --from", source.name(), "--to", target.name())) {
+                mirror.awaitNote("the first cut is complete");
+                source.local("kill 3");
+                mirror.awaitNote("topic scratch has an unavailable partition");
+                source.commit("billing", "orders", 7);
+                await().atMost(PATIENCE)
+                        .until(() -> target.committed("billing", "orders").offset() == 7);
+            }
+            target.run("cluster promote").ended(0, "\"wholeTransactions\":true", "\"behind\":[{\"topic\":\"scratch\"");
+            assertThat(target.committed("billing", "scratch").offset()).isEqualTo(2);
         }
     }
 

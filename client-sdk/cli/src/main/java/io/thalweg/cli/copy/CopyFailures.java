@@ -5,11 +5,19 @@ import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.copy.LogName;
 import java.util.List;
+import java.util.Map;
 
 /** Why a copy cannot go on. None of these removes anything. */
 public final class CopyFailures {
 
-    private static final String AGAIN = "delete the topic in the target to copy it again, or skip it with --exclude";
+    /** Applications may be using the target's topic, or it may have the only copy of its records. */
+    private static final String AGAIN = "skip the topic with --exclude, or copy it into another cluster; a restore can"
+            + " give it another name with --prefix (docs/operations/move.md#topics-that-stay-behind)";
+
+    private static final String AFTER_ROLLBACK = "if the source has gone back to an older state, the target is newer:"
+            + " use it with `thalweg cluster promote`; to continue with the other topics, skip this one with --exclude";
+
+    private static final Map<String, String> IN_SOURCE = Map.of("cluster", "source");
 
     private CopyFailures() {}
 
@@ -39,7 +47,8 @@ public final class CopyFailures {
                 ExitCode.FAILED,
                 "HISTORY_CHANGED",
                 log + " of the source lacks records that were copied from it: a recovery has lost them",
-                AGAIN);
+                AFTER_ROLLBACK,
+                IN_SOURCE);
     }
 
     public static CommandFailure otherKafkaHistory(LogName log, String evidence) {
@@ -47,7 +56,21 @@ public final class CopyFailures {
                 ExitCode.FAILED,
                 "HISTORY_CHANGED",
                 log + " was truncated or replaced in Kafka after it was copied: " + evidence,
-                AGAIN);
+                AFTER_ROLLBACK,
+                IN_SOURCE);
+    }
+
+    /** Whether the source has lost records that were copied, so that its other topics and offsets may be old too. */
+    static boolean isRollback(RuntimeException failure) {
+        return failure instanceof CommandFailure own && own.details().equals(IN_SOURCE);
+    }
+
+    public static CommandFailure emptySource() {
+        return new CommandFailure(
+                ExitCode.REFUSED,
+                "SOURCE_EMPTY",
+                "the source has no topic that can be copied, so the target keeps its last cut",
+                "if the source has lost its data, stop the mirror and run `thalweg cluster promote` in the target");
     }
 
     public static CommandFailure kafkaOffsetTaken(LogName log, long offset) {

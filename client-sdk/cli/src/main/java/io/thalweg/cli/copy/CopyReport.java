@@ -9,6 +9,8 @@ import io.thalweg.objectstore.ObjectStoreException;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
+import java.util.TreeMap;
+import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.ConcurrentSkipListSet;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
@@ -28,7 +30,11 @@ public final class CopyReport implements AutoCloseable {
     private final boolean continuous;
     private final Set<String> entries = new ConcurrentSkipListSet<>();
     private final Set<String> inUse = new ConcurrentSkipListSet<>();
-    private final Set<String> incomplete = new ConcurrentSkipListSet<>();
+
+    /** The error reason of each topic that is set aside. */
+    private final Map<String, String> incomplete = new ConcurrentSkipListMap<>();
+
+    private final AtomicReference<Throwable> rollback = new AtomicReference<>();
     private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
 
     public CopyReport(Consumer<String> notes, boolean continuous) {
@@ -59,18 +65,60 @@ public final class CopyReport implements AutoCloseable {
             work.run();
             return true;
         } catch (CommandFailure | ObjectStoreException | ThalwegException e) {
-            if (continuous || e instanceof RetriableException || isFenced(e)) {
-                throw e;
-            }
-            incomplete.add(topic);
-            fail("topic " + topic + " is incomplete, and the progress of its groups and queues is not copied", e);
+            setAside(topic, e);
             return false;
         }
     }
 
-    /** Whether {@link #tryTopic} has given up on this topic. */
+    /** Gives up on a topic. Throws the failure instead if it is transient, or concerns more than this topic. */
+    public void setAside(String topic, RuntimeException failure) {
+        if (failure instanceof RetriableException || isFenced(failure)) {
+            throw failure;
+        }
+        if (CopyFailures.isRollback(failure)) {
+            rollback.compareAndSet(null, failure);
+        }
+        if (!continuous) {
+            incomplete.put(topic, reasonOf(failure));
+            fail("topic " + topic + " is incomplete, and the progress of its groups and queues is not copied", failure);
+            return;
+        }
+        requireSameHistory();
+        if (failure instanceof ThalwegException rejection) {
+            rethrowOutage(rejection);
+        }
+        if (incomplete.putIfAbsent(topic, reasonOf(failure)) == null) {
+            notes.accept("topic " + topic + " stays at its last cut, and the other topics continue: "
+                    + reasonOf(failure) + ": " + failure.getMessage()
+                    + (failure instanceof CommandFailure own ? "; " + own.remedy() : ""));
+        }
+    }
+
+    private static String reasonOf(RuntimeException failure) {
+        if (failure instanceof ThalwegException rejection) {
+            return rejection.reason().name();
+        }
+        return failure instanceof CommandFailure own ? own.reason() : ErrorReason.INTERNAL.name();
+    }
+
+    /** Fails if the source has lost copied records of any topic. Its cuts may then be older than the target's. */
+    public void requireSameHistory() {
+        Workers.rethrow(rollback.get());
+    }
+
+    /** Whether {@link #setAside} has given up on this topic. */
     public boolean isIncomplete(String topic) {
-        return incomplete.contains(topic);
+        return incomplete.containsKey(topic);
+    }
+
+    /** Returns the error reason of each topic that is set aside. */
+    public Map<String, String> incomplete() {
+        return new TreeMap<>(incomplete);
+    }
+
+    /** Lets a continuous mirror try a topic again. */
+    public void retry(String topic) {
+        incomplete.remove(topic);
     }
 
     /** Copies groups or queues, and continues past those that the target rejects. */

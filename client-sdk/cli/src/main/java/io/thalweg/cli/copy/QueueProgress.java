@@ -19,7 +19,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Imports the progress of one queue into a target at feature level 4. The target merges each import with what it has,
- * so only a reset that this run has seen in the source can take the queue back. For one thread at a time.
+ * so only a reset in the source or a promotion can take the queue back. For one thread at a time.
  */
 final class QueueProgress {
     /** @param readPosition in the target */
@@ -38,7 +38,8 @@ final class QueueProgress {
         this.report = report;
     }
 
-    void place(QueueCopy queue, Map<TopicPartition, TargetLog> logs) {
+    /** @param exactly whether to discard the target's own progress */
+    void place(QueueCopy queue, Map<TopicPartition, TargetLog> logs, boolean exactly) {
         Map<TargetLog, Sent> due = due(queue, logs);
         if (due.isEmpty()) {
             return;
@@ -51,7 +52,10 @@ final class QueueProgress {
         try {
             due.forEach((log, next) -> {
                 TopicPartition partition = log.name().partition();
-                if (follow(log, next, starts.getOrDefault(partition, -1L), lacksKeys)) {
+                long start = starts.getOrDefault(partition, -1L);
+                if (exactly) {
+                    overwrite(log, next, start, lacksKeys);
+                } else if (follow(log, next, start, lacksKeys)) {
                     followed.add(partition);
                 }
             });
@@ -62,6 +66,15 @@ final class QueueProgress {
                 after.keySet().retainAll(followed);
                 placedStarts.putAll(after);
             }
+        }
+    }
+
+    /** A cut with only a start offset leaves the finished jobs of an earlier cut, unless the queue is beyond it. */
+    private void overwrite(TargetLog log, Sent next, long start, boolean lacksKeys) {
+        send(log, next, !next.state().encoded().isEmpty() || start > next.readPosition(), lacksKeys);
+        if (start > next.readPosition()) {
+            long to = log.translate(next.state().startOffset());
+            report.note(TargetGroups.setBack("queue", name, log.name(), start, to));
         }
     }
 

@@ -4,6 +4,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 
@@ -27,6 +28,15 @@ public record ReaderPositions(
             }
         }));
         return new ReaderPositions(kept, QueueCopy.select(queues, chosen, true), settings);
+    }
+
+    /** Returns the positions of all other groups and queues. */
+    public ReaderPositions without(Set<String> names) {
+        var otherGroups = new TreeMap<>(groups);
+        var otherQueues = new TreeMap<>(queues);
+        otherGroups.keySet().removeAll(names);
+        otherQueues.keySet().removeAll(names);
+        return new ReaderPositions(otherGroups, otherQueues, settings);
     }
 
     public ReaderPositions withSettings(GroupSettings value) {

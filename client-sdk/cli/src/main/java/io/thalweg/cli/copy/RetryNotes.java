@@ -39,7 +39,7 @@ public final class RetryNotes {
             return ThalwegException.of(reason, message, Map.of(DETAIL, label()), null);
         }
 
-        static Side of(ThalwegException failure) {
+        public static Side of(ThalwegException failure) {
             return Stream.of(values())
                     .filter(side -> side.label().equals(failure.details().get(DETAIL)))
                     .findAny()

@@ -5,6 +5,7 @@ import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RejectedException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.ListedOffset;
@@ -32,6 +33,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /** The cluster that a backup or a mirror reads. Thread-safe. */
@@ -64,8 +66,13 @@ public final class SourceCluster {
 
     /** The chosen topics; fails if one that was named is not there. */
     public List<TopicShape> topics(TopicChoice choice) {
+        return topics(choice, Set.of());
+    }
+
+    /** @param copied topics that may be named although they have been deleted */
+    public List<TopicShape> topics(TopicChoice choice, Set<String> copied) {
         List<String> names = logs().topics().stream().map(TopicSummary::name).toList();
-        choice.requireIn(names, "the cluster resource");
+        choice.requireIn(Stream.concat(names.stream(), copied.stream()).toList(), "the cluster resource");
         return describe(names.stream().filter(choice::has).toList());
     }
 
@@ -87,9 +94,23 @@ public final class SourceCluster {
 
     /** Asks the metadata leader: a broker that does not know a topic may only be behind. */
     public boolean isDeleted(LogName log) {
-        return find(log.partition().topic())
-                .filter(topic -> topic.id().equals(log.topicId()))
-                .isEmpty();
+        return !mayExist(log.partition().topic(), topic -> topic.id().equals(log.topicId()));
+    }
+
+    /** Whether a topic exists, or is hidden from this user. */
+    public boolean mayExist(String name) {
+        return mayExist(name, topic -> true);
+    }
+
+    private boolean mayExist(String name, Predicate<TopicShape> wanted) {
+        try {
+            return find(name).filter(wanted).isPresent();
+        } catch (RejectedException e) {
+            if (e.reason() != ErrorReason.FORBIDDEN) {
+                throw e;
+            }
+            return true;
+        }
     }
 
     /** Whether the cluster can tell which transactions belong to a cut. */
@@ -104,11 +125,26 @@ public final class SourceCluster {
      * @param whole whether to keep transactions whole, which needs {@link #hasCuts}
      */
     public Cut cut(Cut request, Collection<TopicShape> topics, @Nullable Map<String, QueueCopy> queues, boolean whole) {
-        ClusterCut decided = whole
-                ? logs().cut(TopicShape.ids(topics))
-                        .orElseThrow(() -> RetryNotes.Side.SOURCE.failure(
-                                ErrorReason.TIMED_OUT, "a broker of the source has not reached feature level 5 yet"))
-                : null;
+        ClusterCut decided = whole ? logs().cut(TopicShape.ids(topics)).orElseThrow(SourceCluster::lacksCuts) : null;
+        return withPositions(request, topics, queues, decided);
+    }
+
+    /** As {@link #cut} with whole transactions, but the cut lacks the logs of unavailable partitions. */
+    public Cut partialCut(Cut request, Collection<TopicShape> topics, @Nullable Map<String, QueueCopy> queues) {
+        ClusterCut decided = logs().partialCut(TopicShape.ids(topics)).orElseThrow(SourceCluster::lacksCuts);
+        return withPositions(request, topics, queues, decided);
+    }
+
+    private static ThalwegException lacksCuts() {
+        return RetryNotes.Side.SOURCE.failure(
+                ErrorReason.TIMED_OUT, "a broker of the source has not reached feature level 5 yet");
+    }
+
+    private Cut withPositions(
+            Cut request,
+            Collection<TopicShape> topics,
+            @Nullable Map<String, QueueCopy> queues,
+            @Nullable ClusterCut decided) {
         if (queues == null) {
             return request.with(ReaderPositions.NONE, decided);
         }
@@ -150,6 +186,16 @@ public final class SourceCluster {
                 group -> groups.put(group, logs().positions(group, ids)));
         groups.values().removeIf(Map::isEmpty);
         return new TreeMap<>(groups);
+    }
+
+    /** Whether the user may describe a group or queue of this name. A cut omits the others. */
+    public boolean isVisible(String group) {
+        try {
+            Workers.await(client.admin().describeGroup(group));
+            return true;
+        } catch (RejectedException e) {
+            return e.reason() != ErrorReason.FORBIDDEN;
+        }
     }
 
     /** The queues that have read these topics. Unless topics were named, also those that have not read any. */

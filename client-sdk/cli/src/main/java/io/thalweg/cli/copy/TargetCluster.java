@@ -79,6 +79,9 @@ public final class TargetCluster {
     private StoredLogs storedLogs;
     private @Nullable TopicHistories histories;
 
+    /** Whether the target is known to have a copy of one of the source's topics. */
+    private boolean resumes;
+
     /** The attached topics that still have provisional settings, by the name in the source. */
     private final Map<String, TopicShape> attached = new ConcurrentHashMap<>();
 
@@ -148,7 +151,7 @@ public final class TargetCluster {
 
     /** Fails as {@link #prepare} would, and changes nothing. */
     public void check(List<TopicShape> sources) {
-        inspect(supported(sources));
+        inspect(supported(sources), null);
     }
 
     /** Returns the topics with those of their settings that the target supports. */
@@ -162,7 +165,8 @@ public final class TargetCluster {
                 : sources.stream().map(level2Settings::reduce).toList();
     }
 
-    private Present inspect(List<TopicShape> sources) {
+    /** @param report receives the topics that are in the way; null if they prevent the copy */
+    private Present inspect(List<TopicShape> sources, @Nullable CopyReport report) {
         Set<String> names = copying.topics().stream().map(TopicSummary::name).collect(Collectors.toSet());
         Map<String, TopicShape> existing = new HashMap<>();
         new SourceCluster(client)
@@ -181,6 +185,15 @@ public final class TargetCluster {
                 obstacles.put(source.name(), e);
             }
         });
+        resumes |= sources.stream().anyMatch(source -> {
+            Checkpoint first = Checkpoint.of(checkpoints.get(new TopicPartition(nameOf(source), 0)));
+            return first != null && first.source().equals(source.id().toString());
+        });
+        // Otherwise the clusters may be swapped, or the source may have been installed again.
+        if (report != null && resumes) {
+            obstacles.forEach(report::setAside);
+            return new Present(existing, checkpoints);
+        }
         obstacles.forEach(
                 (topic, cause) -> notes.accept("topic " + topic + " prevents the copy: " + cause.getMessage()));
         obstacles.values().stream().findFirst().ifPresent(Workers::rethrow);
@@ -190,37 +203,52 @@ public final class TargetCluster {
     /** Creates, grows and alters topics to be like these. If one is in the way, nothing is changed. */
     public void prepare(List<TopicShape> topics) {
         List<TopicShape> sources = supported(topics);
-        Present present = inspect(sources);
-        Workers.each(sources, source -> {
-            TopicShape found = present.topics().get(nameOf(source));
-            if (found == null && attach(source)) {
-                return;
-            }
-            UUID id;
-            if (found == null) {
-                id = Workers.await(client.admin().createTopic(newTopic(source))).topicId();
-            } else if (isProvisional(found) && !postponed.containsKey(source.name())) {
-                attached.put(source.name(), source);
-                id = found.id();
-                grow(source, found);
-            } else {
-                id = alter(source, found);
-            }
-            for (LogName log : source.logs()) {
-                var name = new LogName(
-                        new TopicPartition(nameOf(source), log.partition().partition()), id);
-                Checkpoint checkpoint = Checkpoint.of(present.checkpoints().get(name.partition()));
-                if (checkpoint == null) {
-                    // Batches that were deleted before this copy began are not part of it.
-                    boolean existed = found != null && log.partition().partition() < found.partitions();
-                    checkpoint = Checkpoint.first(source.id().toString())
-                            .endingAt(existed ? copying.ends(name).logStart() : 0);
-                }
-                logs.putIfAbsent(log.partition(), open(storedLogs, source, name, checkpoint));
-            }
-        });
+        Present present = inspect(sources, null);
+        Workers.each(sources, source -> prepare(source, present));
         // Before the first record: a log with records and no checkpoint is somebody else's.
         saveCheckpoints();
+    }
+
+    /** As {@link #prepare}, for a mirror. Once it has begun, it sets aside the topics that it cannot prepare. */
+    public void prepareOthers(List<TopicShape> topics, CopyReport report) {
+        List<TopicShape> sources = supported(topics);
+        Present present = inspect(sources, report);
+        Workers.each(
+                sources.stream()
+                        .filter(source -> !report.isIncomplete(source.name()))
+                        .toList(),
+                source -> report.tryTopic(source.name(), () -> prepare(source, present)));
+        saveCheckpoints();
+        resumes |= !logs.isEmpty();
+    }
+
+    private void prepare(TopicShape source, Present present) {
+        TopicShape found = present.topics().get(nameOf(source));
+        if (found == null && attach(source)) {
+            return;
+        }
+        UUID id;
+        if (found == null) {
+            id = Workers.await(client.admin().createTopic(newTopic(source))).topicId();
+        } else if (isProvisional(found) && !postponed.containsKey(source.name())) {
+            attached.put(source.name(), source);
+            id = found.id();
+            grow(source, found);
+        } else {
+            id = alter(source, found);
+        }
+        for (LogName log : source.logs()) {
+            var name = new LogName(
+                    new TopicPartition(nameOf(source), log.partition().partition()), id);
+            Checkpoint checkpoint = Checkpoint.of(present.checkpoints().get(name.partition()));
+            if (checkpoint == null) {
+                // Batches that were deleted before this copy began are not part of it.
+                boolean existed = found != null && log.partition().partition() < found.partitions();
+                checkpoint = Checkpoint.first(source.id().toString())
+                        .endingAt(existed ? copying.ends(name).logStart() : 0);
+            }
+            logs.putIfAbsent(log.partition(), open(storedLogs, source, name, checkpoint));
+        }
     }
 
     private boolean attach(TopicShape source) {
@@ -355,7 +383,7 @@ public final class TargetCluster {
     /** Repeats the changes of settings that the target's queues prevented before they were brought up to date. */
     public void retrySettings(CopyReport report) {
         if (!postponed.isEmpty()) {
-            prepare(postponed.values().stream().map(Postponed::source).toList());
+            prepareOthers(postponed.values().stream().map(Postponed::source).toList(), report);
             postponed.forEach((name, topic) -> report.fail("topic " + name + " keeps its settings", topic.cause()));
         }
     }

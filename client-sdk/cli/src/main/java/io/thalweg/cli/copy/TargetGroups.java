@@ -1,5 +1,7 @@
 package io.thalweg.cli.copy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
@@ -10,11 +12,16 @@ import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.listener.FinishedOffsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BiPredicate;
 
-/** Puts groups of the target where they stand in the source, but takes none back that has read on in the target. */
+/**
+ * Puts groups of the target where they stand in the source. Only {@link #placeExactly} takes back a group that has read
+ * on in the target.
+ */
 public final class TargetGroups {
 
     /** Begins the metadata that {@code FinishedOffsets} writes. */
@@ -38,7 +45,7 @@ public final class TargetGroups {
     }
 
     /** The positions of one kind of group in the target. */
-    interface Positions {
+    public interface Positions {
         /** The name of that kind, which is also the name of its command. */
         String kind();
 
@@ -75,7 +82,7 @@ public final class TargetGroups {
         this(new OfConsumerGroups(target), logs, history, report);
     }
 
-    TargetGroups(Positions target, Map<TopicPartition, TargetLog> logs, History history, CopyReport report) {
+    public TargetGroups(Positions target, Map<TopicPartition, TargetLog> logs, History history, CopyReport report) {
         this.target = target;
         this.logs = logs;
         this.history = history;
@@ -84,10 +91,83 @@ public final class TargetGroups {
 
     public void place(Map<String, Map<TopicPartition, CommittedOffset>> groups) {
         placed.keySet().removeIf(key -> !groups.containsKey(key.group()));
-        report.tryEach(target.kind(), groups, this::place);
+        report.tryEach(target.kind(), groups, (group, positions) -> place(group, positions, false));
     }
 
-    private void place(String group, Map<TopicPartition, CommittedOffset> positions) {
+    /** For a promotion: whatever the target has in these partitions, the groups continue at these positions. */
+    public void placeExactly(Map<String, Map<TopicPartition, CommittedOffset>> groups) {
+        placed.clear();
+        report.tryEach(target.kind(), groups, (group, positions) -> place(group, positions, true));
+    }
+
+    /**
+     * Follows the resets and deletions between two cuts, and returns the groups that they concern. A mirror calls this
+     * before it stores the later cut. A position above the stored cut is thus always the target's own progress, also
+     * after a restart, and is kept.
+     *
+     * @param delete deletes a group unless it has offsets in other partitions than these, and returns whether it did
+     */
+    public Set<String> takeBack(
+            Map<String, Map<TopicPartition, CommittedOffset>> before,
+            Map<String, Map<TopicPartition, CommittedOffset>> after,
+            BiPredicate<String, Set<TopicPartition>> delete) {
+        Map<String, Map<TopicPartition, CommittedOffset>> lowered = new TreeMap<>();
+        before.forEach((group, positions) -> positions.forEach((partition, old) -> {
+            CommittedOffset next = after.getOrDefault(group, Map.of()).get(partition);
+            if (logs.containsKey(partition) && (next == null || isBefore(next, old))) {
+                lowered.computeIfAbsent(group, unused -> new HashMap<>()).put(partition, old);
+            }
+        }));
+        report.tryEach(
+                target.kind(),
+                lowered,
+                (group, old) -> rewind(group, old, after.getOrDefault(group, Map.of()), delete));
+        return lowered.keySet();
+    }
+
+    private static boolean isBefore(CommittedOffset next, CommittedOffset old) {
+        return next.offset() < old.offset() || endOf(next) < endOf(old);
+    }
+
+    private void rewind(
+            String group,
+            Map<TopicPartition, CommittedOffset> before,
+            Map<TopicPartition, CommittedOffset> after,
+            BiPredicate<String, Set<TopicPartition>> delete) {
+        Map<String, UUID> ids = new HashMap<>();
+        before.keySet()
+                .forEach(partition ->
+                        ids.put(partition.topic(), log(partition).name().topicId()));
+        Map<TopicPartition, CommittedOffset> present = new HashMap<>(target.get(group, ids));
+        present.keySet().retainAll(before.keySet());
+        Map<TopicPartition, CommittedOffset> wanted = new HashMap<>();
+        present.forEach((partition, now) -> {
+            TargetLog log = log(partition);
+            CommittedOffset next = after.get(partition);
+            if (now.offset()
+                    > log.translate(requireNonNull(before.get(partition)).offset())) {
+                report.note(ahead(target.kind(), group));
+                return;
+            }
+            // One offset cannot be deleted. From the start of the log, the group skips nothing.
+            CommittedOffset lower =
+                    next == null ? CommittedOffset.of(log.logStart()) : translate(group, partition, next, log);
+            // The output of a higher position may still be staged.
+            wanted.put(partition, lower.offset() <= now.offset() ? lower : CommittedOffset.of(now.offset()));
+        });
+        if (!wanted.isEmpty() && !(after.isEmpty() && delete.test(group, wanted.keySet()))) {
+            target.set(group, wanted, ids);
+        }
+        before.keySet()
+                .forEach(
+                        partition -> placed.remove(new Key(group, log(partition).name())));
+    }
+
+    private TargetLog log(TopicPartition partition) {
+        return requireNonNull(logs.get(partition));
+    }
+
+    private void place(String group, Map<TopicPartition, CommittedOffset> positions, boolean exactly) {
         Map<Key, Placed> changed = changed(group, positions);
         if (changed.isEmpty()) {
             return;
@@ -104,16 +184,23 @@ public final class TargetGroups {
                 wanted.put(key.log().partition(), next.target());
                 return;
             }
-            CommittedOffset merged = merge(now, next.target());
+            CommittedOffset merged = exactly ? next.target() : merge(now, next.target());
             if (!merged.equals(now)) {
                 wanted.put(key.log().partition(), merged);
             }
-            if (now.offset() > next.target().offset() && next.done() == Long.MAX_VALUE) {
+            if (now.offset() > merged.offset()) {
+                report.note(setBack(target.kind(), group, key.log(), now.offset(), merged.offset()));
+            } else if (now.offset() > next.target().offset() && next.done() == Long.MAX_VALUE) {
                 report.note(ahead(target.kind(), group));
             }
         });
         target.set(group, wanted, ids);
         placed.putAll(changed);
+    }
+
+    static String setBack(String kind, String group, LogName log, long from, long to) {
+        return kind + " " + Words.printable(group) + " was ahead of the cut in " + log
+                + ", and is set back from offset " + from + " to " + to;
     }
 
     static String ahead(String kind, String group) {

@@ -1,5 +1,7 @@
 package io.thalweg.cli.copy;
 
+import static java.util.Objects.requireNonNull;
+
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
@@ -11,13 +13,16 @@ import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.consumer.CommittedOffset;
+import io.thalweg.client.api.copy.QueueState;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the target the queues of a source, with their settings and progress. */
@@ -92,7 +97,86 @@ public final class TargetQueues {
         });
     }
 
+    /** As {@link TargetGroups#takeBack}. The next {@link #place} adds the jobs that are finished out of order. */
+    public Set<String> takeBack(
+            Map<String, QueueCopy> before, Map<String, QueueCopy> after, Predicate<String> isVisible) {
+        Map<String, Set<TopicPartition>> lowered = new TreeMap<>();
+        before.forEach((name, old) -> old.startOffsets().keySet().stream()
+                .filter(partition -> logs.containsKey(partition) && wasReset(old, after.get(name), partition))
+                .forEach(partition ->
+                        lowered.computeIfAbsent(name, unused -> new HashSet<>()).add(partition)));
+        lowered.keySet().removeIf(name -> !after.containsKey(name) && !isVisible.test(name));
+        report.tryEach(
+                "queue",
+                lowered,
+                (name, partitions) -> rewind(name, partitions, requireNonNull(before.get(name)), after.get(name)));
+        return lowered.keySet();
+    }
+
+    private static boolean wasReset(QueueCopy old, @Nullable QueueCopy next, TopicPartition partition) {
+        if (next == null
+                || next.startOffsets().getOrDefault(partition, -1L)
+                        < old.startOffsets().getOrDefault(partition, 0L)) {
+            return true;
+        }
+        QueueState before = old.states().get(partition);
+        QueueState after = next.states().get(partition);
+        return before != null && after != null && before.epoch() != 0 && before.epoch() != after.epoch();
+    }
+
+    private void rewind(String name, Set<TopicPartition> partitions, QueueCopy old, @Nullable QueueCopy next) {
+        Map<TopicPartition, Long> present = startOffsets(name);
+        Map<TopicPartition, Long> wanted = new HashMap<>();
+        for (TopicPartition partition : partitions) {
+            TargetLog log = requireNonNull(logs.get(partition));
+            Long now = present.get(partition);
+            QueueState copied = old.states()
+                    .getOrDefault(partition, QueueState.at(old.startOffsets().getOrDefault(partition, 0L)));
+            Long start = next == null ? null : next.startOffsets().get(partition);
+            if (now != null && now > Math.max(log.logStart(), log.translate(copied.readPosition()))) {
+                report.note(TargetGroups.ahead("queue", name));
+            } else if (now != null) {
+                wanted.put(partition, Math.min(now, start == null ? log.logStart() : log.translate(start)));
+            }
+        }
+        if (next == null && !wanted.isEmpty() && wanted.size() == present.size()) {
+            Workers.await(admin.queues().delete(name, false));
+            configured.remove(name);
+        } else {
+            wanted.forEach((partition, start) -> client.copying()
+                    .importQueue(
+                            name,
+                            requireNonNull(logs.get(partition)).name(),
+                            QueueState.at(start),
+                            List.of(),
+                            start,
+                            true));
+        }
+        progress.remove(name);
+    }
+
+    private Map<TopicPartition, Long> startOffsets(String name) {
+        try {
+            return Workers.await(admin.queues().describeStored(name)).startOffsets();
+        } catch (ThalwegException e) {
+            if (e.reason() != ErrorReason.GROUP_NOT_FOUND) {
+                throw e;
+            }
+            return Map.of();
+        }
+    }
+
+    /** As {@link TargetGroups#placeExactly}. */
+    public void placeExactly(Map<String, QueueCopy> queues) {
+        progress.clear();
+        place(queues, true);
+    }
+
     public void place(Map<String, QueueCopy> queues) {
+        place(queues, false);
+    }
+
+    private void place(Map<String, QueueCopy> queues, boolean exactly) {
         configured.keySet().retainAll(queues.keySet());
         progress.keySet().retainAll(queues.keySet());
         placed.clear();
@@ -103,7 +187,7 @@ public final class TargetQueues {
             report.tryEach("queue", queues, (name, queue) -> {
                 configure(name, queue.settings());
                 progress.computeIfAbsent(name, unused -> new QueueProgress(client, name, report))
-                        .place(queue, logs);
+                        .place(queue, logs, exactly);
                 placed.add(name);
             });
         } else if (featureLevel == QUEUE_LEVEL) {

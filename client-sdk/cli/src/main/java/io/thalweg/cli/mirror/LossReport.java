@@ -25,8 +25,8 @@ record LossReport(boolean skipLost, Consumer<String> notes) implements Losses {
                 "the source may have removed tombstones of " + log + " before they were copied: the copy was last"
                         + " current at " + synced + ", longer ago than delete.retention.ms, so the target may keep"
                         + " deleted keys",
-                "raise delete.retention.ms and delete the topic in the target to copy it again, or add --skip-lost to"
-                        + " keep such keys");
+                "raise delete.retention.ms, and add --skip-lost to keep such keys; for an exact copy, see"
+                        + " docs/operations/move.md#topics-that-stay-behind");
     }
 
     @Override

@@ -15,12 +15,12 @@ import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
-import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.mirror.staging.MirrorTarget;
+import io.thalweg.cli.mirror.staging.OfflineTopics;
+import io.thalweg.cli.mirror.staging.RetentionGuard;
 import io.thalweg.cli.mirror.standby.MirrorTally;
 import io.thalweg.client.api.RejectedException;
-import io.thalweg.client.api.RetriableException;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.copy.LogName;
@@ -29,14 +29,14 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.UUID;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /** A Thalweg cluster as the source of a mirror. It keeps the target's topics like its own. Runs once. */
@@ -57,7 +57,13 @@ final class Mirror implements CopySource {
     private final MirrorTally tally;
     private final StoredLogs sourceLogs;
     private final Map<UUID, TopicShape> topics = new HashMap<>();
-    private final Map<TopicPartition, Lane> lanes = new LinkedHashMap<>();
+    private final Map<TopicPartition, SourceLane> lanes = new LinkedHashMap<>();
+    private final OfflineTopics offline;
+    private final RetentionGuard retention;
+
+    /** The topics whose copies have kept an earlier retention, which the operator may change there. */
+    private final Set<String> withheld = new HashSet<>();
+
     private GroupSettings settings = GroupSettings.NONE;
     private boolean whole;
     private boolean statesAreCheap = true;
@@ -76,7 +82,10 @@ final class Mirror implements CopySource {
             TopicChoice choice,
             MirroredLog.Rules rules,
             CopyReport report,
-            MirrorTally tally) {
+            MirrorTally tally,
+            RetentionGuard retention) {
+        this.retention = retention;
+        this.offline = new OfflineTopics(rules.notes());
         this.source = source;
         this.target = target;
         this.withGroups = withGroups;
@@ -88,40 +97,13 @@ final class Mirror implements CopySource {
         this.sourceLogs = rules.continuous() ? source.logs().withoutRetries() : source.logs();
     }
 
-    /** A log whose topic may be deleted, or may fail without ending the run. */
-    private record Lane(MirroredLog log, SourceCluster source, CopyReport report) implements CopyLane {
-        @Override
-        public StepResult copy(Cut cut) {
-            return attempt(() -> log.copy(cut), StepResult.DONE);
-        }
-
-        @Override
-        public boolean follow() {
-            return attempt(log::follow, false);
-        }
-
-        @Override
-        public StepResult publish() {
-            return attempt(log::publish, StepResult.DONE);
-        }
-
-        private <T> T attempt(Supplier<T> step, T otherwise) {
-            var result = new AtomicReference<>(otherwise);
-            try {
-                report.tryTopic(log.name().partition().topic(), () -> result.set(step.get()));
-            } catch (ThalwegException e) {
-                if (e instanceof RetriableException || !source.isDeleted(log.name())) {
-                    throw e;
-                }
-            }
-            return requireNonNull(result.get());
-        }
-    }
-
     @Override
     public void open() {
         whole = target.storesCuts() && source.hasCuts();
-        adopt(source.topics(choice));
+        if (withGroups) {
+            target.followDeletionsOf(source::isVisible);
+        }
+        adopt(source.topics(choice, target.copiedTopics()));
         if (!whole) {
             rules.notes()
                     .accept("the " + (target.storesCuts() ? "source" : "target")
@@ -148,9 +130,17 @@ final class Mirror implements CopySource {
         forgetIncomplete();
         Cut cut;
         try {
-            cut = source.cut(request, topics.values(), withGroups ? queues() : null, whole);
+            Map<String, QueueCopy> queues = withGroups ? queues() : null;
+            cut = whole && rules.continuous()
+                    ? offline.narrow(
+                            source.partialCut(request, topics.values(), queues),
+                            lanes.values().stream()
+                                    .map(lane -> lane.log().name())
+                                    .toList(),
+                            this::isTransactional)
+                    : source.cut(request, topics.values(), queues, whole);
         } catch (RejectedException e) {
-            // A single run continues without the topics that its user may not read.
+            // The run continues without the topics that its user may not read.
             topics.values()
                     .forEach(topic -> report.tryTopic(
                             topic.name(), () -> sourceLogs.awaitCommit(topic.log(0), 0, Duration.ZERO)));
@@ -160,7 +150,11 @@ final class Mirror implements CopySource {
             return Optional.empty();
         }
         // The positions may cover records in a new topic.
-        if (!SourceCluster.matches(cut, topics.values(), this::isChosen)) {
+        Set<String> omitted = offline.omitted();
+        List<TopicShape> included = topics.values().stream()
+                .filter(topic -> !omitted.contains(topic.name()))
+                .toList();
+        if (!SourceCluster.matches(cut, included, topic -> isChosen(topic) && !omitted.contains(topic))) {
             followTopics(false);
             return Optional.empty();
         }
@@ -172,6 +166,13 @@ final class Mirror implements CopySource {
         }
         hasDetails = detailsDue;
         return Optional.of(cut);
+    }
+
+    private boolean isTransactional(String topic) {
+        return lanes.entrySet().stream()
+                        .anyMatch(lane -> lane.getKey().topic().equals(topic)
+                                && lane.getValue().log().sawTransaction())
+                || target.hasStaging(topic);
     }
 
     private Map<String, QueueCopy> queues() {
@@ -222,7 +223,7 @@ final class Mirror implements CopySource {
     }
 
     private boolean isNoNewer(Cut cut, TopicPartition partition, long offset, long epoch) {
-        Lane lane = lanes.get(partition);
+        SourceLane lane = lanes.get(partition);
         MirroredLog.Reached reached =
                 lane == null ? null : lane.log().reached(cut).orElse(null);
         if (lane == null || reached == null) {
@@ -238,10 +239,12 @@ final class Mirror implements CopySource {
     @Override
     public Map<String, Runnable> maintenance(boolean thorough) {
         detailsDue |= thorough;
+        forgetIncomplete();
         Map<String, Long> lag = new HashMap<>();
         lanes.forEach(
                 (partition, lane) -> lag.merge(partition.topic(), lane.log().lag(), Long::sum));
         tally.lag(lag);
+        tally.behind(report.incomplete(), offline.omitted());
         if (thorough) {
             tally.noteRecords();
         }
@@ -277,31 +280,52 @@ final class Mirror implements CopySource {
 
     /** Prepares the target for these topics, and gives their new partitions lanes. */
     private void adopt(List<TopicShape> changed) {
-        if (!changed.isEmpty()) {
-            target.cluster().prepare(changed);
+        if (changed.isEmpty()) {
+            return;
         }
-        for (TopicShape topic : changed) {
-            topics.put(topic.id(), topic);
-            for (LogName name : topic.logs()) {
-                lanes.computeIfAbsent(name.partition(), partition -> newLane(topic, partition))
-                        .log()
-                        .alter(topic);
-            }
+        List<TopicShape> copies = Workers.map(
+                changed,
+                topic -> retention.keepingRecords(
+                        topic, remark -> report.note("topic " + topic.name() + ": the setting " + remark)));
+        target.cluster().prepareOthers(copies, report);
+        for (int index = 0; index < changed.size(); index++) {
+            adopt(changed.get(index), copies.get(index));
         }
     }
 
-    private Lane newLane(TopicShape topic, TopicPartition partition) {
+    private void adopt(TopicShape topic, TopicShape copy) {
+        if (report.isIncomplete(topic.name())) {
+            forget(topic);
+            return;
+        }
+        topics.put(topic.id(), topic);
+        withheld.remove(topic.name());
+        if (!copy.equals(topic)) {
+            withheld.add(topic.name());
+        }
+        for (LogName name : topic.logs()) {
+            MirroredLog log = lanes.computeIfAbsent(name.partition(), partition -> newLane(topic, partition))
+                    .log();
+            log.copyIsCompacted(copy.isCompacted());
+            log.alter(topic);
+        }
+    }
+
+    private SourceLane newLane(TopicShape topic, TopicPartition partition) {
         TargetLog copy = requireNonNull(target.cluster().logs().get(partition));
         var log = new MirroredLog(
                 sourceLogs, topic, partition.partition(), copy, whole ? target.staging(copy) : null, rules);
         withSchemas(log::waitFor);
-        return new Lane(log, source, report);
+        return new SourceLane(log, source::isDeleted, report, rules);
     }
 
     private List<TopicShape> changedTopics(boolean thorough) {
         Map<UUID, TopicShape> unlisted = new HashMap<>(topics);
         List<String> names = new ArrayList<>();
+        Set<String> vanished =
+                new HashSet<>(rules.continuous() ? report.incomplete().keySet() : Set.of());
         for (TopicSummary listed : source.logs().topics()) {
+            vanished.remove(listed.name());
             TopicShape known = unlisted.remove(listed.topicId());
             if (isChosen(listed.name()) && (thorough || known == null || known.partitions() < listed.partitions())) {
                 names.add(listed.name());
@@ -310,11 +334,15 @@ final class Mirror implements CopySource {
         for (TopicShape topic : unlisted.values()) {
             if (source.isDeleted(topic.log(0))) {
                 forget(topic);
-                rules.notes().accept("topic " + topic.name() + " was deleted in the source; its copy is kept");
+                rules.notes()
+                        .accept("topic " + topic.name()
+                                + " was deleted in the source; its copy is kept, at its last cut");
             }
         }
+        // A topic that is only hidden from this user stays behind.
+        vanished.stream().filter(name -> !source.mayExist(name)).forEach(report::retry);
         return source.describe(names).stream()
-                .filter(topic -> !topic.equals(topics.get(topic.id())))
+                .filter(topic -> !topic.equals(topics.get(topic.id())) || withheld.contains(topic.name()))
                 .toList();
     }
 
@@ -328,6 +356,7 @@ final class Mirror implements CopySource {
 
     private void forget(TopicShape topic) {
         topics.remove(topic.id());
+        withheld.remove(topic.name());
         topic.logs().forEach(log -> lanes.remove(log.partition()));
         target.cluster().forget(topic);
     }

@@ -20,6 +20,7 @@ import io.thalweg.cli.mirror.kafka.KafkaCluster;
 import io.thalweg.cli.mirror.kafka.KafkaMirror;
 import io.thalweg.cli.mirror.kafka.KafkaOptions;
 import io.thalweg.cli.mirror.staging.MirrorTarget;
+import io.thalweg.cli.mirror.staging.RetentionGuard;
 import io.thalweg.cli.mirror.standby.AccessFollower;
 import io.thalweg.cli.mirror.standby.MirrorFence;
 import io.thalweg.cli.mirror.standby.MirrorMetrics;
@@ -175,7 +176,7 @@ public final class MirrorCommand implements Callable<Integer> {
         try (KafkaCluster source = kafka.connect(timeout);
                 ThalwegClient writer = connect(RetryNotes.Side.TARGET, to, retries)) {
             MirrorTarget target = target(writer, report, tally);
-            try (var mirror = new KafkaMirror(source, writer, target.cluster(), rules, report, tally, terminal)) {
+            try (var mirror = new KafkaMirror(source, writer, target, rules, report, tally, terminal)) {
                 var access = new KafkaAccess(source, writer, report::note);
                 if (withAccess && !standby.followsAccess()) {
                     access.copy(WITHOUT_ACCESS);
@@ -219,7 +220,16 @@ public final class MirrorCommand implements Callable<Integer> {
                             report,
                             terminal::note)
                     : null;
-            var mirror = new Mirror(source, target, options.withGroups(), schemas, topics, rules, report, tally);
+            var mirror = new Mirror(
+                    source,
+                    target,
+                    options.withGroups(),
+                    schemas,
+                    topics,
+                    rules,
+                    report,
+                    tally,
+                    new RetentionGuard(writer.admin(), options, kafka.followsDeletions()));
             CopyMode mode = untilEnd ? CopyMode.ONCE : CopyMode.CONTINUOUS;
             AccessFollower follower = standby.followAccess(reader, writer, tally, untilEnd, retries, terminal::note);
             try (follower) {

@@ -75,6 +75,8 @@ final class MirroredLog implements CopyLane {
     private final NavigableMap<Long, StoredBatch> stagedGaps = new TreeMap<>();
 
     private volatile TopicShape topic;
+    private volatile boolean copyIsCompacted = true;
+    private volatile boolean sawTransaction;
     private @Nullable SchemaGate schemas;
     private long next = UNKNOWN;
     private long epochBefore = UNKNOWN;
@@ -130,6 +132,16 @@ final class MirroredLog implements CopyLane {
     /** The settings of the source's topic have changed; from any thread. */
     void alter(TopicShape altered) {
         topic = altered;
+    }
+
+    /** The copy may have another cleanup policy than the source; from any thread. */
+    void copyIsCompacted(boolean compactedToo) {
+        copyIsCompacted = compactedToo;
+    }
+
+    /** Whether this run has read a transactional batch of the log. From any thread. */
+    boolean sawTransaction() {
+        return sawTransaction;
     }
 
     /** From now on, a record is written only after its schema. */
@@ -302,6 +314,9 @@ final class MirroredLog implements CopyLane {
     private List<StoredBatch> store(SourceRead read, @Nullable Goal toward) {
         List<StoredBatch> batches =
                 read.batches().stream().map(SourceBatch::batch).toList();
+        if (read.batches().stream().anyMatch(SourceBatch::isTransactional)) {
+            sawTransaction = true;
+        }
         if (schemas != null) {
             batches = schemas.admit(batches);
         }
@@ -386,7 +401,9 @@ final class MirroredLog implements CopyLane {
 
     /** Writes batches into the copy as far as the next cleaning, and returns those. */
     private List<StoredBatch> write(List<StoredBatch> batches, Consumer<List<StoredBatch>> writer) {
-        int pause = rules.compactsTarget() && topic.isCompacted() ? cleaning.pauseIndex(batches) : batches.size();
+        int pause = rules.compactsTarget() && topic.isCompacted() && copyIsCompacted
+                ? cleaning.pauseIndex(batches)
+                : batches.size();
         List<StoredBatch> written = batches.subList(0, pause);
         long copied = target.checkpoint().recordsEnd();
         writeInDoubt = true;

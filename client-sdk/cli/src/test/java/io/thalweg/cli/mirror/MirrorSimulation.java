@@ -1,7 +1,9 @@
 package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.copy.Checkpoint;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.ReaderPositions;
+import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.schedule.CopyMode;
@@ -27,6 +29,7 @@ import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.function.Consumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 
 /**
  * A source, a target and mirrors on one thread. Before and after the effect of any call, the producers may work, other
@@ -37,6 +40,7 @@ final class MirrorSimulation implements Promotion.Standby {
     final Random random;
     final SimulatedSource source;
     final SimulatedLogs target = new SimulatedLogs(this::trouble);
+    final SimulatedReader reader = new SimulatedReader(target);
     final Map<LogName, Checkpoint> checkpoints = new HashMap<>();
     final List<SimulatedMirror> mirrors = new ArrayList<>();
 
@@ -46,6 +50,15 @@ final class MirrorSimulation implements Promotion.Standby {
     boolean faults;
     boolean producing = true;
     boolean sourceLost;
+
+    /** Whether other steps may run during a call. A process that dies then still completes that call. */
+    boolean overlapping = true;
+
+    boolean rolledBack;
+
+    /** The logs whose copies may lack output, because the source has deleted it. */
+    final Set<LogName> unchecked = new HashSet<>();
+
     private long now = 1;
     private long placed = -1;
     private long committed = -1;
@@ -100,7 +113,8 @@ final class MirrorSimulation implements Promotion.Standby {
                 start(CopyMode.CONTINUOUS);
             }
         } catch (CommandFailure e) {
-            if (!e.reason().equals("TARGET_PROMOTED")) {
+            if (!e.reason().equals("TARGET_PROMOTED")
+                    && !(rolledBack && e.reason().equals("HISTORY_CHANGED"))) {
                 throw new AssertionError(e);
             }
             seen.add(e.reason());
@@ -120,7 +134,7 @@ final class MirrorSimulation implements Promotion.Standby {
             throw ThalwegException.of(ErrorReason.CONNECTION_LOST, "no response");
         } else if (dice < 12 && !target.delayed.isEmpty()) {
             target.delayed.remove(random.nextInt(target.delayed.size())).run();
-        } else if (dice < 40 && depth < 2) {
+        } else if (dice < 40 && depth < 2 && overlapping) {
             depth++;
             run(dice == 39 ? 3_000 : 1);
             depth--;
@@ -170,6 +184,9 @@ final class MirrorSimulation implements Promotion.Standby {
 
     private void requireOutput(long commits) {
         for (LogName log : SimulatedSource.LOGS) {
+            if (unchecked.contains(log)) {
+                continue;
+            }
             List<SimulatedSource.Write> present = target.partition(log).records().stream()
                     .map(source::writeOf)
                     .toList();
@@ -194,13 +211,21 @@ final class MirrorSimulation implements Promotion.Standby {
 
     @Override
     public void place(ReaderPositions positions, Map<TopicPartition, TargetLog> logs) {
+        placeCommits(positions);
+        new TargetGroups(reader, logs, TargetGroups.History.CONFIRMED, new CopyReport(note -> {}, false))
+                .placeExactly(SimulatedReader.of(positions));
+    }
+
+    void placeCommits(ReaderPositions positions) {
         requireOutput(SimulatedSource.commitsOf(positions));
         target.call(() -> placed = Math.max(placed, SimulatedSource.commitsOf(positions)));
     }
 
     @Override
     public Set<UUID> existing(Set<String> topics) {
-        return SimulatedSource.LOGS.stream().map(LogName::topicId).collect(Collectors.toSet());
+        return Stream.concat(SimulatedSource.LOGS.stream(), Stream.of(SimulatedSource.SCRATCH))
+                .map(LogName::topicId)
+                .collect(Collectors.toSet());
     }
 
     @Override

@@ -149,7 +149,8 @@ class SimulatedLogs implements StoredLogs, HiddenTopics {
 
     @Override
     public void startAtEnd(LogName log, long logEnd) {
-        throw new UnsupportedOperationException("the simulated source has no retention");
+        Partition partition = partition(log);
+        call(() -> partition.start = partition.end == logEnd ? logEnd : partition.start);
     }
 
     @Override

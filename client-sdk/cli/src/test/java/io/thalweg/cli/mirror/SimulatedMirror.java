@@ -3,12 +3,14 @@ package io.thalweg.cli.mirror;
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.CopyLane;
 import io.thalweg.cli.copy.CopyPipeline;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.CopySource;
 import io.thalweg.cli.copy.CopyTarget;
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.RetryNotes;
+import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.TransferSizes;
@@ -16,24 +18,32 @@ import io.thalweg.cli.copy.schedule.CopyMode;
 import io.thalweg.cli.copy.schedule.CopyStep;
 import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.cli.mirror.staging.CutLedger;
+import io.thalweg.cli.mirror.staging.OfflineTopics;
+import io.thalweg.cli.mirror.staging.Rewinds;
 import io.thalweg.cli.mirror.staging.StagedLog;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.copy.LogName;
 import java.util.ArrayList;
 import java.util.Collection;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.Set;
 import java.util.function.Supplier;
 
 /** One process of a mirror: the production scheduler, pipeline, lanes, staging and ledger on simulated clusters. */
 final class SimulatedMirror implements CopySource, CopyTarget {
     private final MirrorSimulation world;
     private final Map<TopicPartition, TargetLog> copies = new LinkedHashMap<>();
-    private final List<MirroredLog> lanes = new ArrayList<>();
+    private final List<SourceLane> lanes = new ArrayList<>();
     private final List<StagedLog> staged = new ArrayList<>();
     private final List<CopyStep<CopyLane>> started = new ArrayList<>();
+    private final CopyReport report = new CopyReport(note -> {}, true);
+    private final OfflineTopics offline = new OfflineTopics(note -> {});
+    private final TargetGroups groups;
+    private final Rewinds rewinds;
     private final CutLedger ledger;
     private final CopyPipeline pipeline;
     private boolean hasSchemas;
@@ -50,7 +60,7 @@ final class SimulatedMirror implements CopySource, CopyTarget {
                 sizes,
                 true,
                 count -> MirrorSimulation.require(hasSchemas, "a record was copied before the schemas"));
-        for (LogName log : SimulatedSource.LOGS) {
+        for (LogName log : world.source.present) {
             Checkpoint saved = world.checkpoints.getOrDefault(
                     log, Checkpoint.first(log.topicId().toString()));
             var copy = new TargetLog(world.target, log, log.topicId(), saved, true, false, sizes);
@@ -63,10 +73,26 @@ final class SimulatedMirror implements CopySource, CopyTarget {
                     Map.of("cleanup.policy", log.equals(SimulatedSource.TABLE) ? "compact" : "delete"));
             copies.put(log.partition(), copy);
             staged.add(staging);
-            lanes.add(new MirroredLog(world.source, topic, 0, copy, staging, rules));
+            lanes.add(new SourceLane(
+                    new MirroredLog(world.source, topic, 0, copy, staging, rules), this::isDeleted, report, rules));
         }
-        ledger = new CutLedger(world.register(), world.target, copies, topic -> true, world.random.nextLong());
+        groups = new TargetGroups(world.reader, copies, TargetGroups.History.CONFIRMED, report);
+        rewinds = new Rewinds((before, after) -> groups.takeBack(
+                SimulatedReader.of(before), SimulatedReader.of(after), (group, partitions) -> world.reader.delete()));
+        ledger = new CutLedger(
+                world.register(), world.target, copies, topic -> true, report::isIncomplete, world.random.nextLong());
         pipeline = new CopyPipeline(mode, this, this, new RetryNotes(note -> {}, () -> 0), world::now);
+    }
+
+    private boolean isDeleted(LogName log) {
+        return !world.source.present.contains(log);
+    }
+
+    /** The topics that the mirror reports as behind. */
+    Set<String> behind() {
+        Set<String> topics = new HashSet<>(report.incomplete().keySet());
+        topics.addAll(offline.omitted());
+        return topics;
     }
 
     boolean isFinished() {
@@ -104,7 +130,16 @@ final class SimulatedMirror implements CopySource, CopyTarget {
 
     @Override
     public Optional<Cut> take(Cut request) {
-        return Optional.of(world.source.cut(request));
+        lanes.removeIf(lane -> isDeleted(lane.log().name())
+                || report.isIncomplete(lane.log().name().partition().topic()));
+        List<LogName> logs = lanes.stream().map(lane -> lane.log().name()).toList();
+        copies.values().removeIf(copy -> !logs.contains(copy.name()));
+        return Optional.of(offline.narrow(
+                world.source.cut(request, logs),
+                logs,
+                topic -> lanes.stream()
+                        .map(SourceLane::log)
+                        .anyMatch(log -> log.name().partition().topic().equals(topic) && log.sawTransaction())));
     }
 
     @Override
@@ -116,8 +151,8 @@ final class SimulatedMirror implements CopySource, CopyTarget {
     public Cut cover(Cut cut) {
         coveredCut = world.source.call(cut::number);
         Map<LogName, LogCut> logs = new LinkedHashMap<>();
-        lanes.forEach(
-                lane -> logs.put(lane.name(), lane.reached(cut).orElseThrow().content()));
+        lanes.forEach(lane ->
+                lane.log().reached(cut).ifPresent(reached -> logs.put(lane.log().name(), reached.content())));
         return cut.reached(logs);
     }
 
@@ -129,7 +164,7 @@ final class SimulatedMirror implements CopySource, CopyTarget {
     @Override
     public boolean commit(Cut cut) {
         MirrorSimulation.require(coveredCut == cut.number(), "a cut was committed before its schemas");
-        boolean committed = ledger.commit(cut);
+        boolean committed = ledger.commit(cut, before -> rewinds.follow(before, cut));
         if (committed) {
             world.committed(cut.positions());
         }
@@ -138,7 +173,8 @@ final class SimulatedMirror implements CopySource, CopyTarget {
 
     @Override
     public void place(Cut cut) {
-        world.place(cut.positions(), copies);
+        world.placeCommits(cut.positions());
+        groups.place(SimulatedReader.of(rewinds.current(cut)));
     }
 
     @Override

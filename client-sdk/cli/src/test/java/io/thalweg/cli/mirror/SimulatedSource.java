@@ -5,6 +5,11 @@ import static java.util.Objects.requireNonNull;
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.ReaderPositions;
+import io.thalweg.cli.copy.RetryNotes;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
@@ -15,10 +20,12 @@ import java.nio.ByteBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
 import java.util.Set;
+import java.util.UUID;
 import java.util.stream.Collectors;
 
 /**
@@ -29,7 +36,15 @@ final class SimulatedSource extends SimulatedLogs {
     /** Compacted, and written only by transactions. */
     static final LogName TABLE = name("table", 0);
 
-    static final List<LogName> LOGS = List.of(name("debits", 0), name("credits", 0), TABLE);
+    static final LogName DEBITS = name("debits", 0);
+    static final List<LogName> LOGS = List.of(DEBITS, name("credits", 0), TABLE);
+
+    /** Has no transactions, and exists only if a test adds it to {@link #present}. */
+    static final LogName SCRATCH = name("scratch", 0);
+
+    /** A group of {@link #DEBITS} that is reset and deleted, if a test has started it. */
+    static final String READER = "reader";
+
     private static final long NEVER = Long.MAX_VALUE;
 
     /** A transaction, or a plain write. */
@@ -40,6 +55,13 @@ final class SimulatedSource extends SimulatedLogs {
     }
 
     record Write(int id, LogName log, long offset, int key, Change change) {}
+
+    final Set<LogName> present = new LinkedHashSet<>(LOGS);
+    final Set<LogName> offline = new HashSet<>();
+    boolean reading;
+
+    /** The offset of {@link #READER}; -1 while the group does not exist. */
+    long readerOffset = -1;
 
     private final List<Write> writes = new ArrayList<>();
     private final List<Change> open = new ArrayList<>();
@@ -68,6 +90,14 @@ final class SimulatedSource extends SimulatedLogs {
     }
 
     void work() {
+        if (reading) {
+            int event = random.nextInt(40);
+            long end = stableEnd(DEBITS);
+            readerOffset = event == 0 ? -1 : event == 1 ? readerOffset / 2 : Math.min(end, readerOffset + 2);
+        }
+        if (present.contains(SCRATCH) && !offline.contains(SCRATCH) && random.nextInt(10) == 0) {
+            writeScratch();
+        }
         int dice = random.nextInt(100);
         if (dice < 3) {
             clean();
@@ -84,6 +114,34 @@ final class SimulatedSource extends SimulatedLogs {
             }
             write(open.get(random.nextInt(open.size())), LOGS.get(random.nextInt(LOGS.size())));
         }
+    }
+
+    void writeScratch() {
+        var change = new Change();
+        change.plain = true;
+        write(change, SCRATCH);
+    }
+
+    /** Loses the end of a log, as a broker does whose disk is restored from a snapshot. */
+    void rollBack(LogName log, long offset) {
+        Partition partition = partition(log);
+        partition.batches.tailMap(offset, false).clear();
+        partition.end = partition.batches.isEmpty() ? 0 : partition.batches.lastKey();
+    }
+
+    private void requireAvailable(LogName log) {
+        if (!present.contains(log)) {
+            throw ThalwegException.of(ErrorReason.TOPIC_NOT_FOUND, "no such topic");
+        }
+        if (offline.contains(log)) {
+            throw RetryNotes.Side.SOURCE.failure(ErrorReason.TIMED_OUT, "no leader");
+        }
+    }
+
+    @Override
+    public ListedOffset ends(LogName log) {
+        requireAvailable(log);
+        return super.ends(log);
     }
 
     void endTransactions() {
@@ -140,6 +198,7 @@ final class SimulatedSource extends SimulatedLogs {
     @Override
     public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
         return call(() -> {
+            requireAvailable(log);
             long cleaned = log.equals(TABLE) && offset < compactedEnd ? compactedEnd : 0;
             return new SourceRead(
                     batchesFrom(log, offset).stream()
@@ -154,21 +213,42 @@ final class SimulatedSource extends SimulatedLogs {
     }
 
     /** The ends are read after the barrier, while the producers continue. */
-    Cut cut(Cut request) {
+    Cut cut(Cut request, List<LogName> wanted) {
         long barrier = commits;
-        Map<LogName, Long> stable = LOGS.stream().collect(Collectors.toMap(log -> log, this::stableEnd));
+        Map<String, Map<TopicPartition, CommittedOffset>> groups = new HashMap<>();
+        if (present.contains(TABLE)) {
+            groups.put("bank", Map.of(TABLE.partition(), CommittedOffset.of(barrier)));
+        }
+        if (present.contains(DEBITS) && readerOffset >= 0) {
+            groups.put(READER, Map.of(DEBITS.partition(), CommittedOffset.of(readerOffset)));
+        }
+        Map<LogName, Long> stable = wanted.stream().collect(Collectors.toMap(log -> log, this::stableEnd));
         Map<LogName, ClusterCut.Log> logs = new HashMap<>();
-        LOGS.forEach(log -> logs.put(
-                log,
-                new ClusterCut.Log(0, requireNonNull(stable.get(log)), ends(log).logEnd(), 1)));
-        var groups = Map.of("bank", Map.of(TABLE.partition(), CommittedOffset.of(barrier)));
+        Map<String, UUID> topics = new HashMap<>();
+        wanted.forEach(log -> topics.put(log.partition().topic(), log.topicId()));
+        wanted.stream()
+                .filter(log -> !offline.contains(log))
+                .forEach(log -> logs.put(
+                        log,
+                        new ClusterCut.Log(
+                                partition(log).start,
+                                requireNonNull(stable.get(log)),
+                                super.ends(log).logEnd(),
+                                1)));
         return request.with(
                 new ReaderPositions(groups, Map.of(), GroupSettings.NONE),
-                new ClusterCut(0, Map.of(), logs, Map.of(1L, barrier + 1), groups));
+                new ClusterCut(0, topics, logs, Map.of(1L, barrier + 1), groups));
     }
 
+    /** Returns -1 for positions in other topics. */
     static long commitsOf(ReaderPositions positions) {
-        return requireNonNull(requireNonNull(positions.groups().get("bank")).get(TABLE.partition()))
-                .offset();
+        return offsetOf(positions, "bank");
+    }
+
+    static long offsetOf(ReaderPositions positions, String group) {
+        return positions.groups().getOrDefault(group, Map.of()).values().stream()
+                .mapToLong(CommittedOffset::offset)
+                .findAny()
+                .orElse(-1);
     }
 }

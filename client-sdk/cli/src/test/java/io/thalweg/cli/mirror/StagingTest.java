@@ -174,9 +174,15 @@ final class StagingTest {
             logs.put(log, LogCut.upTo(0));
         }
         var ledger = new CutLedger(
-                new CutRegister(target, target, () -> 1), target, copies, List.of(topics)::contains, ++cuts);
+                new CutRegister(target, target, () -> 1),
+                target,
+                copies,
+                List.of(topics)::contains,
+                topic -> false,
+                ++cuts);
         Cut cut = ledger.begin(() -> Optional.of(Cut.request(1, cuts))).orElseThrow();
-        assertThat(ledger.commit(cut.with(positions, null).reached(logs))).isTrue();
+        assertThat(ledger.commit(cut.with(positions, null).reached(logs), before -> {}))
+                .isTrue();
     }
 
     private List<StoredCut> stored() {

@@ -20,6 +20,8 @@ import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.cli.mirror.kafka.KafkaCluster.Bounds;
+import io.thalweg.cli.mirror.staging.MirrorTarget;
+import io.thalweg.cli.mirror.staging.OfflineTopics;
 import io.thalweg.cli.mirror.standby.MirrorTally;
 import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.CommandFailure;
@@ -37,6 +39,7 @@ import io.thalweg.client.api.producer.Compression;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -44,6 +47,8 @@ import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -89,6 +94,8 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
     private final MirrorTally tally;
     private final KafkaQueues kafkaQueues;
     private final CopyReport report;
+    private final OfflineTopics offline;
+    private final Supplier<Set<String>> copiedTopics;
     private final AtomicReference<@Nullable RetriableException> trouble = new AtomicReference<>();
 
     /** The first bounds of each partition after the positions of the present cut. */
@@ -98,6 +105,15 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
     private final Map<TopicPartition, Bounds> latest = new HashMap<>();
 
     private ReaderPositions readers = ReaderPositions.NONE;
+    /** The unavailable topics that the present cut leaves out. */
+    private final Set<String> omitted = new HashSet<>();
+
+    /** The groups that exist although a cut may lack them, because they cannot be read. */
+    private final Set<String> listedGroups = new HashSet<>();
+
+    /** The topics for which the present cut has read the positions. */
+    private Set<String> positioned = Set.of();
+
     private @Nullable MirrorStatus best;
     private @Nullable MirrorStatus printed;
     private long advancedNanos;
@@ -108,7 +124,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
     public KafkaMirror(
             KafkaCluster source,
             ThalwegClient writer,
-            TargetCluster target,
+            MirrorTarget standby,
             Rules rules,
             CopyReport report,
             MirrorTally tally,
@@ -116,15 +132,20 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
         this.report = report;
         this.source = source;
         this.terminal = terminal;
-        this.target = target;
+        this.target = standby.cluster();
+        this.copiedTopics = standby::copiedTopics;
+        this.offline = new OfflineTopics(terminal::note);
         this.rules = rules;
         this.tally = tally;
         target.requireFeatureLevel(FEATURE_LEVEL, "to keep Kafka's offsets");
         var logRules = new KafkaLog.Rules(
                 rules.losses(), Words.of(rules.compression()), source::countRecords, System::currentTimeMillis);
         var settings = new TargetSettings(writer.admin(), rules.target(), rules.followsDeletions(), report::note);
-        topics = new MirroredTopics(source, target, settings, rules.topics(), logRules, terminal::note);
-        trims = new TrimFollower(writer.admin(), rules.target(), rules.followsDeletions(), report::note);
+        topics = new MirroredTopics(source, target, settings, rules.topics(), logRules, report, terminal::note);
+        trims = new TrimFollower(writer.admin(), rules.target(), rules.followsDeletions(), report);
+        if (rules.target().withGroups()) {
+            standby.followDeletionsOf(group -> !listedGroups.contains(group));
+        }
         kafkaGroups = new KafkaGroups(report::note);
         kafkaQueues = new KafkaQueues(source, rules.topics().named().isEmpty(), report);
         RegistryConnection registry = rules.registry();
@@ -151,7 +172,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
 
     @Override
     public void open() {
-        topics.start();
+        topics.start(copiedTopics.get());
     }
 
     @Override
@@ -173,9 +194,11 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
             found = found.withSettings(source.consumerSettings(found.groups().keySet(), report));
         }
         readers = found;
+        positioned = Set.copyOf(topics.topics().keySet());
         // The positions may cover records in a new topic.
         refreshTopics(false);
         goal.clear();
+        omitted.clear();
         best = null;
         surveyNanos = System.nanoTime();
         return Optional.of(request.with(readers, null));
@@ -189,10 +212,18 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
     @Override
     public StepResult copy(Cut cut) {
         boolean reading = follow();
-        if (status(goal, Map.of()).isCurrent()) {
+        if (MirrorStatus.of(0, included(), goal, Map.of()).isCurrent()) {
             return StepResult.DONE;
         }
         return reading ? StepResult.ADVANCED : StepResult.IDLE;
+    }
+
+    /** Returns the logs of the present cut. */
+    private Map<TopicPartition, KafkaLog> included() {
+        Map<TopicPartition, KafkaLog> logs = new HashMap<>(topics.logs());
+        logs.keySet()
+                .removeIf(partition -> omitted.contains(partition.topic()) || report.isIncomplete(partition.topic()));
+        return logs;
     }
 
     @Override
@@ -233,18 +264,22 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
     public Cut cover(Cut cut) {
         // A continuous mirror relies on the pump, which copies schemas before their records.
         if (!rules.continuous()) {
-            // Fails if a topic was recreated meanwhile.
+            // Finds a topic that was recreated meanwhile.
             refreshTopics(false);
             trims.follow(topics, latest, true);
             target.saveCheckpoints();
             withSchemas(RegistryMirror::copy);
         }
         Map<LogName, LogCut> logs = new HashMap<>();
-        topics.logs()
-                .values()
-                .forEach(log -> logs.put(
-                        log.name(), LogCut.upTo(log.target().checkpoint().done())));
-        return cut.with(TargetGroups.confirm(readers, TargetGroups.History.UNKNOWN, report), null)
+        Set<String> names = new HashSet<>();
+        Map<TopicPartition, KafkaLog> included = included();
+        // A topic without its positions would look as if its groups were deleted.
+        included.keySet().removeIf(partition -> rules.continuous() && !positioned.contains(partition.topic()));
+        included.forEach((partition, log) -> {
+            names.add(partition.topic());
+            logs.put(log.name(), LogCut.upTo(log.target().checkpoint().done()));
+        });
+        return cut.with(TargetGroups.confirm(readers.only(names::contains), TargetGroups.History.UNKNOWN, report), null)
                 .reached(logs);
     }
 
@@ -289,8 +324,8 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
             long start = log.target().logStart();
             if (bounds != null && start > bounds.start()) {
                 report.note("the target has deleted offsets " + bounds.start() + " to " + (start - 1) + " of "
-                        + log.name() + ", which Kafka still has; to keep them, delete the topic in the target and"
-                        + " copy it again with a higher retention in --config");
+                        + log.name() + ", which Kafka still has; to keep them, make a new copy with a higher"
+                        + " retention in --config (docs/operations/move.md#topics-that-stay-behind)");
             }
         });
     }
@@ -310,6 +345,12 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
         Map<String, UUID> before = TopicShape.ids(topics.topics().values());
         try {
             topics.refresh(withSettings);
+            if (withSettings && !report.incomplete().isEmpty()) {
+                // A topic that Kafka no longer has is not behind.
+                Set<String> vanished = new HashSet<>(report.incomplete().keySet());
+                source.topicNames().forEach(vanished::remove);
+                vanished.forEach(report::retry);
+            }
         } finally {
             Map<String, UUID> kept =
                     new HashMap<>(TopicShape.ids(topics.topics().values()));
@@ -327,6 +368,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
             lag.merge(partition.topic(), bounds == null ? 0 : log.remaining(bounds.end()), Long::sum);
         });
         tally.lag(lag);
+        tally.behind(report.incomplete(), offline.omitted());
         MirrorStatus status = status(latest, readers.groups());
         if (rounds++ % ROUNDS_PER_REPORT == 0 && !status.equals(printed)) {
             printed = status;
@@ -342,6 +384,14 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
         long now = System.currentTimeMillis();
         latest.putAll(pump.survey());
         latest.forEach(goal::putIfAbsent);
+        Set<String> unavailable = topics.logs().keySet().stream()
+                .filter(partition -> !latest.containsKey(partition))
+                .map(TopicPartition::topic)
+                .collect(Collectors.toSet());
+        // Without any response, Kafka as a whole is unavailable.
+        if (rules.continuous() && !latest.isEmpty() && offline.omit(unavailable, now)) {
+            omitted.addAll(unavailable);
+        }
         latest.forEach((partition, bounds) ->
                 requireNonNull(topics.logs().get(partition)).mark(bounds.stableEnd(), now));
     }
@@ -356,6 +406,9 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
             return ReaderPositions.NONE;
         }
         KafkaCluster.Groups all = source.groups(false);
+        listedGroups.clear();
+        listedGroups.addAll(all.forbidden());
+        listedGroups.addAll(all.shareGroups());
         Map<String, QueueCopy> shared =
                 kafkaQueues.read(all.shareGroups(), topics.logs().keySet(), last);
         topics.confirm(Set.copyOf(topics.logs().keySet()));

@@ -51,7 +51,8 @@ public final class KafkaOptions {
 
     @Option(
             names = "--follow-deletions",
-            description = "delete what Kafka deletes, and copy a lowered retention, even if that empties the copy")
+            description = "copy a lowered retention or a new cleanup policy, and delete what Kafka deletes, even if"
+                    + " that empties the copy")
     private boolean followDeletions;
 
     public boolean followsDeletions() {
@@ -64,9 +65,6 @@ public final class KafkaOptions {
 
     /** Rejects options that would have no effect with another source. */
     public void requireUnused() {
-        if (followDeletions) {
-            throw new IllegalArgumentException("--follow-deletions requires --from-kafka");
-        }
         if (propertiesFile != null || compression != null) {
             throw new IllegalArgumentException("--kafka-config and --compression require --from-kafka");
         }

@@ -129,7 +129,6 @@ final class KafkaPump implements AutoCloseable {
                 String topic = log.name().partition().topic();
                 if (!report.tryTopic(topic, () -> work.accept(log))) {
                     failed.add(log.name().partition());
-                    topics.abandon(topic);
                 }
             } catch (RetriableException e) {
                 failed.add(log.name().partition());

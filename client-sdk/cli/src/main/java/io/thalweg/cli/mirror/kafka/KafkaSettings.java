@@ -3,9 +3,7 @@ package io.thalweg.cli.mirror.kafka;
 import io.thalweg.cli.copy.TopicShape;
 import java.util.Collection;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.ConfigEntry.ConfigSource;
 
@@ -66,23 +64,6 @@ record KafkaSettings(Map<String, String> required, Map<String, String> optional,
         settings.translateValidation("key");
         settings.translateValidation("value");
         return settings;
-    }
-
-    /** Returns the wanted settings, including defaults, under which retention deletes more than at present. */
-    static Map<String, String> keepingLess(Map<String, String> wanted, Map<String, String> present) {
-        Map<String, String> lower = new HashMap<>();
-        for (String name : List.of(CLEANUP_POLICY, RETENTION_MS, RETENTION_BYTES)) {
-            String otherwise = Objects.requireNonNull(REQUIRED_DEFAULTS.get(name));
-            String next = wanted.getOrDefault(name, otherwise);
-            String now = present.getOrDefault(name, otherwise);
-            // Without its sign, -1 is the highest limit.
-            if (name.equals(CLEANUP_POLICY)
-                    ? next.contains("delete") && !now.contains("delete")
-                    : Long.compareUnsigned(Long.parseLong(next), Long.parseLong(now)) < 0) {
-                lower.put(name, next);
-            }
-        }
-        return lower;
     }
 
     /** With another subject name strategy, the copy would reject the records of every producer. */

@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror.kafka;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
@@ -14,7 +15,6 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
-import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** Keeps the target's topics like Kafka's, and has a {@link KafkaLog} for each of their partitions. For one thread. */
@@ -28,7 +28,7 @@ final class MirroredTopics {
     private final Consumer<String> notes;
     private final Map<String, TopicShape> topics = new HashMap<>();
     private final Map<TopicPartition, KafkaLog> logs = new HashMap<>();
-    private final Set<String> abandoned = ConcurrentHashMap.newKeySet();
+    private final CopyReport report;
 
     MirroredTopics(
             KafkaCluster source,
@@ -36,7 +36,9 @@ final class MirroredTopics {
             TargetSettings settings,
             TopicChoice choice,
             KafkaLog.Rules rules,
+            CopyReport report,
             Consumer<String> notes) {
+        this.report = report;
         this.source = source;
         this.target = target;
         this.settings = settings;
@@ -53,17 +55,19 @@ final class MirroredTopics {
         return Collections.unmodifiableMap(logs);
     }
 
-    /** Fails if a topic that the options name does not exist. */
-    void start() {
-        choice.requireIn(source.topicNames(), "Kafka");
+    /** Fails if a topic that the options name does not exist, unless it was deleted after it was copied. */
+    void start(Set<String> copied) {
+        Set<String> names = new HashSet<>(copied);
+        names.addAll(source.topicNames());
+        choice.requireIn(names, "Kafka");
         refresh(true);
     }
 
     /** @param withSettings whether to read the settings of unchanged topics too */
     void refresh(boolean withSettings) {
-        abandoned.forEach(this::forget);
+        forgetIncomplete();
         Map<String, TopicShape> outlines = source.outlines(source.topicNames().stream()
-                .filter(name -> choice.has(name) && !abandoned.contains(name))
+                .filter(name -> choice.has(name) && !report.isIncomplete(name))
                 .toList());
         forgetReplaced(Set.copyOf(topics.keySet()), outlines);
         List<String> due = outlines.values().stream()
@@ -88,8 +92,15 @@ final class MirroredTopics {
         List<TopicShape> copies = changed.stream().map(settings::keepingRecords).toList();
         settings.report();
         if (!changed.isEmpty()) {
-            target.prepare(copies);
-            changed.forEach(this::adopt);
+            target.prepareOthers(copies, report);
+            for (TopicShape topic : changed) {
+                if (report.isIncomplete(topic.name())) {
+                    target.forget(topic);
+                } else {
+                    adopt(topic);
+                }
+            }
+            forgetIncomplete();
         }
     }
 
@@ -110,7 +121,7 @@ final class MirroredTopics {
      * copied only if they still have their ids afterwards. This drops the logs of those that do not.
      */
     void confirm(Collection<TopicPartition> partitions) {
-        abandoned.forEach(this::forget);
+        forgetIncomplete();
         Set<String> names = new HashSet<>();
         partitions.forEach(partition -> names.add(partition.topic()));
         if (!names.isEmpty()) {
@@ -129,9 +140,9 @@ final class MirroredTopics {
         }
     }
 
-    /** Makes the next {@link #confirm} or {@link #refresh} drop a topic for the rest of the run. From any thread. */
-    void abandon(String name) {
-        abandoned.add(name);
+    /** Drops the topics that have been set aside. */
+    private void forgetIncomplete() {
+        report.incomplete().keySet().forEach(this::forget);
     }
 
     private void forget(String name) {

@@ -3,13 +3,12 @@ package io.thalweg.cli.mirror.kafka;
 import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
+import io.thalweg.cli.mirror.staging.RetentionGuard;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.NewTopic;
-import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.TopicAlteration;
-import io.thalweg.client.api.admin.TopicDescription;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -19,14 +18,13 @@ import java.util.SortedSet;
 import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.function.Consumer;
-import org.jspecify.annotations.Nullable;
 
 /** Finds out which of Kafka's settings the target accepts, and reports each of the others once. For one thread. */
 final class TargetSettings {
 
     private final Admin target;
     private final TargetOptions options;
-    private final boolean followsDeletions;
+    private final RetentionGuard retention;
     private final Consumer<String> notes;
 
     /** The target's objection to each {@code name=value} that it was asked about. */
@@ -40,7 +38,7 @@ final class TargetSettings {
     private record Remark(String topic, String text) {}
 
     TargetSettings(Admin target, TargetOptions options, boolean followsDeletions, Consumer<String> notes) {
-        this.followsDeletions = followsDeletions;
+        this.retention = new RetentionGuard(target, options, followsDeletions);
         this.target = target;
         this.options = options;
         this.notes = notes;
@@ -87,35 +85,7 @@ final class TargetSettings {
 
     /** Operators empty a Kafka topic by lowering its retention, so a copy that has records keeps its own. */
     TopicShape keepingRecords(TopicShape topic) {
-        TopicDescription copy = followsDeletions ? null : describe(topic.name());
-        if (copy == null
-                || copy.partitions().stream()
-                        .map(PartitionDescription::positions)
-                        .allMatch(log -> log.error() == null && log.logStart() == log.logEnd())) {
-            return topic;
-        }
-        Map<String, String> config = new HashMap<>(topic.config());
-        KafkaSettings.keepingLess(topic.config(), copy.config()).forEach((name, value) -> {
-            if (!options.overrides(name)) {
-                config.compute(name, (unused, lower) -> copy.config().get(name));
-                remark(
-                        topic.name(),
-                        name + "=" + value + " is not copied, because it could empty the copy; set it in the"
-                                + " target, or add --follow-deletions");
-            }
-        });
-        return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), config);
-    }
-
-    private @Nullable TopicDescription describe(String topic) {
-        try {
-            return Workers.await(target.describeTopic(topic));
-        } catch (ThalwegException e) {
-            if (e.reason() != ErrorReason.TOPIC_NOT_FOUND) {
-                throw e;
-            }
-            return null;
-        }
+        return retention.keepingRecords(topic, text -> remark(topic.name(), text));
     }
 
     private void remark(String topic, String text) {

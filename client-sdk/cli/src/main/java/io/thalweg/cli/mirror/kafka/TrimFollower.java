@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror.kafka;
 
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.cli.copy.TopicShape;
@@ -16,7 +17,6 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
-import java.util.function.Consumer;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
@@ -32,14 +32,14 @@ final class TrimFollower {
     private final Admin target;
     private final boolean enabled;
     private final boolean followsAll;
-    private final Consumer<String> notes;
+    private final CopyReport report;
 
     /** Kafka's log start when each partition was last compared. */
     private final Map<LogName, Long> followed = new ConcurrentHashMap<>();
 
-    TrimFollower(Admin target, TargetOptions options, boolean followsAll, Consumer<String> notes) {
+    TrimFollower(Admin target, TargetOptions options, boolean followsAll, CopyReport report) {
         this.followsAll = followsAll;
-        this.notes = notes;
+        this.report = report;
         this.target = target;
         this.enabled =
                 Stream.of("retention.ms", "retention.bytes", "cleanup.policy").noneMatch(options::overrides);
@@ -63,6 +63,8 @@ final class TrimFollower {
         });
         if (!due.isEmpty()) {
             requireNoProducers(topics, due.keySet());
+            due.keySet()
+                    .removeIf(log -> report.isIncomplete(log.name().partition().topic()));
             Workers.each(due.entrySet(), each -> follow(each.getKey(), each.getValue(), topics, cutover));
         }
     }
@@ -80,7 +82,7 @@ final class TrimFollower {
                 || copy.logStart() >= kafka.start()) {
             trim(log, kafka.start());
         } else {
-            notes.accept("the copy of topic " + topic.name()
+            report.note("the copy of topic " + topic.name()
                     + " keeps records that Kafka has deleted, until its own retention ends;"
                     + " --follow-deletions deletes them");
         }
@@ -88,16 +90,16 @@ final class TrimFollower {
     }
 
     /**
-     * Fails if producers have moved to the target, because emptying Kafka afterwards must not affect it. They may not
+     * Sets a topic aside if producers have moved to it, because emptying Kafka afterwards must not affect it. They may not
      * have written to every partition yet, so all partitions of these topics are checked before any is trimmed.
      */
-    private static void requireNoProducers(MirroredTopics topics, Set<KafkaLog> due) {
+    private void requireNoProducers(MirroredTopics topics, Set<KafkaLog> due) {
         Set<UUID> ids = due.stream().map(log -> log.name().topicId()).collect(Collectors.toSet());
         Workers.each(
                 topics.logs().values().stream()
                         .filter(log -> ids.contains(log.name().topicId()))
                         .toList(),
-                log -> log.target().catchUp());
+                log -> report.tryTopic(log.name().partition().topic(), log.target()::catchUp));
     }
 
     private void trim(KafkaLog log, long start) {

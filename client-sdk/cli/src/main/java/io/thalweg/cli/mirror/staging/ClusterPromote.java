@@ -15,6 +15,7 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.Words;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Optional;
@@ -108,10 +109,9 @@ public final class ClusterPromote implements Callable<Integer> {
                 .filter(cut -> cut.state() != StoredCut.State.ANNOUNCED)
                 .sorted(Comparator.comparingLong(StoredCut::timeMillis))
                 .toList();
-        if (cuts.size() > 1) {
-            terminal.note("the topics are from " + cuts.size()
-                    + " mirrors, so a transaction is whole only within the topics of each");
-        }
+        // The cut of a deleted topic says nothing about what the failover loses.
+        List<StoredCut> live = cuts.stream().filter(cut -> !cut.isRetired()).toList();
+        List<Object> behind = reportBehind(cuts);
         long now = System.currentTimeMillis();
         Predicate<StoredCut> whole = cut -> cut.whole() && cut.topics().stream().noneMatch(report::isIncomplete);
         var table = Table.of("PROMOTED AT CUT", "AGE", "TOPICS", "GROUPS", "WHOLE TRANSACTIONS");
@@ -121,25 +121,50 @@ public final class ClusterPromote implements Callable<Integer> {
                 cut.topics().size(),
                 cut.positions().size(),
                 Words.yesOrNo(whole.test(cut))));
-        Instant oldest =
-                cuts.isEmpty() ? null : Instant.ofEpochMilli(cuts.get(0).timeMillis());
+        Instant oldest = (live.isEmpty() ? cuts : live)
+                .stream()
+                        .findFirst()
+                        .map(cut -> Instant.ofEpochMilli(cut.timeMillis()))
+                        .orElse(null);
         output.print(
                 terminal,
                 () -> Json.object(
-                        "promoted", true,
-                        "cutTime", Words.time(oldest),
-                        "cutAgeMillis", oldest == null ? null : Math.max(0, now - oldest.toEpochMilli()),
+                        "promoted",
+                        true,
+                        "cutTime",
+                        Words.time(oldest),
+                        "cutAgeMillis",
+                        oldest == null ? null : Math.max(0, now - oldest.toEpochMilli()),
                         "wholeTransactions",
-                                incomplete.isEmpty() && cuts.stream().allMatch(whole),
+                        incomplete.isEmpty() && cuts.stream().allMatch(whole),
                         "topics",
-                                cuts.stream()
-                                        .mapToInt(cut -> cut.topics().size())
-                                        .sum(),
+                        cuts.stream().mapToInt(cut -> cut.topics().size()).sum(),
                         "groups",
-                                cuts.stream()
-                                        .mapToInt(cut -> cut.positions().size())
-                                        .sum(),
-                        "notCopied", report.entries()),
+                        cuts.stream().mapToInt(cut -> cut.positions().size()).sum(),
+                        "behind",
+                        behind,
+                        "notCopied",
+                        report.entries()),
                 table::text);
+    }
+
+    /** Names the topics that end before the newest of these sorted cuts, and returns them as JSON. */
+    private List<Object> reportBehind(List<StoredCut> cuts) {
+        List<Object> behind = new ArrayList<>();
+        for (StoredCut cut : cuts) {
+            if (cut.isRetired() || !cut.id().equals(cuts.get(cuts.size() - 1).id())) {
+                String time = Words.time(Instant.ofEpochMilli(cut.timeMillis()));
+                cut.topics()
+                        .forEach(topic -> behind.add(
+                                Json.object("topic", topic, "cutTime", time, "deletedInSource", cut.isRetired())));
+                terminal.note("these topics and their offsets are at the earlier cut of " + time + ", because "
+                        + (cut.isRetired()
+                                ? "the source deleted them, or created them again"
+                                : "they stayed behind, or have another mirror")
+                        + "; a transaction is whole only within the topics of one cut: "
+                        + String.join(", ", cut.topics()));
+            }
+        }
+        return behind;
     }
 }

@@ -58,9 +58,9 @@ record ClusterStandby(ThalwegClient client, CopyReport report, boolean force) im
 
     @Override
     public void place(ReaderPositions positions, Map<TopicPartition, TargetLog> logs) {
-        new TargetGroups(client.copying(), logs, TargetGroups.History.CONFIRMED, report).place(positions.groups());
-
-        new TargetQueues(client, logs, true, report).place(positions.queues());
+        new TargetGroups(client.copying(), logs, TargetGroups.History.CONFIRMED, report)
+                .placeExactly(positions.groups());
+        new TargetQueues(client, logs, true, report).placeExactly(positions.queues());
         requireComplete();
     }
 

@@ -2,8 +2,10 @@ package io.thalweg.cli.mirror.staging;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.cli.copy.CopyFailures;
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.LogCut;
+import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.mirror.standby.MirrorFence;
@@ -19,6 +21,8 @@ import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -26,7 +30,8 @@ import java.util.stream.Collectors;
 /**
  * Commits the cuts of one mirror. A cut replaces another only if it contains that one, so whatever any mirror has
  * published is part of the stored cut. No clock decides this: a cut contains the cuts that were stored before it was
- * requested. For one thread at a time.
+ * requested. A topic that a cut lacks keeps its previous cut, for as long as the target has its copy. For one thread at
+ * a time.
  */
 public final class CutLedger {
     private final CutRegister register;
@@ -34,6 +39,11 @@ public final class CutLedger {
     private final Map<TopicPartition, TargetLog> logs;
     private final Predicate<String> selected;
     private final long runId;
+
+    private final Predicate<String> isAside;
+
+    /** The stored cuts when the present cut was requested. */
+    private List<StoredCut> before = List.of();
 
     /** The ids of the stored cuts that the present cut is known to contain. */
     private final Set<UUID> contained = new HashSet<>();
@@ -47,6 +57,7 @@ public final class CutLedger {
     /**
      * @param logs by the partition of the source
      * @param selected whether the mirror would copy a topic of this name, if the source had one
+     * @param isAside whether the source has a topic of this name that the mirror has given up on
      * @param runId a random number
      */
     public CutLedger(
@@ -54,7 +65,9 @@ public final class CutLedger {
             HiddenTopics topics,
             Map<TopicPartition, TargetLog> logs,
             Predicate<String> selected,
+            Predicate<String> isAside,
             long runId) {
+        this.isAside = isAside;
         this.register = register;
         this.topics = topics;
         this.logs = logs;
@@ -64,7 +77,7 @@ public final class CutLedger {
 
     /** Takes a cut. If its topics have no complete cut to protect, it is announced, and then needs no staging. */
     public Optional<Cut> begin(Supplier<Optional<Cut>> take) {
-        List<StoredCut> before = register.known().cuts();
+        before = register.known().cuts();
         contained.clear();
         before.forEach(cut -> contained.add(cut.id()));
         return take.get().flatMap(cut -> {
@@ -91,8 +104,19 @@ public final class CutLedger {
         });
     }
 
-    /** Returns false if another mirror has stored a cut that this one may not contain. Can be repeated. */
-    public boolean commit(Cut cut) {
+    /** Whether a cut has no topic although the target has some, as after the loss of the source's data. */
+    public boolean isEmptied(Cut cut) {
+        return cut.logs().isEmpty()
+                && before.stream().flatMap(stored -> stored.topics().stream()).anyMatch(selected);
+    }
+
+    /**
+     * Stores a cut, unless it {@link #isEmptied}. Can be repeated.
+     *
+     * @param replacing receives the positions that the cut is about to replace
+     * @return false if the cut has lost a log, or if another mirror has stored a cut that this one may not contain
+     */
+    public boolean commit(Cut cut, Consumer<ReaderPositions> replacing) {
         List<StoredCut.Log> contents = new ArrayList<>();
         Map<LogName, Long> stable = new HashMap<>();
         ClusterCut decided = cut.transactions();
@@ -107,13 +131,28 @@ public final class CutLedger {
                                 : requireNonNull(decided.logs().get(source)).stable());
             }
         });
+        // A topic has vanished while it was copied. The others may be about to, and have parts of its transactions.
+        if (decided != null && contents.size() < decided.logs().size()) {
+            return false;
+        }
+        if (isEmptied(cut)) {
+            return true;
+        }
+        List<StoredCut> replaced = before.stream()
+                .map(earlier -> earlier.only(log -> stable.containsKey(log.name())))
+                .filter(earlier -> !earlier.logs().isEmpty())
+                .toList();
+        if (decided != null) {
+            replaced.forEach(earlier -> earlier.logs().forEach(log -> requireContained(log, decided)));
+        }
+        replaced.forEach(earlier -> replacing.accept(earlier.positions()));
         var stored = new StoredCut(
                 idOf(cut),
                 StoredCut.State.COMMITTED,
                 cut.requestedMillis(),
                 decided != null,
                 contents,
-                cut.positions());
+                cut.positions().without(foreignQueues(cut)));
         // This lets a last run finish beside a continuous mirror, once the producers have stopped.
         return store(
                 stored,
@@ -121,6 +160,43 @@ public final class CutLedger {
                         && other.logs().stream()
                                 .filter(log -> selected.test(log.topic()))
                                 .allMatch(log -> log.content().end() <= stable.getOrDefault(log.name(), -1L)));
+    }
+
+    /** A log ends below an earlier cut only if the source has gone back to an older state. */
+    private void requireContained(StoredCut.Log earlier, ClusterCut decided) {
+        TopicPartition partition = earlier.name().partition();
+        var source = new LogName(partition, requireNonNull(logs.get(partition)).sourceTopicId());
+        if (requireNonNull(decided.logs().get(source)).end() < earlier.content().end()) {
+            throw CopyFailures.otherHistory(source);
+        }
+    }
+
+    /**
+     * Returns the unused queues of a cut whose names have progress in the cut of a vanished source. A worker creates
+     * such a queue in an empty cluster, and its default settings must not replace the stored ones.
+     */
+    Set<String> foreignQueues(Cut cut) {
+        Set<String> names = new HashSet<>();
+        before.stream()
+                .filter(stored ->
+                        !stored.isRetired() && stored.topics().stream().noneMatch(this::isCopied))
+                .forEach(stored ->
+                        names.addAll(QueueCopy.select(stored.positions().queues(), selected, false)
+                                .keySet()));
+        names.retainAll(cut.positions().queues().keySet());
+        names.removeAll(
+                QueueCopy.select(cut.positions().queues(), topic -> true, false).keySet());
+        return names;
+    }
+
+    private boolean isCopied(String topic) {
+        return logs.containsKey(new TopicPartition(topic, 0));
+    }
+
+    Set<String> storedTopics() {
+        return register.known().cuts().stream()
+                .flatMap(cut -> cut.topics().stream())
+                .collect(Collectors.toSet());
     }
 
     /** Returns the topics whose first copy some mirror had not completed at the last commit. */
@@ -131,13 +207,45 @@ public final class CutLedger {
                 .toList();
     }
 
-    /** Records that a promotion has nothing left to do for this cut. */
+    /** Records that a promotion has nothing left to do for this cut, nor for the topics that were deleted before it. */
     public void applied(Cut cut) {
         register.update(state -> new StandbyState(
                 state.sealed(),
                 state.cuts().stream()
                         .map(each -> each.id().equals(idOf(cut)) ? each.applied() : each)
+                        .map(each -> each.isRetired() && !state.sealed()
+                                ? each.only(log -> !selected.test(log.topic()))
+                                : each)
+                        .filter(each -> !each.isRetired() || !each.logs().isEmpty())
                         .toList()));
+    }
+
+    /**
+     * Drops the cuts of topics that stayed behind, and whose copies have been deleted.
+     *
+     * @param existing returns the ids of those of some topics that the target has
+     */
+    public void forgetDeleted(Function<Set<String>, Set<UUID>> existing) {
+        Map<UUID, String> gone = new HashMap<>();
+        register.known().cuts().stream()
+                .flatMap(cut -> cut.logs().stream())
+                .filter(log -> selected.test(log.topic()) && !isCopied(log.topic()))
+                .forEach(log -> gone.put(log.name().topicId(), log.topic()));
+        if (!gone.isEmpty()) {
+            gone.keySet().removeAll(existing.apply(Set.copyOf(gone.values())));
+        }
+        if (!gone.isEmpty()) {
+            register.update(state -> state.sealed()
+                    ? state
+                    : new StandbyState(
+                            false,
+                            state.cuts().stream()
+                                    .map(cut -> cut.only(
+                                            log -> !gone.containsKey(log.name().topicId())))
+                                    .filter(cut -> !cut.logs().isEmpty())
+                                    .toList()));
+            abandoned.addAll(gone.keySet());
+        }
     }
 
     /** Deletes earlier cuts, and the staging of deleted topics. */
@@ -170,10 +278,18 @@ public final class CutLedger {
         Set<String> names = cut.topics();
         List<StoredCut> cuts = new ArrayList<>();
         for (StoredCut other : state.cuts()) {
-            if (other.id().getMostSignificantBits() != runId && Collections.disjoint(names, other.topics())) {
+            boolean announcedHere =
+                    other.state() == StoredCut.State.ANNOUNCED && other.id().getMostSignificantBits() == runId;
+            if (!announcedHere && Collections.disjoint(names, other.topics())) {
                 cuts.add(other);
             } else if (contained.contains(other.id()) || contains.test(other)) {
                 cuts.add(other.only(log -> !names.contains(log.topic()) && !selected.test(log.topic())));
+                if (other.state() != StoredCut.State.ANNOUNCED) {
+                    StoredCut rest = other.only(log -> !names.contains(log.topic()) && selected.test(log.topic()));
+                    Predicate<StoredCut.Log> inSource = log -> isCopied(log.topic()) || isAside.test(log.topic());
+                    cuts.add(leaveBehind(rest.only(inSource), false));
+                    cuts.add(leaveBehind(rest.only(inSource.negate()), true));
+                }
             } else {
                 return state;
             }
@@ -181,6 +297,15 @@ public final class CutLedger {
         cuts.removeIf(other -> other.logs().isEmpty());
         cuts.add(cut);
         return new StandbyState(false, cuts);
+    }
+
+    private StoredCut leaveBehind(StoredCut rest, boolean deleted) {
+        return rest.leftBehind(
+                deleted,
+                rest.logs().stream()
+                        .map(log -> StagedLog.topicOf(log.name().topicId()))
+                        .distinct()
+                        .anyMatch(staging -> topics.find(staging, 0).isPresent()));
     }
 
     private static boolean has(StandbyState state, StoredCut cut) {

@@ -1,5 +1,6 @@
 package io.thalweg.cli.mirror.staging;
 
+import io.thalweg.cli.copy.CopyFailures;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.CopyTarget;
 import io.thalweg.cli.copy.Cut;
@@ -13,7 +14,10 @@ import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.mirror.standby.MirrorFence;
+import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RejectedException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.copy.LogName;
@@ -23,8 +27,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -43,6 +49,8 @@ public final class MirrorTarget implements CopyTarget {
     private final Map<TargetLog, StagedLog> staged = new HashMap<>();
     private GroupSettings copiedSettings = GroupSettings.NONE;
     private boolean checkpointsSaved;
+    private final Rewinds rewinds = new Rewinds(this::takeBack);
+    private Predicate<String> visibleGroups = group -> false;
 
     /** @param completions receives each cut that is committed */
     public MirrorTarget(
@@ -63,7 +71,8 @@ public final class MirrorTarget implements CopyTarget {
                         new CutRegister(client.copying(), hidden, System::currentTimeMillis),
                         hidden,
                         cluster.logs(),
-                        topic -> choice.has(topic) && !report.isIncomplete(topic),
+                        choice::has,
+                        report::isIncomplete,
                         UUID.randomUUID().getLeastSignificantBits())
                 : null;
         if (ledger != null) {
@@ -75,6 +84,16 @@ public final class MirrorTarget implements CopyTarget {
         return cluster;
     }
 
+    /** A group that a cut lacks is deleted only if the mirror would see it in the source. By default, none is. */
+    public void followDeletionsOf(Predicate<String> visible) {
+        visibleGroups = visible;
+    }
+
+    /** Returns the topics of all stored cuts. */
+    public Set<String> copiedTopics() {
+        return ledger == null ? Set.of() : ledger.storedTopics();
+    }
+
     public boolean storesCuts() {
         return ledger != null;
     }
@@ -82,6 +101,13 @@ public final class MirrorTarget implements CopyTarget {
     /** Returns the staging of a log. Its topic is created with its first batch. */
     public StagedLog staging(TargetLog log) {
         return staged.computeIfAbsent(log, unused -> new StagedLog(cluster.storedLogs(), hidden, log));
+    }
+
+    /** Whether any run has staged batches of a topic, as it does for transactions. */
+    public boolean hasStaging(String topic) {
+        TargetLog first = cluster.logs().get(new TopicPartition(topic, 0));
+        return first != null
+                && hidden.find(StagedLog.topicOf(first.name().topicId()), 0).isPresent();
     }
 
     @Override
@@ -98,15 +124,52 @@ public final class MirrorTarget implements CopyTarget {
 
     @Override
     public boolean commit(Cut cut) {
-        if (ledger != null && !ledger.commit(cut)) {
+        report.requireSameHistory();
+        if (ledger != null && !ledger.commit(cut, before -> rewinds.follow(before, cut))) {
             return false;
         }
-        completions.accept(cut);
+        if (isEmptied(cut)) {
+            CommandFailure empty = CopyFailures.emptySource();
+            report.fail(empty.reason() + " (" + empty.remedy() + ")", empty);
+        } else {
+            completions.accept(cut);
+        }
         return true;
+    }
+
+    private boolean isEmptied(Cut cut) {
+        return ledger != null && ledger.isEmptied(cut);
+    }
+
+    private Set<String> takeBack(ReaderPositions before, ReaderPositions after) {
+        var known = new TreeMap<>(before.groups());
+        known.keySet().removeIf(group -> !after.groups().containsKey(group) && !visibleGroups.test(group));
+        Set<String> names = new HashSet<>(groups.takeBack(known, after.groups(), this::deleteGroup));
+        names.addAll(queues.takeBack(before.queues(), after.queues(), visibleGroups));
+        return names;
+    }
+
+    /** The group may have offsets in the topics of another mirror, or of the target itself. */
+    private boolean deleteGroup(String group, Set<TopicPartition> partitions) {
+        Map<String, UUID> all = new HashMap<>();
+        client.copying().topics().forEach(topic -> all.put(topic.name(), topic.topicId()));
+        try {
+            if (!partitions.containsAll(client.copying().positions(group, all).keySet())) {
+                return false;
+            }
+            ClusterHiddenTopics.tolerate(client.admin().deleteGroup(group), ErrorReason.GROUP_NOT_FOUND);
+            return true;
+        } catch (RejectedException e) {
+            // A mirror needs no permission to delete groups. It then resets the group, which reports any other cause.
+            return false;
+        }
     }
 
     @Override
     public void place(Cut cut) {
+        if (isEmptied(cut)) {
+            return;
+        }
         // A topic may have been replaced since the cut.
         Set<String> topics = new HashSet<>();
         cluster.logs().forEach((partition, log) -> {
@@ -115,7 +178,9 @@ public final class MirrorTarget implements CopyTarget {
                 topics.add(partition.topic());
             }
         });
-        ReaderPositions positions = cut.positions().only(topics::contains);
+        ReaderPositions positions = rewinds.current(cut)
+                .only(topics::contains)
+                .without(ledger == null ? Set.of() : ledger.foreignQueues(cut));
         groups.place(positions.groups());
         queues.place(positions.queues());
         cluster.checkRetention(positions.queues(), report);
@@ -136,7 +201,27 @@ public final class MirrorTarget implements CopyTarget {
             tidy();
             checkpointsSaved = true;
             reportAbandoned();
+            forgetDeleted();
         });
+    }
+
+    /** The operator makes room for a topic that is set aside by removing its outdated copy. */
+    private void forgetDeleted() {
+        var standby = new ClusterStandby(client, report, false);
+        try {
+            if (ledger != null) {
+                ledger.forgetDeleted(standby::existing);
+            }
+        } catch (RejectedException e) {
+            report.note("cannot check whether the copies of deleted topics still exist: " + e.getMessage());
+        }
+        Set<String> absent = new HashSet<>(report.incomplete().keySet());
+        // The source drops the logs of such a topic with its next cut.
+        absent.removeIf(topic -> cluster.logs().containsKey(new TopicPartition(topic, 0)));
+        if (!absent.isEmpty()) {
+            client.copying().topics().forEach(topic -> absent.remove(topic.name()));
+            absent.forEach(report::retry);
+        }
     }
 
     private void reportAbandoned() {
@@ -147,7 +232,7 @@ public final class MirrorTarget implements CopyTarget {
                     .map(TopicSummary::name)
                     .filter(others::contains)
                     .forEach(topic -> report.note("another run has not completed the first copy of topic " + topic
-                            + ", which prevents a promotion; let it finish, or delete the topic in the target"));
+                            + ", which prevents a promotion; let it finish, or mirror the topic again"));
         }
     }
 

@@ -90,7 +90,7 @@ public final class Promotion {
                     ExitCode.REFUSED,
                     "NO_COMPLETE_CUT",
                     cause,
-                    "check that this cluster is the standby, and let its mirror catch up; if the source is lost, delete the incomplete topics, or add --force to accept missing records and offsets, and parts of transactions");
+                    "check that this cluster is the standby, and let its mirror catch up; if the source is lost, add --force to accept missing records and offsets, and parts of transactions");
         });
     }
 

@@ -24,6 +24,7 @@ public final class MirrorMetrics implements AutoCloseable {
     private final AtomicLong records = new AtomicLong();
     private volatile long accessMillis = NEVER;
     private volatile @Nullable Map<String, Long> lag;
+    private volatile Map<String, String> behind = Map.of();
     private volatile @Nullable RetryNotes retries;
     private volatile @Nullable HttpEndpoints port;
 
@@ -50,6 +51,11 @@ public final class MirrorMetrics implements AutoCloseable {
     /** Sets the number of offsets that the source has and the target lacks, by topic. */
     public void lag(Map<String, Long> byTopic) {
         lag = Map.copyOf(byTopic);
+    }
+
+    /** Sets the topics that the cuts leave out, each with its reason. */
+    void behind(Map<String, String> reasons) {
+        behind = new TreeMap<>(reasons);
     }
 
     /** Adds to the number of copied records. */
@@ -82,6 +88,14 @@ public final class MirrorMetrics implements AutoCloseable {
                     .forEach(topic -> largest.put("{topic=\"" + topic.getKey() + "\"}", topic.getValue()));
             add(page, "topic_lag_records", "Offsets of a topic that the target lacks", largest);
         }
+        Map<String, String> reasons = behind;
+        Map<String, Integer> named = new TreeMap<>();
+        reasons.entrySet().stream()
+                .limit(MAX_TOPICS)
+                .forEach(topic ->
+                        named.put("{topic=\"" + topic.getKey() + "\",reason=\"" + topic.getValue() + "\"}", 1));
+        add(page, "topics_behind", "Topics of the source that the cuts leave out", Map.of("", reasons.size()));
+        add(page, "topic_behind", "1 for a topic that the cuts leave out", named);
         RetryNotes outages = retries;
         if (outages != null) {
             Map<String, Integer> failing = new TreeMap<>();

@@ -4,7 +4,9 @@ import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Terminal;
+import java.util.HashMap;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
@@ -57,6 +59,13 @@ public final class MirrorTally implements AutoCloseable {
 
     public void lag(Map<String, Long> byTopic) {
         metrics.lag(byTopic);
+    }
+
+    /** @param aside the error reason of each topic that is set aside */
+    public void behind(Map<String, String> aside, Set<String> offline) {
+        Map<String, String> reasons = new HashMap<>(aside);
+        offline.forEach(topic -> reasons.putIfAbsent(topic, "UNAVAILABLE"));
+        metrics.behind(reasons);
     }
 
     public void completed(Cut cut) {

@@ -6,6 +6,7 @@ import static org.apache.kafka.clients.admin.ConfigEntry.ConfigSource.DYNAMIC_TO
 import static org.apache.kafka.clients.admin.ConfigEntry.ConfigSource.STATIC_BROKER_CONFIG;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.cli.mirror.staging.RetentionGuard;
 import java.util.List;
 import java.util.Map;
 import org.apache.kafka.clients.admin.ConfigEntry;
@@ -105,8 +106,10 @@ final class KafkaSettingsTest {
         var keeping = Map.of("cleanup.policy", "compact", "retention.ms", "-1");
         var emptying = Map.of("retention.bytes", "1");
 
-        assertThat(KafkaSettings.keepingLess(emptying, keeping))
+        assertThat(RetentionGuard.keepingLess(emptying, keeping))
                 .isEqualTo(Map.of("cleanup.policy", "delete", "retention.ms", "604800000", "retention.bytes", "1"));
-        assertThat(KafkaSettings.keepingLess(keeping, emptying)).isEmpty();
+        assertThat(RetentionGuard.keepingLess(keeping, emptying)).isEqualTo(Map.of("cleanup.policy", "compact"));
+        assertThat(RetentionGuard.keepingLess(Map.of("retention.ms", "-1"), emptying))
+                .isEmpty();
     }
 }

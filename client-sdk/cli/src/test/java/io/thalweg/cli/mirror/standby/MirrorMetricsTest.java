@@ -37,6 +37,16 @@ final class MirrorMetricsTest {
     }
 
     @Test
+    void shouldNameTheTopicsThatAreBehind() {
+        assertThat(metrics.page()).contains("topics_behind 0\n");
+
+        metrics.behind(Map.of("scratch", "TOPIC_EXISTS"));
+
+        assertThat(metrics.page())
+                .contains("topics_behind 1\n", "topic_behind{topic=\"scratch\",reason=\"TOPIC_EXISTS\"} 1\n");
+    }
+
+    @Test
     void shouldHaveEveryMetricOfTheAlertsAndTheManual() throws IOException {
         metrics.lag(Map.of("orders", 1L));
         metrics.retryNotes(note -> {});

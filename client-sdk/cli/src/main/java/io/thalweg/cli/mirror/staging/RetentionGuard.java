@@ -1,0 +1,105 @@
+package io.thalweg.cli.mirror.staging;
+
+import static java.util.Objects.requireNonNull;
+
+import io.thalweg.cli.copy.TargetOptions;
+import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.Workers;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.RejectedException;
+import io.thalweg.client.api.admin.Admin;
+import io.thalweg.client.api.admin.PartitionDescription;
+import io.thalweg.client.api.admin.TopicDescription;
+import java.util.HashMap;
+import java.util.List;
+import java.util.Map;
+import java.util.function.Consumer;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * Keeps a mistaken setting of the source from deleting the target's records. A copy that has records gets no setting
+ * under which it would keep less, until the operator makes that change in the target too. For one thread.
+ */
+public final class RetentionGuard {
+    private static final String POLICY = "cleanup.policy";
+    private static final String UNLIMITED = "-1";
+    private static final List<String> LIMITS = List.of("retention.ms", "retention.bytes");
+    private static final Map<String, String> DEFAULTS =
+            Map.of(POLICY, "delete", "retention.ms", "604800000", "retention.bytes", UNLIMITED);
+
+    private final Admin target;
+    private final TargetOptions options;
+    private final boolean followsDeletions;
+
+    public RetentionGuard(Admin target, TargetOptions options, boolean followsDeletions) {
+        this.target = target;
+        this.options = options;
+        this.followsDeletions = followsDeletions;
+    }
+
+    /**
+     * Returns the topic with the settings for its copy.
+     *
+     * @param remarks receives a sentence for each setting that is withheld, which begins with {@code name=value}
+     */
+    public TopicShape keepingRecords(TopicShape topic, Consumer<String> remarks) {
+        TopicDescription copy = followsDeletions ? null : describe(topic.name());
+        if (copy == null
+                || copy.partitions().stream()
+                        .map(PartitionDescription::positions)
+                        .allMatch(log -> log.error() == null && log.logStart() == log.logEnd())) {
+            return topic;
+        }
+        Map<String, String> lower = keepingLess(topic.config(), copy.config());
+        lower.keySet().removeIf(options::overrides);
+        Map<String, String> config = new HashMap<>(topic.config());
+        lower.forEach((name, value) -> {
+            config.compute(name, (unused, wanted) -> copy.config().get(name));
+            remarks.accept(name + "=" + value + " is not copied, because it could empty the copy; set it in the"
+                    + " target, or add --follow-deletions");
+        });
+        // The source now keeps each key for ever, so a copy that is not compacted must not expire.
+        if (lower.containsKey(POLICY) && !deletes(topic.config()) && deletes(config)) {
+            LIMITS.forEach(name -> config.put(name, UNLIMITED));
+        }
+        return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), config);
+    }
+
+    /** Returns the wanted settings, including defaults, under which a topic keeps less than at present. */
+    public static Map<String, String> keepingLess(Map<String, String> wanted, Map<String, String> present) {
+        Map<String, String> lower = new HashMap<>();
+        if (Stream.of("delete", "compact")
+                .anyMatch(way -> value(wanted, POLICY).contains(way)
+                        && !value(present, POLICY).contains(way))) {
+            lower.put(POLICY, value(wanted, POLICY));
+        }
+        for (String name : deletes(wanted) ? LIMITS : List.<String>of()) {
+            // Without its sign, -1 is the highest limit.
+            if (Long.compareUnsigned(Long.parseLong(value(wanted, name)), Long.parseLong(value(present, name))) < 0) {
+                lower.put(name, value(wanted, name));
+            }
+        }
+        return lower;
+    }
+
+    private static boolean deletes(Map<String, String> config) {
+        return value(config, POLICY).contains("delete");
+    }
+
+    private static String value(Map<String, String> config, String name) {
+        return config.getOrDefault(name, requireNonNull(DEFAULTS.get(name)));
+    }
+
+    private @Nullable TopicDescription describe(String topic) {
+        try {
+            return Workers.await(target.describeTopic(topic));
+        } catch (RejectedException e) {
+            // The preparation of the topic reports a missing permission.
+            if (e.reason() != ErrorReason.TOPIC_NOT_FOUND && e.reason() != ErrorReason.FORBIDDEN) {
+                throw e;
+            }
+            return null;
+        }
+    }
+}
