@@ -188,8 +188,9 @@ final class KafkaMirrorIT {
             source.run("topic delete live").ended(0);
             source.run("topic create live --partitions 2").ended(0);
             source.produce("live", 100, 40, Compression.NONE);
-            await(exitCode::isDone);
+            await(() -> err.toString(UTF_8).contains("TOPIC_EXISTS") || exitCode.isDone());
 
+            assertThat(exitCode).isNotDone();
             assertThat(err.toString(UTF_8)).contains("was deleted in Kafka", "TOPIC_EXISTS");
             assertThat(target.records("live", 0)).isEqualTo(copied);
         } finally {

@@ -90,8 +90,8 @@ final class TrimFollower {
     }
 
     /**
-     * Sets a topic aside if producers have moved to it, because emptying Kafka afterwards must not affect it. They may not
-     * have written to every partition yet, so all partitions of these topics are checked before any is trimmed.
+     * Sets a topic aside if producers have moved to it, because emptying Kafka afterwards must not affect it. They may
+     * not have written to every partition yet, so all partitions of these topics are checked before any is trimmed.
      */
     private void requireNoProducers(MirroredTopics topics, Set<KafkaLog> due) {
         Set<UUID> ids = due.stream().map(log -> log.name().topicId()).collect(Collectors.toSet());
