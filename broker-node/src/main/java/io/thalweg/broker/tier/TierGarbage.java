@@ -30,8 +30,10 @@ import org.jspecify.annotations.Nullable;
  * comes from the bucket, so it can spare an object but never condemn one.
  *
  * @param heirs by their origin in this tier; the segments that they have yet to adopt are spared
+ * @param marks spares the segments that other clusters have yet to adopt
  */
-public record TierGarbage(TierStore store, TierKeys keys, Map<PartitionUid, List<Inheritance>> heirs) {
+public record TierGarbage(
+        TierStore store, TierKeys keys, Map<PartitionUid, List<Inheritance>> heirs, AttachMarks.Listing marks) {
 
     private static final int PAGE_KEYS = 1_000;
 
@@ -108,9 +110,10 @@ public record TierGarbage(TierStore store, TierKeys keys, Map<PartitionUid, List
     }
 
     private void delete(List<String> garbage) {
-        store.deleteAll(garbage.stream()
+        List<String> unused = garbage.stream()
                 .filter(key -> !isInherited(Objects.requireNonNull(keys.parse(key))))
-                .toList());
+                .toList();
+        store.deleteAll(marks.unmarked(store, keys, unused));
     }
 
     private boolean isInherited(TierKeys.SegmentName name) {

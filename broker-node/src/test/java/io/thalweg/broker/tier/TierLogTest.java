@@ -78,8 +78,8 @@ final class TierLogTest {
 
         large.root = new TierExpiry(large.root, 36, RetentionLimits.bySize(Long.MAX_VALUE), 0).expire(large.reader);
         assertThat(requests(large, () -> large.garbage.sweepExpired(TieredLog.UID, large.root, large.root, "")))
-                .as("one listing and three deletions")
-                .isEqualTo(4);
+                .as("a listing of the segments, one of the marks, and three deletions")
+                .isEqualTo(5);
     }
 
     private static void assertFindsAllWithoutAnyOneObject(TieredLog log) {

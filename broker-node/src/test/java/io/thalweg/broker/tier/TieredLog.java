@@ -31,7 +31,7 @@ final class TieredLog {
     final TestLog local = TestLog.created(store);
     final BatchSource source = BatchSource.of(store, local.id());
     final SegmentReader reader = new SegmentReader(bucket, KEYS, UID);
-    final TierGarbage garbage = new TierGarbage(bucket, KEYS, Map.of());
+    final TierGarbage garbage = new TierGarbage(bucket, KEYS, Map.of(), new AttachMarks().listing());
     TierRoot root = TierRoot.NONE;
 
     private final Random nonces = new Random(1);

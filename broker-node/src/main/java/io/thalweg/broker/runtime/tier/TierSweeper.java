@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.broker.tier.AttachMarks;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.OldestCatalog;
 import io.thalweg.broker.tier.TierFailure;
@@ -8,6 +9,7 @@ import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Inheritance;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Tiering;
 import java.util.List;
@@ -45,6 +47,11 @@ public final class TierSweeper {
     /** How often the oldest catalog is read in the time for which a deletion can be undone. */
     private static final int REFRESHES = 24;
 
+    /** The interval at which marks that delay a deletion are listed: a minute, by default. */
+    private static final int MARKS_PASSES = 120;
+
+    private final AttachMarks marks = new AttachMarks();
+    private final OriginRelease origins = new OriginRelease();
     private final TierStore store;
     private final @Nullable OldestCatalog oldest;
     private final Executor executor;
@@ -53,6 +60,8 @@ public final class TierSweeper {
     private final List<Lane> lanes;
     private final AtomicLong failures = new AtomicLong();
     private volatile boolean standsIn;
+    private volatile long nextMarksMillis = Long.MIN_VALUE;
+    private AttachMarks.Listing listing = marks.listing();
     private @Nullable ClusterImage waiting;
     private @Nullable ClusterImage safe;
 
@@ -73,7 +82,21 @@ public final class TierSweeper {
         this.oldest = settings.undoMillis() == 0 ? null : new OldestCatalog(store, settings.undoMillis() / REFRESHES);
         this.leaderSweeps = new LeaderSweeps(self, passMillis, requestCommit);
         var deletedTopics = new DeletedTopicSweep(self, passMillis);
-        this.lanes = List.of(new Lane(leaderSweeps::run), new Lane(step -> deletedTopics.run(step, standsIn)));
+        this.lanes = List.of(new Lane(leaderSweeps::run), new Lane(step -> {
+            origins.run(store);
+            if (step.nowMillis() >= nextMarksMillis) {
+                nextMarksMillis = step.nowMillis() + MARKS_PASSES * passMillis;
+                marks.refresh(store, step.garbage().keys());
+            }
+            return deletedTopics.run(step, standsIn);
+        }));
+    }
+
+    /** The sweeps list a partition again when it leaves this map. */
+    private Map<PartitionUid, List<Inheritance>> heirs(ClusterImage image) {
+        Map<PartitionUid, List<Inheritance>> heirs = AttachedOrigins.inOwnTier(image);
+        marks.delayed().forEach(uid -> heirs.putIfAbsent(uid, List.of()));
+        return heirs;
     }
 
     /** Starts the steps that are due at a monotonic time. Call it once per pass, with images that never go back. */
@@ -82,15 +105,18 @@ public final class TierSweeper {
         if (tiering == null) {
             return;
         }
+        origins.observe(image);
         if (waiting == null || waiting.index() <= tiering.deletableIndex()) {
             safe = waiting;
+            listing = marks.listing();
             waiting = image;
         }
         if (safe != null) {
             var keys = new TierKeys(tiering.id().toString());
             ClusterImage covered = safe;
+            AttachMarks.Listing listed = listing;
             Supplier<SweepStep> step = () -> new SweepStep(
-                    new TierGarbage(store, keys, AttachedOrigins.inOwnTier(image)),
+                    new TierGarbage(store, keys, heirs(image), listed),
                     covered,
                     oldest == null ? covered : oldest.image(image, nowMillis),
                     image,
@@ -119,13 +145,13 @@ public final class TierSweeper {
         return failures.get();
     }
 
-    /** Why deletions fail; empty if the latest steps succeeded. */
+    /** Why deletions fail or wait; empty if the latest steps succeeded and spared nothing for another cluster. */
     public String lastError() {
         return lanes.stream()
                 .map(lane -> lane.error)
                 .filter(error -> !error.isEmpty())
                 .findFirst()
-                .orElse("");
+                .orElseGet(marks::warning);
     }
 
     private void advance(Lane lane, Supplier<SweepStep> step, long nowMillis) {

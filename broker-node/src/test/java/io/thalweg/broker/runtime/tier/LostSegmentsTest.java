@@ -4,6 +4,7 @@ import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.broker.tier.AttachMarks;
 import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.MemoryTierStore.Request;
 import io.thalweg.broker.tier.MissingSegments;
@@ -140,7 +141,7 @@ final class LostSegmentsTest {
     @Test
     void shouldDeleteWhatIsTrimmedBeforeAHoleAndNothingThatIsPutBackIntoIt() {
         Map<String, byte[]> all = Map.copyOf(broker.bucket.objects());
-        var garbage = new TierGarbage(broker.bucket, tierKeys(), Map.of());
+        var garbage = new TierGarbage(broker.bucket, tierKeys(), Map.of(), new AttachMarks().listing());
         releaseTo(100);
         lose("56789");
         log.trim(65);

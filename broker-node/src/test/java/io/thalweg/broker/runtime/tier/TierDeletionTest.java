@@ -226,7 +226,9 @@ final class TierDeletionTest {
 
         node.settle(0);
 
-        assertThat(node.broker.bucket.requests(MemoryTierStore.Request.LIST)).isEqualTo(2);
+        assertThat(node.broker.bucket.requests(MemoryTierStore.Request.LIST))
+                .as("both ends, and the marks")
+                .isEqualTo(3);
         assertThat(node.objectOffsets())
                 .hasSize(5_001)
                 .filteredOn(offset -> offset == 25_000)
@@ -236,7 +238,7 @@ final class TierDeletionTest {
         node.sweeper.request(node.log.partition().uid());
         node.settle(0);
 
-        assertThat(node.broker.bucket.requests(MemoryTierStore.Request.LIST)).isEqualTo(4);
+        assertThat(node.broker.bucket.requests(MemoryTierStore.Request.LIST)).isEqualTo(6);
         assertThat(node.objectOffsets()).hasSize(5_001);
     }
 
