@@ -8,6 +8,7 @@ import io.thalweg.broker.runtime.tier.EnabledTierStore;
 import io.thalweg.broker.runtime.tier.TierSettings;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.RecoveryFile;
+import io.thalweg.broker.tier.BucketCopy;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.metadata.app.StoppedVoter;
@@ -31,6 +32,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.ServiceLoader;
 import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.ThreadLocalRandom;
@@ -213,6 +215,8 @@ final class RecoverCommand {
         }
         out.println("- New records, if this disk fails too: they have one copy until another broker has caught up.");
         out.println();
+        ServiceLoader.load(BucketCopy.Finder.class, BucketCopy.class.getClassLoader())
+                .forEach(finder -> plan.compareWith(finder).forEach(out::println));
     }
 
     private void rejoin(DataFolder folder, StoppedVoter voter) throws StartRefusal, IOException {

@@ -3,6 +3,8 @@ package io.thalweg.broker.app;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.runtime.partition.ReplicaLogs;
+import io.thalweg.broker.tier.BucketCopy;
+import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierStore;
 import io.thalweg.broker.tier.TierTakeover;
 import io.thalweg.metadata.image.ClusterImage;
@@ -170,6 +172,34 @@ public final class SurvivorPlan {
                     + image.counters().featureLevel() + ".");
         }
         return lines;
+    }
+
+    /** The lines that say what the bucket has, and this recovery would lose; empty if there is nothing. */
+    public List<String> compareWith(BucketCopy.Finder finder) {
+        Tiering tiering = image.tiering();
+        if (tier == null || tiering == null) {
+            return List.of();
+        }
+        try {
+            return tier.copies(finder).stream()
+                    .flatMap(copy ->
+                            copy.advice(image, this::end, tiering.location().place()).stream())
+                    .toList();
+        } catch (TierFailure e) {
+            if (!e.isDamage()) {
+                throw e;
+            }
+            return List.of(
+                    "The continuous backup may have newer data than this broker, but its newest cut is unreadable:",
+                    "    " + e.getMessage(),
+                    "`thalweg backup list` shows the earlier cuts.",
+                    "");
+        }
+    }
+
+    private long end(Partition partition) {
+        StoredLog log = logs.get(partition.uid());
+        return Math.max(log == null ? 0 : log.logEnd(), partition.tier().endOffset());
     }
 
     private void describeTier(List<String> lines) {

@@ -68,6 +68,10 @@ public final class TierTakeover {
         return image;
     }
 
+    public List<BucketCopy> copies(BucketCopy.Finder finder) {
+        return finder.newest(store, image);
+    }
+
     public long highestIndex() {
         return highestIndex;
     }

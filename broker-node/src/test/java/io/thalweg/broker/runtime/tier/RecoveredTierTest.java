@@ -10,6 +10,7 @@ import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.tier.BucketCopy;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.broker.tier.OwnerMarks;
 import io.thalweg.broker.tier.TierKeys;
@@ -17,10 +18,15 @@ import io.thalweg.broker.tier.TierTakeover;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
+import java.time.Instant;
 import java.util.List;
 import java.util.Set;
+import java.util.UUID;
+import java.util.function.BiFunction;
 import org.junit.jupiter.api.Test;
 
 /** The bucket after a quorum recovery from outdated metadata. */
@@ -96,6 +102,30 @@ final class RecoveredTierTest {
 
         assertThatThrownBy(() -> new TierTakeover(bucket, outdated).extend(partition, new MemoryLogStore(), released))
                 .hasMessageContaining("segment at offset 10");
+    }
+
+    @Test
+    void shouldNameOnlyTheTopicsOfWhichACopyInTheBucketHasMore() {
+        old.log.append(10);
+        old.settle(Duration.ZERO);
+        var log = new StoredLog(
+                new LogId(1), new BatchSeed(7, 7, 0), new LogState(0, 12, 12), 12, 0, 0, List.of(), false, null);
+        var disk = new SurvivorPlan.Disk(new BrokerId(1), 0, new MemoryLogStore(), List.of(log));
+        var plan = new SurvivorPlan(old.snapshot().image(), disk, Set.of(), bucket, 1);
+        var unknown = new BucketCopy.Log(new PartitionId(new TopicId(new UUID(5, 5)), 0), "unknown", 3);
+        BiFunction<Integer, Integer, String> advice = (end, laterMillis) -> {
+            var copy = new BucketCopy(
+                    "the cut",
+                    "--as-of T",
+                    Instant.ofEpochMilli(plan.image().timeMillis() + laterMillis),
+                    List.of(new BucketCopy.Log(old.log.id(), "known", end), unknown));
+            return String.join("\n", plan.compareWith((store, image) -> List.of(copy)));
+        };
+
+        assertThat(advice.apply(12, -1)).as("the unknown topic was deleted").isEmpty();
+        assertThat(advice.apply(17, -1)).contains("(1):\n    known (5)\n", "do not recover", "--as-of T");
+        assertThat(advice.apply(8, 1)).contains("lacks 4 later offsets").doesNotContain("do not recover");
+        assertThat(advice.apply(12, 1)).contains("(1):\n    unknown (3)\n");
     }
 
     private TieredProcess recover(ClusterImage stored) {

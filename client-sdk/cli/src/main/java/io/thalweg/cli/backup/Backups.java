@@ -29,10 +29,10 @@ public final class Backups {
     static final Pattern ID = Pattern.compile("\\d{8}T\\d{6}Z-[0-9a-f]{6}");
     static final String DATA = "segments/";
 
-    private static final String MANIFESTS = "manifests/";
+    static final String MANIFESTS = "manifests/";
     static final String DAMAGED = "BACKUP_DAMAGED";
     static final String NOT_FOUND = "BACKUP_NOT_FOUND";
-    private static final Pattern MANIFEST_KEY = Pattern.compile(MANIFESTS + "(" + ID + ")\\.json");
+    static final Pattern MANIFEST_KEY = Pattern.compile(MANIFESTS + "(" + ID + ")\\.json");
     private static final DateTimeFormatter TIME =
             DateTimeFormatter.ofPattern("uuuuMMdd'T'HHmmss'Z'", Locale.ROOT).withZone(ZoneOffset.UTC);
 
