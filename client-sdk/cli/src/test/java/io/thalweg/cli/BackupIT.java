@@ -26,11 +26,15 @@ import io.thalweg.client.api.listener.FinishedOffsets;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.security.Credentials;
 import java.io.IOException;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.security.MessageDigest;
+import java.security.NoSuchAlgorithmException;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.Comparator;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
@@ -123,6 +127,45 @@ final class BackupIT {
         access.addRules(List.of(RULE)).join();
         access.setQuota(Quota.of("shop").connections(50)).join();
         token = access.createToken(NewToken.of("shop")).join().token();
+    }
+
+    @Test
+    void shouldHoldExpiredRecordsUntilTheyAreReleased() throws Exception {
+        Path aged = folder.resolve("aged");
+        fresh.run("topic create aged --partitions 2 --config retention.ms=987654321")
+                .ended(0);
+        fresh.produce("aged", 0, 10, Compression.NONE);
+        String id = fresh.run("backup create --topic aged", aged)
+                .ended(0)
+                .json()
+                .get("id")
+                .asString();
+        fresh.run("backup restore --topic aged --prefix young-", aged).ended(0, "\"heldTopics\":[]");
+        // With a retention of 1 ms, the backup is older than its retention.
+        Path manifest = aged.resolve("manifests/" + id + ".json");
+        List<String> lines = Files.readAllLines(manifest);
+        String edited = lines.get(0).replace("\"987654321\"", "\"1\"");
+        Files.writeString(manifest, edited + "\n" + lines.get(1).replace(sha256(lines.get(0)), sha256(edited)) + "\n");
+
+        fresh.run("backup restore --topic aged --prefix held-", aged)
+                .ended(0, "\"heldTopics\":[\"held-aged\"]", "thalweg backup release");
+        fresh.run("backup restore --topic aged --prefix chosen- --config retention.ms=1d", aged)
+                .ended(0, "\"heldTopics\":[]");
+
+        fresh.run("backup release --dry-run").ended(0, "\"topics\":{\"held-aged\":{\"retention.ms\":\"1\"}}");
+        fresh.run("cluster health").ended(0, "retention is on hold in 1 topic", "held-aged");
+        assertThat(fresh.records("held-aged", 0)).isEqualTo(fresh.records("aged", 0));
+        fresh.run("backup release").ended(0, "held-aged");
+        assertThat(fresh.client().admin().describeTopic("held-aged").join().config())
+                .containsEntry("retention.ms", "1");
+        assertThat(fresh.run("cluster health").ended(0).out()).doesNotContain("on hold");
+        List.of("aged", "young-aged", "held-aged", "chosen-aged")
+                .forEach(topic -> fresh.client().admin().deleteTopic(topic).join());
+    }
+
+    private static String sha256(String line) throws NoSuchAlgorithmException {
+        return HexFormat.of()
+                .formatHex(MessageDigest.getInstance("SHA-256").digest(line.getBytes(StandardCharsets.UTF_8)));
     }
 
     private static CommandRun mirrorMore(CopiedCluster old, int from, long position) {

@@ -6,9 +6,15 @@ import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.bucket.Buckets;
 import io.thalweg.broker.runtime.tier.TierSettings;
+import io.thalweg.broker.tier.BucketCopy;
 import io.thalweg.broker.tier.Catalog;
 import io.thalweg.broker.tier.MoveMarks;
+import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.CutId;
+import io.thalweg.cli.backup.ExpiredRecords;
+import io.thalweg.cli.backup.Manifest;
+import io.thalweg.cli.backup.RestoreSource;
+import io.thalweg.cli.backup.SourceFinder;
 import io.thalweg.cli.backup.StoredCuts;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
@@ -23,9 +29,13 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
+import java.util.ServiceLoader;
 import java.util.Set;
+import java.util.function.Function;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Test;
@@ -131,7 +141,7 @@ final class CutRestoreIT {
         withoutTiering.ended(0, "are replayed", "tiering is not enabled", "\"attachedTopics\":0");
         drill.run("topic create empty-orders --partitions 2").ended(0);
         String restore = "backup restore --topic orders --prefix empty-";
-        drill.run(restore + " --attach", bucket).ended(4, "CANNOT_ATTACH", "delete it");
+        drill.run(restore + " --attach", bucket).ended(4, "CANNOT_ATTACH", "--prefix");
         drill.run(restore, bucket).ended(0, "are replayed", "the topic exists");
 
         assertThat(production.records("orders", 0))
@@ -171,6 +181,86 @@ final class CutRestoreIT {
     }
 
     @Test
+    void shouldNameTheNewestCompleteCutOfALaggingReplica() {
+        production.run("topic create lagging --partitions 2").ended(0);
+        production.produce("lagging", 0, 4, Compression.NONE);
+        awaitCut();
+        Path copy = folder.resolve("lagging");
+        copyBucket(copy);
+        var store = new FolderStore(copy);
+        Set<String> replicated = store.list(cuts.packPrefix()).keySet();
+        NavigableMap<Long, String> records = production.records("lagging", 0);
+        production.produce("lagging", 4, 4, Compression.NONE);
+        awaitCut();
+        copyBucket(copy);
+        store.list(cuts.packPrefix()).keySet().stream()
+                .filter(key -> !replicated.contains(key))
+                .forEach(store::delete);
+
+        String restore = "backup restore --topic lagging";
+        CommandRun failed = drill.run(restore, copy).ended(1, "BACKUP_DAMAGED", "newest complete cut");
+        drill.run("topic describe lagging").ended(3);
+        drill.run(
+                        restore + " --as-of "
+                                + failed.err().replaceAll("(?s).*complete cut with --as-of ([^,]+),.*", "$1"),
+                        copy)
+                .ended(0);
+
+        assertThat(drill.records("lagging", 0)).isEqualTo(records);
+    }
+
+    @Test
+    void shouldMarkAttachedSegmentsUntilTheyAreCopiedAndOtherwiseReplayARunningSource() {
+        Path copy = folder.resolve("marked");
+        copyBucket(copy);
+        var store = new FolderStore(copy);
+        // No directory can have the name of this object.
+        store.put("attached", new byte[0]);
+        String restore = "backup restore --topic orders --prefix ";
+        drill.run(restore + "guarded-", copy).ended(0, "may be running", "\"attachedTopics\":0");
+        drill.run(restore + "forced- --attach", copy).ended(0, "it can delete attached", "\"attachedTopics\":1");
+        store.delete("attached");
+
+        drill.run(restore + "marked-", copy).ended(0, "\"attachedTopics\":1");
+
+        assertThat(copy.resolve("attached")).as("the command has written marks").exists();
+        await().atMost(PATIENCE).until(() -> store.list("attached/").isEmpty());
+    }
+
+    @Test
+    void shouldHoldExpiredRecordsInTailsAndInTheTier() {
+        production
+                .run("topic create aged --partitions 2 --config retention.ms=1h")
+                .ended(0);
+        production.produce("aged", 0, 4, Compression.NONE);
+        awaitCut();
+        var finder = new SourceFinder(new Backups(new FolderStore(bucket)), null, topic -> true, note -> {});
+        RestoreSource source = finder.asOf(Instant.now());
+        Manifest both = source.manifest().only(Set.of("aged", "orders")::contains);
+        Function<Duration, List<String>> heldAfter = age -> {
+            var expired = new ExpiredRecords(source, Instant.now().plus(age), setting -> false, false);
+            return expired.heldIn(expired.hold(both));
+        };
+
+        assertThat(heldAfter.apply(Duration.ZERO)).isEmpty();
+        assertThat(heldAfter.apply(Duration.ofHours(1))).containsExactly("aged");
+        assertThat(heldAfter.apply(Duration.ofDays(7))).containsExactlyInAnyOrder("aged", "orders");
+    }
+
+    @Test
+    void shouldTellARecoveryWhatTheNewestCutHas() {
+        var image = requireNonNull(Catalog.newest(cuts.store(), cuts.tierId())).image();
+
+        List<BucketCopy> copies = ServiceLoader.load(BucketCopy.Finder.class)
+                .findFirst()
+                .orElseThrow()
+                .newest(cuts.store(), image);
+
+        assertThat(String.join("\n", copies.get(0).advice(image, partition -> 1_000, "/bucket")))
+                .contains("continuous backup", "orders (4)", "restore /bucket --as-of");
+    }
+
+    @Test
     void shouldRestoreTheAclsOfRoles() {
         drill.run("acl test --role sso:team read topic:orders").ended(0);
     }
@@ -206,10 +296,14 @@ final class CutRestoreIT {
                 CommandRun.of("backup", "list", copy.toString(), "-o", "json").ended(0, "\"continuous\"");
         String id = listed.json().get(0).get("id").asString();
         var store = new FolderStore(copy);
-        store.list(cuts.packPrefix()).keySet().forEach(store::delete);
+        Map<String, Long> packs = store.list(cuts.packPrefix());
+        packs.keySet().forEach(store::delete);
         CommandRun.of("backup", "list", copy.toString()).ended(0, "damaged");
         CommandRun.of("backup", "verify", copy.toString(), "--quick").ended(1, "is missing");
         String restore = "backup restore --topic busy --prefix ";
+        drill.run(restore + "unsaved-", copy).ended(1, "BACKUP_DAMAGED", "the target was not changed");
+        drill.run("topic describe unsaved-busy").ended(3);
+        packs.forEach((key, bytes) -> store.put(key, new byte[bytes.intValue()]));
         drill.run(restore + "unsaved-", copy).ended(1, "BACKUP_DAMAGED");
         drill.client().copying().groups().stream()
                 .filter(group -> group.contains(id))
@@ -227,6 +321,7 @@ final class CutRestoreIT {
         production.produce("busy", 3_000, 400, Compression.NONE);
         awaitCatalog("busy", 1_100);
         awaitCut();
+        packs.keySet().forEach(store::delete);
         copyBucket(copy);
         CommandRun.of("backup", "verify", copy.toString()).ended(0, "verified");
         drill.run(restore + "resumed-", copy).ended(0, "resuming", id, "topic busy lacks at least");

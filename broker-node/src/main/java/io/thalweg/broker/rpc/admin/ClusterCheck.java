@@ -8,7 +8,9 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.Starvation;
+import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.BrokerCondition;
 import io.thalweg.proto.v1.PartitionName;
 import io.thalweg.proto.v1.ReportReplicasRequest;
@@ -78,6 +80,7 @@ final class ClusterCheck {
             ofStalls(image, answers, metadataLeader, found.problems());
             ofImage(image, found.problems());
             found.warnings().addAll(ListenerFindings.warnings(image));
+            ofHolds(image, found.warnings());
             return found;
         });
     }
@@ -96,6 +99,17 @@ final class ClusterCheck {
                 .thenApply(report -> new Answer(broker, report.hasCondition() ? report.getCondition() : null, false))
                 .completeOnTimeout(new Answer(broker, null, true), MOST_WAIT_MILLIS, TimeUnit.MILLISECONDS)
                 .exceptionally(problem -> new Answer(broker, null, true));
+    }
+
+    private static void ofHolds(ClusterImage image, List<String> warnings) {
+        List<String> held = image.topics().stream()
+                .filter(topic -> RetentionHold.isHeld(topic.config()))
+                .map(Topic::name)
+                .sorted()
+                .toList();
+        if (!held.isEmpty()) {
+            warnings.add(RetentionHold.describe(held));
+        }
     }
 
     private static void ofDemotions(ClusterImage image, List<String> problems) {

@@ -2,6 +2,7 @@ package io.thalweg.cli.backup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.broker.tier.AttachMarks;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierReplay;
 import io.thalweg.cli.copy.LogCut;
@@ -20,6 +21,8 @@ import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierSource;
+import java.time.Duration;
+import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -48,6 +51,9 @@ public final class Attachments implements TopicHistories {
 
     private static final Set<ErrorReason> REFUSALS =
             Set.of(ErrorReason.INVALID_CONFIG, ErrorReason.FEATURE_LEVEL_UNSUPPORTED, ErrorReason.FORBIDDEN);
+
+    /** A cluster whose newest cut is older counts as lost. While its backup stalls, it deletes no segments. */
+    private static final Duration SILENCE = Duration.ofMinutes(10);
 
     private final RestoreSource source;
     private final Supplier<TierLocation> location;
@@ -89,6 +95,81 @@ public final class Attachments implements TopicHistories {
             replay(shape.name(), "the target is below feature level " + FeatureLevel.ATTACHED_TOPICS);
             return Optional.empty();
         }
+        TieredCluster tier = requireNonNull(source.tier());
+        String prefix = AttachMarks.prefix(tier.id(), client.clusterId(), topic.name());
+        // A cluster keeps the segments that its own topics have attached, and needs marks to know of another's.
+        boolean foreign = !client.clusterId().equals(tier.clusterId());
+        Map<Integer, String> marks = new ConcurrentHashMap<>();
+        try {
+            Optional<Attached> attached =
+                    !foreign || mark(shape, prefix, marks) ? attach(shape, topic) : Optional.empty();
+            attached.ifPresent(
+                    created -> marks.keySet().removeAll(created.ends().keySet()));
+            return attached;
+        } catch (ThalwegException e) {
+            // The topic may have been created.
+            marks.clear();
+            throw e;
+        } finally {
+            unmark(List.copyOf(marks.values()));
+        }
+    }
+
+    /**
+     * Asks the source cluster to keep a topic's segments, and returns whether they may be attached.
+     *
+     * @param marks receives the keys that were written, by partition
+     */
+    private boolean mark(TopicShape shape, String prefix, Map<Integer, String> marks) {
+        TieredCluster tier = requireNonNull(source.tier());
+        if (tier.catalog().image().counters().featureLevel() < AttachMarks.FEATURE_LEVEL) {
+            noteUnprotected("its feature level is below " + AttachMarks.FEATURE_LEVEL);
+            return true;
+        }
+        try {
+            Workers.each(tiered(shape), log -> {
+                Partition origin = source.replays(log).get(0).partition();
+                String key = AttachMarks.key(prefix, origin.uid(), origin.tier().version());
+                tier.store().put(key, new byte[0]);
+                marks.put(origin.position(), key);
+            });
+            return true;
+        } catch (TierFailure e) {
+            String cause = "this command cannot write below attached/" + tier.id() + "/ in the store";
+            if (mode == Mode.IF_POSSIBLE && mayBeRunning(tier)) {
+                replay(
+                        shape.name(),
+                        "the source cluster may be running and delete them, because " + cause
+                                + "; permit that or, if the cluster is lost, add --attach");
+                return false;
+            }
+            noteUnprotected(cause);
+            return true;
+        }
+    }
+
+    private static boolean mayBeRunning(TieredCluster tier) {
+        Instant since = Instant.now().minus(SILENCE);
+        return TieredCluster.ids(tier.cuts()).stream().anyMatch(id -> id.time().isAfter(since));
+    }
+
+    private void noteUnprotected(String cause) {
+        if (causes.add(cause)) {
+            notes.accept("if the source cluster is running, it can delete attached records before they are copied,"
+                    + " because " + cause + "; --replay avoids that");
+        }
+    }
+
+    private void unmark(List<String> keys) {
+        try {
+            requireNonNull(source.tier()).store().deleteAll(keys);
+        } catch (TierFailure e) {
+            notes.accept("the source cluster keeps segments until you delete " + String.join(", ", keys) + ": "
+                    + e.getMessage());
+        }
+    }
+
+    private Optional<Attached> attach(TopicShape shape, NewTopic topic) {
         List<Partition> partitions = Workers.map(tiered(shape), this::attachable).stream()
                 .flatMap(Optional::stream)
                 .toList();
@@ -132,7 +213,7 @@ public final class Attachments implements TopicHistories {
             replay(log.name().toString(), "the tier has changed since the restored state");
             return Optional.empty();
         }
-        // A cluster keeps the segments that its own topics have attached, but cannot know of another cluster's.
+        // A deletion that has begun does not see the mark.
         if (mode == Mode.IF_POSSIBLE
                 && source.isExpiring(log.name())
                 && !client.clusterId().equals(source.manifest().clusterId())) {
@@ -193,7 +274,7 @@ public final class Attachments implements TopicHistories {
     @Override
     public void existsAlready(TopicShape shape) {
         if (mode != Mode.NEVER && !tiered(shape).isEmpty()) {
-            replay(shape.name(), "the topic exists in the target; to attach it, delete it and run the command again");
+            replay(shape.name(), "the topic exists in the target; to attach them, use another name with --prefix");
         }
     }
 }

@@ -133,6 +133,10 @@ public record Manifest(
         return logs().stream().flatMap(log -> log.segments().stream());
     }
 
+    Manifest withTopics(List<Topic> others) {
+        return new Manifest(id, clusterId, began, others, groups, queues, access, groupSettings, schemas);
+    }
+
     /** With the chosen topics only, and the groups and queues that read them. */
     public Manifest only(Predicate<String> chosen) {
         Map<String, Map<TopicPartition, CommittedOffset>> readers = new TreeMap<>(groups);

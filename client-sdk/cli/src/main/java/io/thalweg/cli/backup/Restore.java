@@ -122,6 +122,9 @@ public final class Restore implements CopySource, CopyTarget {
     @Override
     public void open() {
         backups.inventory().requireSegments(manifest);
+        if (!skipDamaged) {
+            source.requireTails(manifest, selection.schemas() != null);
+        }
         target.check(shapes);
         shapes.stream()
                 .filter(Attachments::isUnfinished)

@@ -2,12 +2,16 @@ package io.thalweg.cli.backup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierReplay;
 import io.thalweg.cli.copy.SchemaSource;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.model.TierSegment;
+import java.nio.ByteBuffer;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -22,6 +26,7 @@ import java.util.TreeSet;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.Predicate;
+import java.util.function.Supplier;
 import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
@@ -32,6 +37,7 @@ public final class RestoreSource {
     private final @Nullable TieredCluster tier;
     private final @Nullable Manifest backup;
     private final @Nullable CutTails tails;
+    private final @Nullable StoredCut cut;
     private final Map<String, Set<String>> omissions = new TreeMap<>();
     private final Set<LogName> expiring = new HashSet<>();
     private final Manifest manifest;
@@ -45,6 +51,7 @@ public final class RestoreSource {
         this.backups = backups;
         this.backup = backup;
         this.tier = new TieredCluster(cuts.store(), cut.catalog());
+        this.cut = cut;
         this.manifest = cut.manifest();
         this.tails = new CutTails(cuts, cut, selected);
         schemas.add(tails::readSchemas);
@@ -55,6 +62,7 @@ public final class RestoreSource {
         this.tier = tier;
         this.backup = backup;
         this.tails = null;
+        this.cut = null;
         if (backup != null) {
             schemas.add(parts -> backup.schemas().forEach(file -> parts.accept(backups.read(file))));
         }
@@ -252,6 +260,57 @@ public final class RestoreSource {
                 + (log.needsTier()
                         ? replays(log).stream().mapToLong(TierReplay::bytes).sum()
                         : 0);
+    }
+
+    /** Fails if a cut lacks a pack or a block of these topics. */
+    void requireTails(Manifest selected, boolean withSchemas) {
+        if (cut != null) {
+            Set<String> names = Set.copyOf(selected.topicNames());
+            new CutInventory(backups.store(), requireNonNull(tier).cuts(), names::contains, withSchemas).require(cut);
+        }
+    }
+
+    /**
+     * The append time of a log's first readable record, or {@link Long#MAX_VALUE} if it has none. It may be that of a
+     * deleted record in the same object.
+     */
+    long oldestMillis(Manifest.Log log) {
+        if (log.tieredFrom() >= log.end()) {
+            return Long.MAX_VALUE;
+        }
+        TierSegment first =
+                log.needsTier() ? replays(log).get(0).partition().tier().first() : null;
+        if (first != null) {
+            return first.times().minAppendMillis();
+        }
+        TreeMap<Long, Supplier<byte[]>> objects = new TreeMap<>();
+        log.segments().forEach(segment -> objects.put(segment.from(), () -> backups.read(log, segment)));
+        if (cut != null) {
+            StoredCuts cuts = requireNonNull(tier).cuts();
+            cut.pieces(log.name()).forEach(piece -> objects.put(piece.from(), () -> cuts.read(piece)));
+            cut.runs(log.name())
+                    .forEach(run -> objects.put(
+                            run.from(),
+                            () -> cuts.blocks().read(run, run.first().number()).batches()));
+        }
+        for (Supplier<byte[]> object : objects.values()) {
+            for (RecordBatch batch : RecordBatches.of(ByteBuffer.wrap(unlessDamaged(object)))) {
+                if (!batch.isControl() && batch.nextOffset() > log.start()) {
+                    return batch.appendTimeMillis();
+                }
+            }
+        }
+        return Long.MAX_VALUE;
+    }
+
+    /** The restore reports the damage when it gets there. */
+    private static byte[] unlessDamaged(Supplier<byte[]> object) {
+        try {
+            return Backups.unlessDamaged(object).orElse(new byte[0]);
+        } catch (TierFailure e) {
+            TieredCluster.rethrowOutage(e);
+            return new byte[0];
+        }
     }
 
     /** As {@link #readTier}, for the records that a backup or a cut stores itself. Chunks may begin earlier too. */

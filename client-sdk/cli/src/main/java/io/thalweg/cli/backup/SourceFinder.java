@@ -127,9 +127,9 @@ public record SourceFinder(
                         ExitCode.NOT_FOUND,
                         Backups.NOT_FOUND,
                         "an interrupted restore needs the cut of " + id.time() + ", which " + tier + " does not have",
-                        "if that cut has expired, delete the topics of that restore, and run the command again");
+                        "if that cut has expired, restore a later one under other names with --prefix");
             }
-            notes.accept("resuming an interrupted restore; to restore a later cut instead, delete its topics");
+            notes.accept("resuming an interrupted restore; to restore a later cut beside it, use --prefix");
         } else if (resumed.equals(TieredCluster.ID_PREFIX + tier.id())
                 || (backup != null && supersedes(backup, tier, id))) {
             notes.accept("ignoring the continuous backup, which --as-of " + id.time() + " selects");

@@ -21,6 +21,7 @@ public final class BackupCommands {
                 new BackupList(terminal),
                 new BackupVerify(terminal),
                 new BackupPrune(terminal),
-                new BackupRestore(terminal));
+                new BackupRestore(terminal),
+                new BackupRelease(terminal));
     }
 }

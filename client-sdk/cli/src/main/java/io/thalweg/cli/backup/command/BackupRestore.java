@@ -2,6 +2,7 @@ package io.thalweg.cli.backup.command;
 
 import io.thalweg.cli.backup.Attachments;
 import io.thalweg.cli.backup.Backups;
+import io.thalweg.cli.backup.ExpiredRecords;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
 import io.thalweg.cli.backup.Restore;
@@ -28,11 +29,12 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.objectstore.StoreLocation;
-import java.time.Duration;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
+import java.util.List;
 import java.util.Objects;
 import java.util.Optional;
 import java.util.concurrent.Callable;
@@ -150,14 +152,16 @@ final class BackupRestore implements Callable<Integer> {
                 whole.topicNames(),
                 (source.isCut() ? "the " : "backup ") + BackupView.label(whole),
                 "check the name; for a deleted topic, select an earlier state with --as-of, --id or --deleted-since");
-        Manifest manifest = whole.only(topics::has);
+        var expired = new ExpiredRecords(source, Instant.now(), options::overrides, deletedSince != null);
+        Manifest manifest = expired.hold(whole.only(topics::has));
         // Whoever brings back single topics does not want deleted users and revoked tokens back.
         ExportedAccess access =
                 withoutAccess || deletedSince != null || !topics.named().isEmpty() || !prefix.isEmpty()
                         ? null
                         : whole.access();
         requireContent(source, manifest, access);
-        warnOfRetention(manifest);
+        List<String> held =
+                expired.heldIn(manifest).stream().map(prefix::concat).toList();
         try (var client = cluster.connect("restore");
                 var report = new CopyReport(terminal::note, false)) {
             if (access != null) {
@@ -189,9 +193,12 @@ final class BackupRestore implements Callable<Integer> {
             } else if (access != null) {
                 report.note("users, ACLs and quotas are not restored until all selected topics are complete");
             }
+            if (!held.isEmpty()) {
+                terminal.note(RetentionHold.describe(held));
+            }
             report.requireComplete();
             target.dropCheckpoints();
-            print(source, manifest, access != null, target.shifted(), attached, report);
+            print(source, manifest, access != null, target.shifted(), attached, held, report);
         }
         return 0;
     }
@@ -205,6 +212,9 @@ final class BackupRestore implements Callable<Integer> {
             throw new CommandLine.ParameterException(spec.commandLine(), "Specify either --attach or --replay.");
         }
         if (deletedSince != null) {
+            // An age would select other catalogs later.
+            terminal.note(
+                    "to resume this restore, use --deleted-since " + deletedSince.truncatedTo(ChronoUnit.SECONDS));
             return RestoreSource.withDeleted(backups, tier, deletedSince, topics::has, terminal::note);
         }
         var finder = new SourceFinder(backups, tier, topics::has, terminal::note);
@@ -294,26 +304,14 @@ final class BackupRestore implements Callable<Integer> {
                 + (deletedSince == null ? "" : "-" + deletedSince.getEpochSecond());
     }
 
-    private void warnOfRetention(Manifest manifest) {
-        if (deletedSince != null) {
-            // An age would select other catalogs later.
-            terminal.note(
-                    "to resume this restore, use --deleted-since " + deletedSince.truncatedTo(ChronoUnit.SECONDS));
-            if (!options.overrides("retention.ms")) {
-                terminal.note("the topics get their earlier retention, which may delete the records again; use"
-                        + " --config retention.ms=-1 --config retention.bytes=-1 to keep them");
-            }
-            return;
-        }
-        Duration age = Duration.between(manifest.began(), Instant.now());
-        if (age.toHours() > 0 && !options.overrides("retention.ms")) {
-            terminal.note("the backup is " + age.toHours() + " h old, and retention will delete records that have since"
-                    + " expired; use --config retention.ms=-1 to keep them");
-        }
-    }
-
     private void print(
-            RestoreSource source, Manifest manifest, boolean access, long shifted, int attached, CopyReport report) {
+            RestoreSource source,
+            Manifest manifest,
+            boolean access,
+            long shifted,
+            int attached,
+            List<String> held,
+            CopyReport report) {
         source.pointInTime().ifPresent(time -> terminal.note(Omissions.ofLaterChanges(time, manifest.topicNames())));
         long bytes = source.bytes(manifest);
         int count = manifest.topics().size();
@@ -337,6 +335,8 @@ final class BackupRestore implements Callable<Integer> {
                         source.pointInTime().map(Instant::toString).orElse(null),
                         "attachedTopics",
                         attached,
+                        "heldTopics",
+                        held,
                         "notCopied",
                         report.entries()),
                 () -> Table.of("RESTORED", "TOPICS", "GROUPS", "ACCESS", "SIZE", "SHIFTED PARTITIONS")
