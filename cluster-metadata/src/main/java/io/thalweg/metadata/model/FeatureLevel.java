@@ -136,6 +136,12 @@ public final class FeatureLevel {
     /** Partitions move in large groups. An older source counts their new records against its throttle. */
     public static final int MOVE_GROUPS = 6;
 
+    /** The continuous backup stores partial cuts, and retains the last cut before a loss of records. */
+    public static final int PARTIAL_CUTS = 6;
+
+    /** The topic setting {@code backup.enable}. */
+    public static final int BACKUP_EXCLUSION = 6;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 6;
 

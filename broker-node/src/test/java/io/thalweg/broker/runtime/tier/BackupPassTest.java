@@ -42,6 +42,7 @@ final class BackupPassTest {
     private int secrets;
     private boolean deniesDeletes;
     private boolean nearLimit;
+    private Optional<String> defect = Optional.empty();
     private boolean owned = true;
 
     @BeforeEach
@@ -94,6 +95,15 @@ final class BackupPassTest {
                         .join())
                 .isFalse();
         assertThat(state().cut()).isEqualTo(cut);
+    }
+
+    @Test
+    void shouldReportADefectOfTheCutEvenIfTheSweepFails() {
+        deniesDeletes = true;
+        defect = Optional.of(BackupWriter.DAMAGED + "a pack is missing");
+        run(30);
+        assertThat(health().warning()).isEqualTo(defect);
+        assertThat(health().damaged()).isTrue();
     }
 
     @Test
@@ -249,6 +259,11 @@ final class BackupPassTest {
             if (!hangs) {
                 term.commit(last, new BackupState.Cut(last + 1, "cut" + last, nowMillis, image.index()));
             }
+        }
+
+        @Override
+        public Optional<String> defect() {
+            return defect;
         }
 
         @Override
