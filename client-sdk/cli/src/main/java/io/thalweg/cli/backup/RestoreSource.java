@@ -55,6 +55,7 @@ public final class RestoreSource {
         this.manifest = cut.manifest();
         this.tails = new CutTails(cuts, cut, selected);
         schemas.add(tails::readSchemas);
+        CutCoverage.describe(cut, this::omit);
     }
 
     RestoreSource(Backups backups, @Nullable Manifest backup, @Nullable TieredCluster tier, boolean latest) {
