@@ -140,6 +140,11 @@ final class TopicRisks {
         List<String> risks = new ArrayList<>(ofValues(after.config()));
         risks.removeAll(known);
         risks.addAll(ofPolicyChange(before.config(), after.config()));
+        if (before.config().backedUp() && !after.config().backedUp()) {
+            risks.add("New backups omit the topic. Earlier cuts and backups keep its records until they expire, and"
+                    + " records in the tier stay until retention deletes them. Tiering continues unless "
+                    + TierConfig.ENABLE + " is false.");
+        }
         if (after.partitions().size() > before.partitions().size()) {
             risks.add("New records of a key may go to a different partition than the earlier records of that key.");
         }
