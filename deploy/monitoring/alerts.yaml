@@ -377,6 +377,13 @@ groups:
         annotations:
           summary: "The mirror {{ $labels.instance }} has no complete cut of the last minute."
           runbook: docs/operations/alerts.md#thalwegmirrorbehind
+      - alert: ThalwegMirrorTopicBehind
+        expr: max by (job, instance) (max_over_time(thalweg_mirror_topics_behind[1m])) > 0
+        for: 5m
+        labels: {severity: critical}
+        annotations:
+          summary: "The mirror {{ $labels.instance }} leaves topics out of its cuts."
+          runbook: docs/operations/alerts.md#thalwegmirrortopicbehind
       - alert: ThalwegMirrorAccessStale
         expr: max by (job, instance) (thalweg_mirror_access_age_seconds) > 60
         for: 5m

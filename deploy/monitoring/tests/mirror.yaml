@@ -67,3 +67,18 @@ tests:
             exp_annotations:
               summary: The mirror m cannot follow users and ACLs.
               runbook: docs/operations/alerts.md#thalwegmirroraccessstale
+  - interval: 1m
+    input_series:
+      - series: thalweg_mirror_topics_behind{job="thalweg", instance="healthy", component="mirror"}
+        values: 0x10
+      - series: thalweg_mirror_topics_behind{job="thalweg", instance="m", component="mirror"}
+        values: 1x10
+    alert_rule_test:
+      - {alertname: ThalwegMirrorTopicBehind, eval_time: 4m, exp_alerts: []}
+      - alertname: ThalwegMirrorTopicBehind
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: critical, job: thalweg, instance: m}
+            exp_annotations:
+              summary: The mirror m leaves topics out of its cuts.
+              runbook: docs/operations/alerts.md#thalwegmirrortopicbehind
