@@ -9,6 +9,8 @@ import java.nio.ByteBuffer;
  */
 public final class CopiedBatches {
 
+    private static final int MAX_WIDE_GAP_OFFSETS = 1 << 30;
+
     private CopiedBatches() {}
 
     /** The records and the append time of a stamped batch, in new memory, for the partition of this seed. */
@@ -64,6 +66,25 @@ public final class CopiedBatches {
     /** The same with an append time. If that is positive, the gap is {@linkplain #isContent content}. */
     public static RecordBatch gap(long from, long to, BatchSeed seed, long appendTimeMillis) {
         return gap(from, to, from, seed, appendTimeMillis);
+    }
+
+    /**
+     * As {@link #gap(long, long, BatchSeed, long)}, for up to 2^30 offsets. A gap that exceeds the record count of a
+     * batch is a sparse batch of Kafka records. Storing one requires feature level 6.
+     */
+    public static RecordBatch wideGap(long from, long to, BatchSeed seed, long appendTimeMillis) {
+        if (to - from <= BatchValidator.MAX_RECORDS) {
+            return gap(from, to, seed, appendTimeMillis);
+        }
+        var sparse = new KafkaBatchBuilder(seed, from).stamp(0, appendTimeMillis);
+        try (RecordWalk walk = RecordWalk.of(gap(from, from + 1, seed))) {
+            walk.next();
+            sparse.add(walk);
+        }
+        ByteBuffer bytes = bytesOf(sparse.build(from + Math.min(to - from, MAX_WIDE_GAP_OFFSETS) - 1));
+        bytes.putShort(
+                BatchHeader.ATTRIBUTES_OFFSET, (short) (BatchHeader.KAFKA_RECORDS_BIT | BatchHeader.CONTROL_BIT));
+        return seal(bytes, from, seed);
     }
 
     /** A gap in place of an aborted batch. It has no source offset, so a mirror does not take it for a cleaning. */

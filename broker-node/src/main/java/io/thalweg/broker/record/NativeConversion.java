@@ -53,7 +53,11 @@ public final class NativeConversion {
         roomBytes = writer.size() == 0 ? Math.max(maxBytes, LARGE_BYTES) : maxBytes;
         if (stored.hasKafkaRecords()) {
             nextOffset = Math.max(nextOffset, stored.baseOffset());
-            convert(stored);
+            if (stored.isControl()) {
+                gapToEndOf(stored);
+            } else {
+                convert(stored);
+            }
         } else {
             keep(stored);
         }

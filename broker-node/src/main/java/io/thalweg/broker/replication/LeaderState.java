@@ -1,6 +1,7 @@
 package io.thalweg.broker.replication;
 
 import io.thalweg.broker.record.ControlRecords;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.ProposalOutcome;
@@ -89,8 +90,22 @@ final class LeaderState implements ReplicaState {
         } else {
             appendEpochStart();
         }
+        skipLostOffsets();
         announce();
         advanceCommit();
+    }
+
+    /** Every leader checks this, because the previous one may have failed before its gap was committed. */
+    private void skipLostOffsets() {
+        ReplicaLog log = context.log();
+        long to = context.view().skipTo();
+        if (log.logEnd() < to) {
+            while (log.logEnd() < to) {
+                appendOwn(CopiedBatches.wideGap(
+                        log.logEnd(), to, context.identity().seed(), 0));
+            }
+            log.persist(context.outbox());
+        }
     }
 
     private void appendEpochStart() {

@@ -44,7 +44,7 @@ record InheritedBatches(long endOffset, BatchSeed seed) {
 
     private RecordBatch convert(RecordBatch batch, boolean aborted) {
         if (aborted || !CopiedBatches.isContent(batch)) {
-            return CopiedBatches.gap(batch.baseOffset(), batch.nextOffset(), seed);
+            return CopiedBatches.wideGap(batch.baseOffset(), batch.nextOffset(), seed, 0);
         }
         RecordBatch copy =
                 CopiedBatches.copy(batch.isTransactional() ? TransactionalBatches.plain(batch) : batch, seed);

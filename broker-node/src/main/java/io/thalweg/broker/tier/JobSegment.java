@@ -23,6 +23,9 @@ import org.jspecify.annotations.Nullable;
  * {@link TierFailure}.
  */
 public final class JobSegment {
+    /** A longer range has the offsets that were skipped at feature level 6, and would take too many narrow gaps. */
+    private static final long MAX_NARROW_OFFSETS = 1L << 32;
+
     /** The low half of the nonce of such a segment: "JOBS". */
     private static final int MARK = 0x4a4f4253;
 
@@ -139,11 +142,14 @@ public final class JobSegment {
                 .leaderEpoch();
         List<RecordBatch> gaps = new ArrayList<>();
         for (long offset = from; offset < to; offset = gaps.get(gaps.size() - 1).nextOffset()) {
-            RecordBatch gap = CopiedBatches.gap(offset, to, seed);
+            RecordBatch gap = to - from > MAX_NARROW_OFFSETS
+                    ? CopiedBatches.wideGap(offset, to, seed, 0)
+                    : CopiedBatches.gap(offset, to, seed);
             gap.stamp(offset, epoch, 0);
             gaps.add(gap);
         }
-        ByteBuffer bytes = ByteBuffer.allocate(gaps.size() * gaps.get(0).length());
+        ByteBuffer bytes =
+                ByteBuffer.allocate(gaps.stream().mapToInt(RecordBatch::length).sum());
         gaps.forEach(gap -> bytes.put(gap.bytes()));
         return new LogSlice(from, to, bytes.flip());
     }

@@ -11,10 +11,13 @@ import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.RecoveryFile;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.planning.TopicPlanner;
 import io.thalweg.proto.v1.ChangeVotersRequest;
+import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.FindCoordinatorRequest;
 import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.ListOffsetsRequest;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
@@ -24,6 +27,7 @@ import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.stream.LongStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -36,6 +40,7 @@ final class QuorumRecoveryIT {
     @Test
     void shouldContinueFromOutdatedMetadataAndStopTheOldQuorum() throws Exception {
         try (TestCluster cluster = TestCluster.start(folder, 3)) {
+            register(cluster, "Kept");
             write(cluster, "early");
             cluster.stop(1);
             assertThatThrownBy(() -> recover(cluster, 1, "yes")).hasMessageContaining("has not lost a majority");
@@ -49,13 +54,19 @@ final class QuorumRecoveryIT {
             Files.move(data(1).resolve("metadata"), folder.resolve("current"));
             Files.move(folder.resolve("outdated"), data(1).resolve("metadata"));
 
-            assertThat(recover(cluster, 1, "", "--dry-run")).contains("Lost voters:    [2, 3]", adopted + "-0");
+            assertThat(recover(cluster, 1, "", "--dry-run"))
+                    .contains("Lost voters:    [2, 3]", adopted + "-0", "Offsets:        skipped");
+            assertThat(recover(cluster, 1, "", "--dry-run", "--reuse-offsets")).contains("Offsets:        reused");
             assertThatThrownBy(() -> recover(cluster, 1, "no")).hasMessage("Nothing was changed");
             recoverDespiteCrashes(cluster);
             startBesideTheOldQuorum(cluster);
 
             cluster.awaitServed("early");
-            client(cluster, 1).produce("early", 0, "alone");
+            assertOffsetsAreSkipped(cluster);
+            assertThat(new RawSchemas(client(cluster, 1))
+                            .register("Kept", RawSchemas.avro("Kept", "added:int?"))
+                            .getVersion())
+                    .isGreaterThan(1_000);
             assertThat(register(cluster, "New")).isGreaterThan(lostSchema);
             assertThatThrownBy(() -> recover(cluster, 2, "yes")).hasMessageContaining("already been recovered");
             recover(cluster, 2, "yes", "--rejoin");
@@ -70,6 +81,18 @@ final class QuorumRecoveryIT {
             soon(() -> assertThat(leader(cluster, 2, adopted).values(adopted, 0, 0))
                     .containsExactly("first"));
         }
+    }
+
+    private static void assertOffsetsAreSkipped(TestCluster cluster) {
+        assertThat(client(cluster, 1).produce("early", 0, "alone").getBaseOffset())
+                .isGreaterThan(LostNumbers.MIN_OFFSETS);
+        var request = ListOffsetsRequest.newBuilder().setTopic("early").setLatest(true);
+        assertThat(LongStream.of(0, 1, 500)
+                        .map(from -> FetchServiceGrpc.newBlockingStub(cluster.channel(1))
+                                .listOffsets(request.setCountFrom(from).build())
+                                .getRecords()))
+                .as("the lag before, at and inside the gap")
+                .containsExactly(2L, 1L, 1L);
     }
 
     /** A directory in the place of a temporary file makes the command fail at that write. */

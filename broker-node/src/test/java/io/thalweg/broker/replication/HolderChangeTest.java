@@ -82,7 +82,8 @@ final class HolderChangeTest {
                 false,
                 false,
                 0,
-                TierEnd.NONE);
+                TierEnd.NONE,
+                0);
     }
 
     /** Each broker but one of so many, at some epoch. */

@@ -23,7 +23,9 @@ final class CommittedLog {
     private final Set<Long> tokens = new HashSet<>();
     private final Set<Long> refused = new HashSet<>();
     private final String name;
+    private final Map<Integer, Long> minOffsetsByCrc = new HashMap<>();
     private boolean everLost;
+    private long minNewOffset;
 
     CommittedLog(String name) {
         this.name = name;
@@ -109,6 +111,12 @@ final class CommittedLog {
     /** An attempt of a producer can be told from all others by the checksum of its batch. */
     void attempt(int crc, long token) {
         tokensByCrc.put(crc, token);
+        minOffsetsByCrc.putIfAbsent(crc, minNewOffset);
+    }
+
+    /** No batch that is first sent from now on may get an offset that is committed now. */
+    void forbidReuse() {
+        minNewOffset = end();
     }
 
     void append(History.Node batch) {
@@ -127,6 +135,9 @@ final class CommittedLog {
                 throw new Violation("S14", name + ": request " + token + " is committed twice");
             }
             checkRefused(token);
+            if (batch.base() < minOffsetsByCrc.getOrDefault(batch.crc(), 0L)) {
+                throw new Violation("S11", name + ": offset " + batch.base() + " is issued twice");
+            }
         }
         if (batch.firstSequence() < 0) {
             return;

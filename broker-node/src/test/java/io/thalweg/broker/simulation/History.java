@@ -48,7 +48,7 @@ final class History {
                 batch.leaderEpoch(),
                 batch.appendTimeMillis());
         nodes.put(chainAfter, node);
-        if (batch.isCopy()) {
+        if (batch.isCopy() && !SimLostNumbers.isSkip(batch)) {
             checkCopy(batch, chainBefore, chainAfter);
         }
         // Further back than that goes only who does not follow a batch from the future.

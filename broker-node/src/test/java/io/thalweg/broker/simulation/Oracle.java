@@ -213,7 +213,8 @@ final class Oracle {
 
     private void onAppend(SimReplica replica, ReplicaAction.Append append) {
         RecordBatch batch = append.batch();
-        require(!batch.isControl() || !simulation.hasOnlyRecords(), "Z1", () -> replica + " appends " + batch);
+        boolean allowed = !batch.isControl() || !simulation.hasOnlyRecords() || SimLostNumbers.isSkip(batch);
+        require(allowed, "Z1", () -> replica + " appends " + batch);
         List<Long> key = List.of((long) replica.uid.value(), batch.leaderEpoch(), batch.nextOffset());
         Long before = appended.putIfAbsent(key, append.chainAfter());
         require(

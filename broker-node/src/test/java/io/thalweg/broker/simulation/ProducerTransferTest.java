@@ -151,7 +151,8 @@ final class ProducerTransferTest {
                 false,
                 compacted,
                 0,
-                TierEnd.NONE);
+                TierEnd.NONE,
+                0);
         execute(follower.replica().onView(view));
     }
 

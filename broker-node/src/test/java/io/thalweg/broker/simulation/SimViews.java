@@ -41,7 +41,8 @@ final class SimViews {
                 topic.internal(),
                 topic.config().cleanupPolicy().compacts(),
                 partition.recoveryEpoch(),
-                TierEnd.of(partition));
+                TierEnd.of(partition),
+                partition.skipTo());
     }
 
     private static void add(Map<BrokerId, ReplicaStatus> statuses, Partition partition, @Nullable Broker broker) {

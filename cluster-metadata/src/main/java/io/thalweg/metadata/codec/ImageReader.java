@@ -164,7 +164,8 @@ final class ImageReader {
                                 new BrokerId(recovery.getLeader()),
                                 recovery.getForced(),
                                 recovery.getReason(),
-                                ModelReader.evidence(recovery.getEvidenceList())))
+                                ModelReader.evidence(recovery.getEvidenceList()),
+                                recovery.getSkipTo()))
                         .toList(),
                 message.hasReassignment() ? reassignment(message.getReassignment()) : null,
                 message.getRemovalIndex(),

@@ -142,7 +142,8 @@ final class ImageWriter {
                 .setEpoch(recovery.epoch())
                 .setLeader(recovery.leader().value())
                 .setForced(recovery.forced())
-                .setReason(recovery.reason());
+                .setReason(recovery.reason())
+                .setSkipTo(recovery.skipTo());
         recovery.evidence().forEach(evidence -> message.addEvidence(ModelWriter.write(evidence)));
         return message.build();
     }

@@ -408,7 +408,7 @@ final class EntityHash {
             add(evidence.lastEpoch()).add(evidence.logEnd()).add(evidence.highWatermark());
             add(evidence.logStart()).add(evidence.damaged() ? 1 : 0);
         }
-        return this;
+        return recovery.skipTo() == 0 ? this : add(recovery.skipTo());
     }
 
     private EntityHash add(List<BrokerId> brokers) {

@@ -244,6 +244,25 @@ public record Partition(
         return changed.build(index);
     }
 
+    /** The lowest offset that a new record may get, because of the offsets that recoveries have skipped. */
+    public long skipTo() {
+        long offset = 0;
+        for (int at = 0; at < recoveries.size(); at++) {
+            offset = Math.max(offset, recoveries.get(at).skipTo());
+        }
+        return offset;
+    }
+
+    /** The same partition, whose last recovery skips the offsets below this one. */
+    public Partition skippingTo(long offset, long index) {
+        List<Recovery> next = new ArrayList<>(recoveries);
+        Recovery last = next.remove(next.size() - 1);
+        next.add(new Recovery(last.epoch(), last.leader(), last.forced(), last.reason(), last.evidence(), offset));
+        Builder changed = new Builder(this);
+        changed.recoveries = next;
+        return changed.build(index);
+    }
+
     /** Whether the partition has had no leader since a quorum recovery. */
     public boolean awaitsRecovery() {
         return !recoveries.isEmpty() && recoveries.get(recoveries.size() - 1).ofQuorum();

@@ -3,7 +3,6 @@ package io.thalweg.metadata.planning;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageCounters;
 import io.thalweg.metadata.image.ImageEdit;
-import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerState;
@@ -36,7 +35,6 @@ public final class QuorumRecovery {
 
     private static final long SKIPPED_PRODUCER_IDS = 1L << 40;
     private static final long SKIPPED_UIDS = 1L << 22;
-    private static final long SKIPPED_SCHEMA_IDS = 1_000_000;
 
     private final ClusterImage base;
     private final Survivor survivor;
@@ -88,9 +86,6 @@ public final class QuorumRecovery {
                 old.nextProducerId() + survivor.steps() * SKIPPED_PRODUCER_IDS,
                 skip(Math.max(old.nextPartitionUid(), survivor.highestUid()), SKIPPED_UIDS),
                 Math.max(old.featureLevel(), FeatureLevel.QUORUM_RECOVERY)));
-        SchemaEdit schemas = new SchemaEdit(base.schemas());
-        schemas.reserveIds(skip(base.schemas().highestId(), SKIPPED_SCHEMA_IDS));
-        edit.schemas(schemas.image(edit.index()));
     }
 
     private int skip(int highest, long distance) {

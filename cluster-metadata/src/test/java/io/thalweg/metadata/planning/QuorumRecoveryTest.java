@@ -38,7 +38,6 @@ final class QuorumRecoveryTest {
                 .isGreaterThan(lost.counters().nextProducerId());
         assertThat(image.counters().nextPartitionUid())
                 .isGreaterThan(lost.counters().nextPartitionUid());
-        assertThat(image.schemas().highestId()).isEqualTo(1_000_000);
     }
 
     @Test

@@ -22,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param internal whether the runtime derives tables of its own from the records
  * @param compacted whether batches of the log may stand for what lies below its log start
  * @param recoveryEpoch leader epoch of the last recorded recovery, 0 if there was none
+ * @param skipTo the lowest offset that a new record may get
  */
 public record PartitionView(
         long imageIndex,
@@ -36,7 +37,8 @@ public record PartitionView(
         boolean internal,
         boolean compacted,
         long recoveryEpoch,
-        TierEnd tierEnd) {
+        TierEnd tierEnd,
+        long skipTo) {
     public PartitionView {
         replicas = List.copyOf(replicas);
         holders = List.copyOf(holders);
@@ -58,7 +60,8 @@ public record PartitionView(
                 internal,
                 true,
                 recoveryEpoch,
-                tierEnd);
+                tierEnd,
+                skipTo);
     }
 
     /** What the image says of a broker; null if it is not registered. */

@@ -62,7 +62,8 @@ final class BatchCopier {
         }
         return request.getStartLog()
                 ? CompletableFuture.completedFuture(startLog(partition, request))
-                : waves.append(partition, request);
+                : waves.append(
+                        partition, request, parts.view().image().counters().featureLevel() >= FeatureLevel.WIDE_GAPS);
     }
 
     private PartitionId admit(CopyBatchesRequest request, Caller caller) throws RejectedException {

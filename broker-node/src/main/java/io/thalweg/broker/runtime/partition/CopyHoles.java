@@ -3,6 +3,8 @@ package io.thalweg.broker.runtime.partition;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.BatchOutline;
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.record.BatchValidator;
+import io.thalweg.broker.record.EpochOffset;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import java.util.ArrayList;
@@ -19,6 +21,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The log is scanned on demand, in spans, and each span once. Copied batches precede all batches of producers, so
  * the first batch of a producer ends the scan; for a log that is no copy, that is the only read. Gaps are visible in
  * the index, but sparse batches are not. A span is therefore read if it may contain a gap or the topic is compacted.
+ * The only gaps that follow a producer's batch are those of a quorum recovery, which begin a leader epoch.
  *
  * <p>Neither the scan nor the cache may grow with the log, so long ranges are estimated. A count that is far from the
  * next known span reads one span, and takes it as a sample for up to an eighth of that distance. A full cache joins
@@ -95,7 +98,7 @@ final class CopyHoles {
      * @param from at or above the cut
      * @param to a batch boundary at or below the high watermark
      */
-    long between(long from, long to, LogicalLog log, boolean compacted) {
+    long between(long from, long to, LogicalLog log, boolean compacted, EpochHistory epochs) {
         Long oldestNeeded = spans.floorKey(log.layout().cut());
         if (oldestNeeded != null) {
             spans.headMap(oldestNeeded).clear();
@@ -123,7 +126,44 @@ final class CopyHoles {
         if (spans.size() > MAX_SPANS) {
             joinDistantSpans();
         }
+        return holes + (epochs.recoveryEpoch() == 0 ? 0 : skipped(offset, to, log, epochs.entries()));
+    }
+
+    /** The offsets of a range that are in the gaps at the beginning of epochs. A short epoch is not worth a read. */
+    private static long skipped(long from, long to, LogicalLog log, List<EpochOffset> epochs) {
+        long holes = 0;
+        for (int index = 0; index < epochs.size(); index++) {
+            long first = epochs.get(index).firstOffset();
+            long end = index + 1 < epochs.size()
+                    ? Math.min(to, epochs.get(index + 1).firstOffset())
+                    : to;
+            long start = Math.max(from, first);
+            if (start < end && end - first > BatchValidator.MAX_RECORDS) {
+                holes += endOfGaps(start, end, log) - start;
+            }
+        }
         return holes;
+    }
+
+    private static long endOfGaps(long from, long to, LogicalLog log) {
+        List<BatchOutline> candidates = new ArrayList<>();
+        log.store().outline(log.id(), from, to, batch -> mayBeGap(batch) && candidates.add(batch) && isWide(batch));
+        long end = from;
+        for (BatchOutline batch : candidates) {
+            end = isWide(batch) || isGap(batch, log) ? batch.nextOffset() : end;
+        }
+        return end;
+    }
+
+    /** Only the last batch of a recovery's gap can be narrow. */
+    private static boolean isWide(BatchOutline batch) {
+        return batch.nextOffset() - batch.baseOffset() > BatchValidator.MAX_RECORDS;
+    }
+
+    private static boolean isGap(BatchOutline outline, LogicalLog log) {
+        LogSlice slice = log.store().read(log.id(), outline.baseOffset(), outline.nextOffset(), 1);
+        RecordBatch batch = slice.isEmpty() ? null : RecordBatch.wrap(slice.batches());
+        return batch != null && batch.isControl() && batch.isCopy();
     }
 
     /** Leaves a number of spans that is logarithmic in their bytes. */

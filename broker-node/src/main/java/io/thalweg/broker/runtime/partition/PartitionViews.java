@@ -40,7 +40,8 @@ public final class PartitionViews {
                 topic != null && topic.internal(),
                 config.cleanupPolicy().compacts(),
                 partition.recoveryEpoch(),
-                TierEnd.of(partition));
+                TierEnd.of(partition),
+                partition.skipTo());
     }
 
     private Map<BrokerId, ReplicaStatus> shared(Map<BrokerId, ReplicaStatus> statuses) {

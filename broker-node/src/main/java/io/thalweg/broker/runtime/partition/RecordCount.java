@@ -40,7 +40,8 @@ final class RecordCount {
             return compacted;
         }
         long controls = epochStarts(from, end, log, epochs.entries());
-        long unused = controls + log.offsetsOfCleanSection(from, end) + holes.between(from, end, log, compactedTopic);
+        long unused =
+                controls + log.offsetsOfCleanSection(from, end) + holes.between(from, end, log, compactedTopic, epochs);
         return compacted + Math.max(0, end - from - unused - log.transactions().hiddenOffsets(from, end));
     }
 

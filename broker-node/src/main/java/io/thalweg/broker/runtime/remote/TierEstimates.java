@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.remote;
 
+import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.function.ToLongFunction;
@@ -13,11 +14,7 @@ public final class TierEstimates {
 
     /** The records from an offset to the tier end. Never 0 while a record is left. */
     public static long recordsFrom(TierRoot root, long offset) {
-        return from(
-                root,
-                offset,
-                root.records(),
-                segment -> segment.totals().recordsEnd() - segment.totals().recordsBefore());
+        return from(root, offset, root.records(), TierEstimates::records);
     }
 
     /** The bytes from an offset to the tier end. */
@@ -29,19 +26,26 @@ public final class TierEstimates {
         TierSegment first = root.first();
         TierSegment last = root.last();
         if (first == null || last == null || first.nextOffset() == last.nextOffset()) {
-            return share(total, root.startOffset(), root.endOffset(), offset);
+            return share(total, root.records(), root.startOffset(), root.endOffset(), offset);
         }
         long inFirst = amount.applyAsLong(first);
         long inLast = amount.applyAsLong(last);
-        return share(inFirst, first.baseOffset(), first.nextOffset(), offset)
-                + share(total - inFirst - inLast, first.nextOffset(), last.baseOffset(), offset)
-                + share(inLast, last.baseOffset(), last.nextOffset(), offset);
+        long between = root.records() - records(first) - records(last);
+        return share(inFirst, records(first), first.baseOffset(), first.nextOffset(), offset)
+                + share(total - inFirst - inLast, between, first.nextOffset(), last.baseOffset(), offset)
+                + share(inLast, records(last), last.baseOffset(), last.nextOffset(), offset);
     }
 
-    private static long share(long amount, long start, long end, long offset) {
+    private static long records(TierSegment segment) {
+        return segment.totals().recordsEnd() - segment.totals().recordsBefore();
+    }
+
+    /** Skipped offsets count as the beginning of their range, because the records after them must not vanish. */
+    private static long share(long amount, long records, long start, long end, long offset) {
         if (offset <= start) {
             return amount;
         }
-        return offset >= end ? 0 : (long) Math.ceil((double) amount / (end - start) * (end - offset));
+        long offsets = end - start - records >= LostNumbers.MIN_OFFSETS ? Math.max(1, records) : end - start;
+        return offset >= end ? 0 : Math.min(amount, (long) Math.ceil((double) amount / offsets * (end - offset)));
     }
 }

@@ -142,7 +142,8 @@ final class AppenderTest {
                 .setSourceTopicId(ByteString.copyFrom(PARTITION.topic().toBytes()))
                 .setBatches(ByteString.copyFrom(large.bytes()))
                 .build();
-        RecordBatch copy = CopyPlan.of(PARTITION, request).appends().get(0).batch();
+        RecordBatch copy =
+                CopyPlan.of(PARTITION, request, false).appends().get(0).batch();
 
         append(appender(FeatureLevel.KAFKA_TOPICS - 1, Map.of()), copy);
         append(appender(FeatureLevel.KAFKA_TOPICS, Map.of()), copy);

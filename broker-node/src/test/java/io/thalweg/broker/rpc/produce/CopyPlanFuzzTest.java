@@ -49,7 +49,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
     public void feed(byte[] input) {
         CopyPlan plan;
         try {
-            plan = CopyPlan.of(TARGET, CopyBatchesRequest.parseFrom(input));
+            plan = CopyPlan.of(TARGET, CopyBatchesRequest.parseFrom(input), false);
         } catch (InvalidProtocolBufferException | RejectedException e) {
             return;
         }
@@ -61,8 +61,8 @@ final class CopyPlanFuzzTest implements FuzzRules {
 
     @Test
     void shouldKeepOffsetsBehindGapsAndChainTheAppends() throws RejectedException {
-        List<AppendRequest> appends =
-                CopyPlan.of(TARGET, request(2, batch(1), batch(1_500_000))).appends();
+        List<AppendRequest> appends = CopyPlan.of(TARGET, request(2, batch(1), batch(1_500_000)), false)
+                .appends();
 
         assertThat(appends)
                 .extracting(append -> append.expectedLogEnd().getAsLong())
@@ -73,8 +73,8 @@ final class CopyPlanFuzzTest implements FuzzRules {
 
     @Test
     void shouldLeaveTheRestOfAVeryLongGapToTheNextCall() throws RejectedException {
-        CopyBatchesResponse answer =
-                CopyPlan.of(TARGET, request(1, batch(1), batch(1L << 40))).answer();
+        CopyBatchesResponse answer = CopyPlan.of(TARGET, request(1, batch(1), batch(1L << 40)), false)
+                .answer();
 
         assertThat(answer.getBatches()).isOne();
         assertThat(answer.getLogEnd()).isEqualTo(2 + (CopyPlan.MOST_APPENDS - 1L) * BatchValidator.MAX_RECORDS);
@@ -86,7 +86,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
         RecordBatch foreign = CopiedBatches.copy(batch(1), new BatchSeed(0, 0, 4));
 
         for (var wrong : List.of(request(1, expiry), request(1, batch(2), batch(1)), request(1, foreign))) {
-            assertThatThrownBy(() -> CopyPlan.of(TARGET, wrong)).isInstanceOf(RejectedException.class);
+            assertThatThrownBy(() -> CopyPlan.of(TARGET, wrong, false)).isInstanceOf(RejectedException.class);
         }
     }
 
@@ -94,7 +94,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
     void shouldCopyKafkaRecordsAsTheyAreAndCountTheOffsetsOfASparseBatch() throws RejectedException {
         RecordBatch sparse = KafkaLibrary.only(kafka(1), SOURCE, 1L, 4L);
 
-        CopyPlan plan = CopyPlan.of(TARGET, request(1, sparse, kafka(5)));
+        CopyPlan plan = CopyPlan.of(TARGET, request(1, sparse, kafka(5)), false);
 
         assertThat(plan.answer().getLogEnd()).isEqualTo(9);
         assertThat(plan.appends())
@@ -107,7 +107,8 @@ final class CopyPlanFuzzTest implements FuzzRules {
     void shouldLeaveOutWhatATrimHasDeletedOfTheFirstBatch() throws RejectedException {
         var request = request(7, kafka(5), batch(9)).toBuilder().setFromOffset(7);
 
-        List<AppendRequest> appends = CopyPlan.of(TARGET, request.build()).appends();
+        List<AppendRequest> appends =
+                CopyPlan.of(TARGET, request.build(), false).appends();
 
         RecordBatch rest = appends.get(0).batch();
         assertThat(KafkaLibrary.walked(rest))
@@ -117,7 +118,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
         assertThat(appends)
                 .extracting(append -> append.expectedLogEnd().getAsLong())
                 .containsExactly(7L, 9L);
-        assertThatThrownBy(() -> CopyPlan.of(TARGET, request.setFromOffset(9).build()))
+        assertThatThrownBy(() -> CopyPlan.of(TARGET, request.setFromOffset(9).build(), false))
                 .isInstanceOf(RejectedException.class);
     }
 
@@ -125,7 +126,8 @@ final class CopyPlanFuzzTest implements FuzzRules {
     void shouldAppendALargeRequestInWavesUntilOneFails() throws RejectedException {
         var budget = new AppendBudget(64 << 20, 1);
         List<Consumer<Appender.Outcome>> pending = new ArrayList<>();
-        var response = new CopyWaves((append, outcome) -> pending.add(outcome), budget).append(TARGET, threeWaves());
+        var response =
+                new CopyWaves((append, outcome) -> pending.add(outcome), budget).append(TARGET, threeWaves(), false);
 
         assertThat(pending).hasSize(CopyPlan.MOST_APPENDS);
         List.copyOf(pending).forEach(outcome -> outcome.accept(STORED));
@@ -141,7 +143,8 @@ final class CopyPlanFuzzTest implements FuzzRules {
     void shouldAppendOneWaveIfMemoryIsShort() throws RejectedException {
         var waves = new CopyWaves((append, outcome) -> outcome.accept(STORED), new AppendBudget(1 << 20, 1));
 
-        assertThat(waves.append(TARGET, threeWaves()).join().getBatches()).isEqualTo(CopyPlan.MOST_APPENDS);
+        assertThat(waves.append(TARGET, threeWaves(), false).join().getBatches())
+                .isEqualTo(CopyPlan.MOST_APPENDS);
     }
 
     private static CopyBatchesRequest threeWaves() {

@@ -15,6 +15,7 @@ import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import java.lang.reflect.Field;
 import java.lang.reflect.Proxy;
+import java.util.List;
 import java.util.Map;
 import java.util.function.Predicate;
 import org.junit.jupiter.api.Test;
@@ -90,7 +91,7 @@ final class CopyHolesCostTest {
 
     private long records(CopyHoles cache, long from, long end) {
         var log = new LogicalLog(store, new LogId(1), new LogLayout(0, end, 0, null, end, 0));
-        return end - from - cache.between(from, end, log, false);
+        return end - from - cache.between(from, end, log, false, new EpochHistory(List.of()));
     }
 
     private long recordsBelow(long offset) {
