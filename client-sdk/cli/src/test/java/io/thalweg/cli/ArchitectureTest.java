@@ -49,6 +49,7 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.quarantine",
                         "io.thalweg.broker.record",
                         "io.thalweg.broker.share",
+                        "io.thalweg.metadata.model",
                         "io.thalweg.objectstore",
                         "io.thalweg.stream.deadline",
                         "io.thalweg.stream.tls",

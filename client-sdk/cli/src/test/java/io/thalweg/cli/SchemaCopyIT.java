@@ -172,6 +172,9 @@ final class SchemaCopyIT {
         target.run("backup restore --topic large*", store).ended(0);
         assertThat(copy.subjects("large", true).join())
                 .hasSize(603)
+                .allMatch(subject -> subject.highestVersion() > 1_000)
+                .usingRecursiveComparison()
+                .ignoringFields("highestVersion")
                 .isEqualTo(original.subjects("large", true).join());
         assertCopied("large600-value", "large600-value");
 

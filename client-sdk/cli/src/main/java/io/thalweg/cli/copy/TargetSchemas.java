@@ -16,6 +16,7 @@ import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaMode;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.schema.SubjectSummary;
+import io.thalweg.metadata.model.LostNumbers;
 import java.util.ArrayList;
 import java.util.Collection;
 import java.util.HashMap;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.stream.Collectors;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Imports the selected subjects of a registry into the target, with their ids and version numbers. A referenced version
@@ -53,6 +55,7 @@ public final class TargetSchemas {
     private volatile Set<Integer> copiedIds = Set.of();
     private volatile int highestId;
     private int reservedId;
+    private @Nullable LostNumbers lost;
 
     private TargetSchemas(SchemaAdmin target, TopicChoice choice, String prefix, boolean mirrors, CopyReport report) {
         this.report = report;
@@ -72,6 +75,11 @@ public final class TargetSchemas {
         return new TargetSchemas(target, choice, "", true, report);
     }
 
+    /** Makes {@link #copy} skip the ids and versions that the source may have assigned later. */
+    public void skip(LostNumbers numbers) {
+        lost = numbers;
+    }
+
     /** Imports what has changed since the last call. The ids of the other subjects are only reserved. */
     public void copy(SchemaSource source) {
         var index = new SchemaIndex(source);
@@ -80,9 +88,10 @@ public final class TargetSchemas {
         index.versions().values().forEach(version -> wanted.addAll(copiesOf(version, referenced)));
         Map<String, SubjectSummary> subjects = select(index, referenced);
         highestId = index.highestId();
+        int reserved = lost == null ? highestId : lost.highestSchemaId(highestId);
         SchemaExtras extras = extrasOf(wanted, subjects, index.extras());
         if (wanted.equals(copied) && subjects.equals(copiedSubjects) && extras.equals(copiedExtras)) {
-            reserve(index.highestId());
+            reserve(reserved);
             return;
         }
         Set<SchemaVersion> missing = new HashSet<>(wanted);
@@ -97,7 +106,7 @@ public final class TargetSchemas {
                     new NormalizeCopy(index.extras().normalize(), own.extras().normalize(), mirrors, report);
             Map<String, SubjectSummary> settings = settings(index, subjects, present, normalize);
             var run = new SchemaImport(
-                    target, settings, index.highestId(), extras.withNormalize(normalize.imported()), mirrors, report);
+                    target, settings, reserved, extras.withNormalize(normalize.imported()), mirrors, report);
             if (!missing.isEmpty()) {
                 source.read(part -> part.versions().forEach(version -> {
                     SchemaVersion indexed = index.versions().get(VersionKey.of(version));
@@ -129,7 +138,7 @@ public final class TargetSchemas {
         copiedSubjects = subjects;
         copiedExtras = extras;
         copiedIds = wanted.stream().map(SchemaVersion::id).collect(Collectors.toSet());
-        reservedId = Math.max(reservedId, index.highestId());
+        reservedId = Math.max(reservedId, reserved);
     }
 
     private static SchemaExtras extrasOf(
@@ -165,13 +174,22 @@ public final class TargetSchemas {
         reserve(afterUnseen(highestId));
     }
 
-    /**
-     * Opens the registry of a standby whose mirrors are fenced. Running clients may have cached ids that were lost with
-     * the source, so the registry first skips those. A repetition only skips more ids.
-     */
-    public static void promote(SchemaAdmin target) {
+    /** Skips the ids and versions that a standby's source may have assigned. A repetition only skips more. */
+    static void skipAfterOwn(SchemaAdmin target, LostNumbers lost, CopyReport report) {
+        var own = Workers.await(target.exportSubjects());
+        Map<String, SubjectSummary> settings = new HashMap<>();
+        own.content().stream()
+                .filter(subject -> subject.highestVersion() > 0)
+                .forEach(subject -> settings.put(
+                        subject.subject(),
+                        SubjectSummary.forImport(
+                                subject.subject(), null, null, lost.highestSchemaVersion(subject.highestVersion()))));
         int highest = Workers.await(target.exportSchemas("")).highestId();
-        Workers.await(target.importSchemas(List.of(), List.of(), afterUnseen(highest)));
+        new SchemaImport(target, settings, lost.highestSchemaId(highest), SchemaExtras.NONE, false, report).finish();
+    }
+
+    /** Opens the registry of a standby whose mirrors are fenced. */
+    public static void promote(SchemaAdmin target) {
         if (Workers.await(target.config(GLOBAL)).effectiveMode() == SchemaMode.IMPORT) {
             Workers.await(target.setMode(GLOBAL, null, false));
         }
@@ -238,10 +256,18 @@ public final class TargetSchemas {
                             name,
                             unused || mirrors ? source.compatibility() : null,
                             unused && withMode ? source.mode() : null,
-                            source.highestVersion()));
+                            highestVersion(source, own)));
         });
         settings.put(GLOBAL, globalSettings(index, present, partial, normalize));
         return settings;
+    }
+
+    /** A subject that the target has in full was not lost, or an earlier attempt has skipped its versions. */
+    private int highestVersion(SubjectSummary source, @Nullable SubjectSummary own) {
+        int known = source.highestVersion();
+        return lost == null || (own != null && own.highestVersion() >= known)
+                ? known
+                : lost.highestSchemaVersion(known);
     }
 
     /** A subject that the target does not list may still exist there, if the user may not describe it. */

@@ -56,7 +56,7 @@ public record StoredBatch(
 
     /** Whether compaction has removed a record between that offset and the end of this batch. */
     public boolean isCompactedFrom(long expectedOffset) {
-        return offset > expectedOffset || records < count();
+        return offset > expectedOffset || (!control && records < count());
     }
 
     /** Returns the number of offsets that the batch occupies. */

@@ -180,6 +180,7 @@ final class BackOffice implements AutoCloseable {
                 .startOffsets()
                 .getOrDefault(JOBS, 0L);
         assertThat(start).isGreaterThanOrEqualTo(finished.lowerEntry(time).getValue());
+        int kept = BankAudit.read(restored, "jobs").size();
         long last = restored.producer(Serdes.string(), Serdes.string())
                 .build()
                 .send("jobs", "last", "last")
@@ -189,8 +190,10 @@ final class BackOffice implements AutoCloseable {
         Patience.await(
                 "all jobs",
                 Sites.PATIENCE,
-                () -> LongStream.rangeClosed(0, last)
-                        .allMatch(offset -> (offset < last && worked.contains(offset)) || done.contains(offset)));
+                () -> done.contains(last)
+                        && LongStream.range(0, kept)
+                                .allMatch(offset -> worked.contains(offset) || done.contains(offset)));
+        assertThat(worked).as("the offsets of the lost cluster").allMatch(offset -> offset < last);
         assertThat(done).allMatch(offset -> offset >= start);
     }
 

@@ -1,0 +1,98 @@
+package io.thalweg.cli.copy;
+
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.LostNumbers;
+import java.util.Collection;
+import java.util.Locale;
+import java.util.function.Consumer;
+import picocli.CommandLine.Option;
+
+/** The options and the outcome of a restore or a promotion that concern the {@link LostNumbers}. For one run. */
+public final class Numbering {
+    /** A log of the target, with an end offset of its source, and what the source may have issued since. */
+    public record LostTail(LogName log, long knownEnd, LostNumbers lost) {}
+
+    /** The names are in the JSON output. */
+    private enum Offsets {
+        SKIPPED,
+        REUSED,
+        CONTINUED
+    }
+
+    @Option(
+            names = "--reuse-offsets",
+            description = "leave no gap after the copied records, so that new records can get the offsets of lost ones")
+    private boolean reuse;
+
+    @Option(
+            names = "--skip-offsets",
+            description = "leave a gap even if no offsets seem to be lost (default: only if some may be)")
+    private boolean skip;
+
+    private Offsets offsets = Offsets.CONTINUED;
+
+    /** @param undo whether the command only undoes a promotion */
+    public void validate(boolean undo) {
+        if (undo && (reuse || skip)) {
+            throw new IllegalArgumentException("--undo takes neither --reuse-offsets nor --skip-offsets");
+        }
+        if (reuse && skip) {
+            throw new IllegalArgumentException("specify either --reuse-offsets or --skip-offsets");
+        }
+    }
+
+    /** Whether to treat numbers as lost, given what the command itself can tell. */
+    public boolean applies(boolean mayBeLost) {
+        return mayBeLost || skip;
+    }
+
+    /** Ends these logs with gaps, unless the operator has chosen to reuse their offsets. */
+    public void skipOffsets(ThalwegClient client, Collection<LostTail> tails, Consumer<String> notes) {
+        offsets = reuse ? Offsets.REUSED : Offsets.SKIPPED;
+        if (reuse) {
+            return;
+        }
+        int level = Workers.await(client.admin().describeFeatures()).finalised();
+        var gap = new FinalGap(client.copying(), level, System.currentTimeMillis());
+        Workers.each(tails, tail -> {
+            if (!gap.append(tail.log(), tail.knownEnd(), tail.lost())) {
+                notes.accept(tail.log() + " gets no gap, because applications have already written to it; their"
+                        + " records can have the offsets of lost ones");
+            }
+        });
+        if (level < FeatureLevel.WIDE_GAPS) {
+            notes.accept("below feature level " + FeatureLevel.WIDE_GAPS + ", the gap has a fixed size, so a second"
+                    + " cluster that continues from the same copy gets the same offsets as this one");
+        }
+    }
+
+    /** Skips the ids and versions above those that the target's registry has. */
+    public void skipSchemas(ThalwegClient client, LostNumbers lost, CopyReport report) {
+        TargetSchemas.skipAfterOwn(client.schemas(), lost, report);
+    }
+
+    /** Records that an earlier run has written the gaps. */
+    public void wereSkipped() {
+        offsets = Offsets.SKIPPED;
+    }
+
+    /** The value of the JSON field {@code offsets}. */
+    public String outcome() {
+        return offsets.name().toLowerCase(Locale.ROOT);
+    }
+
+    /** @param whyNotLost completes the sentence if nothing was skipped or reused */
+    public String describe(String whyNotLost) {
+        return switch (offsets) {
+            case SKIPPED ->
+                "offsets are skipped: new records follow a gap of at least " + LostNumbers.MIN_OFFSETS
+                        + " offsets, so none gets the offset of a lost record (--reuse-offsets leaves no gap)";
+            case REUSED ->
+                "offsets are reused: new records can get the offsets of lost ones, so reset the offsets that"
+                        + " applications store outside the cluster";
+            case CONTINUED -> "offsets continue without a gap, because " + whyNotLost;
+        };
+    }
+}
