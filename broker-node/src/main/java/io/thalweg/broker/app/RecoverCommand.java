@@ -43,15 +43,17 @@ import java.util.stream.Stream;
 final class RecoverCommand {
     static final String USAGE = """
             Usage: thalweg server recover [--config FILE] [--set KEY=VALUE]... [--broker-id-from-hostname]
-                                          [--dry-run] [--yes] [--rejoin]
+                                          [--dry-run] [--yes] [--reuse-offsets] [--rejoin]
             Continues the cluster from this stopped voter after a majority of the voters is lost for good.
             Takes the broker's own settings, shows what may be lost, and asks. See docs/operations/voters.md.
               --dry-run   only show what may be lost
               --yes       do not ask
+              --reuse-offsets
+                          leave no gap, so that new records can get the offsets of lost ones
               --rejoin    on any other broker that still has its data: let it join the recovered cluster
             """;
 
-    static final Set<String> FLAGS = Set.of("--dry-run", "--yes", "--rejoin");
+    static final Set<String> FLAGS = Set.of("--dry-run", "--yes", "--reuse-offsets", "--rejoin");
 
     private final ServerSettings settings;
     private final BrokerId self;
@@ -143,6 +145,7 @@ final class RecoverCommand {
                 .toList();
         SurvivorPlan plan = plan(storage, stored.image(), lost, after - before);
         show(plan, lost, stored, storage);
+        out.println(numbers(storage, stored).describe(plan.image()));
         if (!isConfirmed()) {
             return;
         }
@@ -160,7 +163,7 @@ final class RecoverCommand {
                 .recordGeneration(
                         Generation.of(after, ThreadLocalRandom.current().nextInt())
                                 .value());
-        voter.restartFrom(plan.image(), address);
+        voter.restartFrom(numbers(storage, stored).skip(plan.image()), address);
         RecoveryFile.RECOVERING.write(directory, List.of());
         RecoveryFile.SUPERSEDED.write(directory, List.of());
         out.println("Recovered. Start broker " + self + ", and then the lost brokers with empty data directories.");
@@ -180,6 +183,11 @@ final class RecoverCommand {
             throw new IOException("the command was interrupted", e);
         }
         return plan.isBucketInUse();
+    }
+
+    private SurvivorNumbers numbers(NodeStorage storage, StoredMetadata stored) {
+        boolean reuse = flags.contains("--reuse-offsets");
+        return new SurvivorNumbers(stored.image(), self, storage.recovered(), System.currentTimeMillis(), reuse);
     }
 
     private boolean isSoleVoter(StoredMetadata stored) {

@@ -142,7 +142,8 @@ final class ReplicaFixture {
                 internal,
                 compacted,
                 recoveryEpoch,
-                tierEnd));
+                tierEnd,
+                0));
     }
 
     /** The metadata wants another leader, and this broker reaches it. */

@@ -68,6 +68,7 @@ final class SimQuorumLoss {
             recovered = commit(plan(clock.chance(0.5) ? stored : recovered, survivor, lost));
         }
         Oracle.require(recovered.index() > latest.index(), "S4", () -> "the recovery reuses metadata indexes");
+        recovered = SimLostNumbers.skip(simulation, stored, survivor, recovered);
         simulation.metadata().restartFrom(recovered);
         if (simulation.tiering() != null) {
             simulation.tiering().oracle().onImage(latest, recovered);

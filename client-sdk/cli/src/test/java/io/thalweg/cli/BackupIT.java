@@ -375,10 +375,11 @@ final class BackupIT {
     @Test
     void shouldWaitAtTheLeaderForACommit() {
         LogName empty = fresh.log("orders", 2);
+        long end = fresh.locate(empty.partition(), Position.latest());
         Duration wait = Duration.ofMillis(100);
         long began = System.nanoTime();
 
-        fresh.client().copying().awaitCommit(empty, 0, wait);
+        fresh.client().copying().awaitCommit(empty, end, wait);
 
         assertThat(System.nanoTime() - began).isGreaterThanOrEqualTo(wait.toNanos());
     }

@@ -150,7 +150,7 @@ final class MirrorSimulation implements Promotion.Standby {
         boolean hadCut = committed >= 0;
         for (int attempt = 0; attempt < 1_000; attempt++) {
             try {
-                new Promotion(target, target, register(), this, new TransferSizes(() -> 0)).run(false);
+                new Promotion(target, target, register(), this, new TransferSizes(() -> 0)).run(false, cuts -> {});
                 target.delayed.forEach(Runnable::run);
                 run(2_000);
                 requireExactlyOnce();

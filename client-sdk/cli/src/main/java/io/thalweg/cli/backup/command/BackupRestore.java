@@ -7,9 +7,11 @@ import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Omissions;
 import io.thalweg.cli.backup.Restore;
 import io.thalweg.cli.backup.RestoreSource;
+import io.thalweg.cli.backup.RestoredNumbers;
 import io.thalweg.cli.backup.SourceFinder;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.Numbering;
 import io.thalweg.cli.copy.SchemaIndex;
 import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.TargetCluster;
@@ -128,6 +130,9 @@ final class BackupRestore implements Callable<Integer> {
     private boolean withoutAccess;
 
     @Mixin
+    private final Numbering numbering = new Numbering();
+
+    @Mixin
     private final TopicChoice topics = new TopicChoice();
 
     @Mixin
@@ -154,11 +159,7 @@ final class BackupRestore implements Callable<Integer> {
                 "check the name; for a deleted topic, select an earlier state with --as-of, --id or --deleted-since");
         var expired = new ExpiredRecords(source, Instant.now(), options::overrides, deletedSince != null);
         Manifest manifest = expired.hold(whole.only(topics::has));
-        // Whoever brings back single topics does not want deleted users and revoked tokens back.
-        ExportedAccess access =
-                withoutAccess || deletedSince != null || !topics.named().isEmpty() || !prefix.isEmpty()
-                        ? null
-                        : whole.access();
+        ExportedAccess access = restoresAccess() ? whole.access() : null;
         requireContent(source, manifest, access);
         List<String> held =
                 expired.heldIn(manifest).stream().map(prefix::concat).toList();
@@ -173,6 +174,8 @@ final class BackupRestore implements Callable<Integer> {
             source.omissions(topics::has).forEach(report::note);
             TargetSchemas schemas =
                     options.withSchemas() ? TargetSchemas.forRestore(client.schemas(), topics, prefix, report) : null;
+            var numbers = new RestoredNumbers(source, prefix, numbering);
+            numbers.skipSchemas(schemas);
             var selection = new Restore.Selection(manifest, options.withGroups() && deletedSince == null, schemas);
             boolean complete;
             int attached;
@@ -182,11 +185,8 @@ final class BackupRestore implements Callable<Integer> {
                 complete = restore.run();
                 attached = restore.attached().size();
             }
-            if (attached > 0) {
-                terminal.note(
-                        "tiered records are attached: keep " + store.location().place()
-                                + " until `thalweg cluster tiering status` shows no warning that it is needed");
-            }
+            noteAttachments(attached);
+            numbers.skipOffsets(client, target, terminal::note);
             // Last, so that applications get in only when all is there.
             if (access != null && complete) {
                 TargetAccess.copy(client, access, report::note);
@@ -198,9 +198,23 @@ final class BackupRestore implements Callable<Integer> {
             }
             report.requireComplete();
             target.dropCheckpoints();
+            terminal.note(numbering.describe(RestoredNumbers.RENAMED));
             print(source, manifest, access != null, target.shifted(), attached, held, report);
         }
         return 0;
+    }
+
+    /** Whoever brings back single topics does not want deleted users and revoked tokens back. */
+    private boolean restoresAccess() {
+        return !withoutAccess && deletedSince == null && topics.named().isEmpty() && prefix.isEmpty();
+    }
+
+    private void noteAttachments(int attached) {
+        if (attached > 0) {
+            String place = store.location().place();
+            terminal.note("tiered records are attached: keep " + place
+                    + " until `thalweg cluster tiering status` shows no warning that it is needed");
+        }
     }
 
     private RestoreSource find(Backups backups) {
@@ -331,6 +345,8 @@ final class BackupRestore implements Callable<Integer> {
                         bytes,
                         "shiftedPartitions",
                         shifted,
+                        "offsets",
+                        numbering.outcome(),
                         "pointInTime",
                         source.pointInTime().map(Instant::toString).orElse(null),
                         "attachedTopics",

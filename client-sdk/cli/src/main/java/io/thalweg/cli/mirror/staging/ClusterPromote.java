@@ -1,6 +1,7 @@
 package io.thalweg.cli.mirror.staging;
 
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.Numbering;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.mirror.standby.MirrorFence;
@@ -39,6 +40,9 @@ public final class ClusterPromote implements Callable<Integer> {
     private boolean undo;
 
     @Mixin
+    private final Numbering numbering = new Numbering();
+
+    @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
 
     @Mixin
@@ -53,6 +57,7 @@ public final class ClusterPromote implements Callable<Integer> {
         if (undo && force) {
             throw new IllegalArgumentException("specify either --undo or --force");
         }
+        numbering.validate(undo);
         try (var client = cluster.connect("promote");
                 var report = new CopyReport(terminal::note, false)) {
             if (!new SourceCluster(client).hasCuts()) {
@@ -71,10 +76,11 @@ public final class ClusterPromote implements Callable<Integer> {
             }
             List<StoredCut> cuts = new Promotion(
                             client.copying(), topics, register, standby, new TransferSizes(System::nanoTime))
-                    .run(force);
+                    .run(force, published -> PromotedNumbers.skip(published, client, numbering, report));
             standby.reportUncovered(cuts);
             standby.open();
             topics.deleteStaging();
+            terminal.note(numbering.describe(PromotedNumbers.PLANNED));
             print(cuts, report);
         }
         return 0;
@@ -143,6 +149,8 @@ public final class ClusterPromote implements Callable<Integer> {
                         cuts.stream().mapToInt(cut -> cut.positions().size()).sum(),
                         "behind",
                         behind,
+                        "offsets",
+                        numbering.outcome(),
                         "notCopied",
                         report.entries()),
                 table::text);

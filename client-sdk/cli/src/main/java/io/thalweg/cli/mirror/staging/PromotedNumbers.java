@@ -28,8 +28,12 @@ public final class PromotedNumbers {
 
     /** Call it after the cuts are published, and before they are marked as applied. */
     static void skip(List<StoredCut> cuts, ThalwegClient client, Numbering numbering, CopyReport report) {
-        List<StoredCut> open =
-                cuts.stream().filter(cut -> numbering.applies(mayHaveLost(cut))).toList();
+        // The cut of a topic that the source has deleted is never applied by a mirror.
+        List<StoredCut> live = cuts.stream().filter(cut -> !cut.isRetired()).toList();
+        boolean planned = !live.isEmpty() && live.stream().noneMatch(PromotedNumbers::mayHaveLost);
+        List<StoredCut> open = cuts.stream()
+                .filter(cut -> numbering.applies(!planned && mayHaveLost(cut)))
+                .toList();
         if (open.isEmpty() && !cuts.isEmpty()) {
             cuts.stream()
                     .flatMap(cut -> cut.logs().stream())

@@ -55,8 +55,9 @@ public final class Promotion {
      * Returns the cuts at which the standby has ended.
      *
      * @param force whether to accept topics without a complete cut
+     * @param afterPublishing gets the cuts before they are marked as applied, so an interrupted call is repeated
      */
-    public List<StoredCut> run(boolean force) {
+    public List<StoredCut> run(boolean force, Consumer<List<StoredCut>> afterPublishing) {
         if (!force) {
             requireComplete(existing(register.known()));
         }
@@ -67,6 +68,7 @@ public final class Promotion {
             requireComplete(cuts);
         }
         cuts.stream().filter(cut -> cut.state() == StoredCut.State.COMMITTED).forEach(this::apply);
+        afterPublishing.accept(cuts);
         register.update(state -> new StandbyState(
                 true, state.cuts().stream().map(StoredCut::applied).toList()));
         return cuts;
