@@ -98,6 +98,11 @@ record LevelChange(String name, String before, String after, String note) {
                                     "false",
                                     "true",
                                     "Kafka's Java consumers verify large batches themselves. Set it to false if they disable check.crcs."),
+new LevelChange(
+                                    "offsets after server recover",
+                                    "reused",
+                                    "skipped",
+                                    "New records follow a gap. --reuse-offsets leaves none."),
                             new LevelChange(
                                     "partitions that move together",
                                     "10",
