@@ -8,6 +8,7 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
+import io.thalweg.metadata.model.TierSource;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.DescribeTopicResponse;
 import java.util.ArrayList;
@@ -104,7 +105,9 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<C
         var logs =
                 lowersSize ? sizes.get().exceptionally(problem -> unknown) : CompletableFuture.completedFuture(unknown);
         return census.progress(all, before.name()::equals, true).thenCombine(logs, (readers, topic) -> {
-            if (readers.stream().anyMatch(reader -> reader.unknownPartitions() > 0)) {
+            // Queues report no figures until a restore sets the topic's retention, which is this change.
+            boolean restoring = before.config().retentionMillis() == TierSource.RESTORING_RETENTION_MILLIS;
+            if (!restoring && readers.stream().anyMatch(reader -> reader.unknownPartitions() > 0)) {
                 unreachable.run();
             }
             return readers.stream().flatMap(reader -> {
