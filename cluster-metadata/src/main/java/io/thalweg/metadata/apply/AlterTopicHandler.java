@@ -16,8 +16,9 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Changes settings of a topic and adds partitions to it. Touches no partition that is there, but to end a reassignment:
- * what a holder set means does not depend on settings, so it needs no repair when they change.
+ * Changes settings of a topic and adds partitions to it. Touches no partition that is there, but to end a reassignment
+ * or to keep the minimum of a quorum recovery: what a holder set means does not depend on settings, so it needs no
+ * repair when they change.
  */
 final class AlterTopicHandler {
 
@@ -82,9 +83,24 @@ final class AlterTopicHandler {
         }
         List<PartitionUid> all = new ArrayList<>(topic.partitions());
         all.addAll(added.put(edit, config.minInsyncReplicas()));
+        keepLowerMinimums(config);
         edit.alter(topic, topic.altered(config, all, edit.index()));
         endReassignments();
         return CommandReply.done();
+    }
+
+    /** Only a higher {@code min.insync.replicas} may stop the writes to a partition that a survivor serves alone. */
+    private void keepLowerMinimums(TopicConfig config) {
+        if (edit.counters().featureLevel() < FeatureLevel.LONE_SURVIVOR
+                || config.minInsyncReplicas() > topic.config().minInsyncReplicas()) {
+            return;
+        }
+        for (PartitionUid uid : topic.partitions()) {
+            Partition partition = edit.partition(uid);
+            if (partition != null && partition.minInsyncReplicas(topic) < config.minInsyncReplicas()) {
+                edit.put(partition.regrowing(edit.index()));
+            }
+        }
     }
 
     /** Whether the partitions are there, placed as wanted: this very command was applied before. */

@@ -3,6 +3,7 @@ package io.thalweg.metadata.apply;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ImageEdit;
+import io.thalweg.metadata.image.LoneSurvivor;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.DegradedHolders;
@@ -97,7 +98,9 @@ record NewPartitions(TopicId topic, int first, List<List<BrokerId>> replicas) {
             PartitionUid uid = new PartitionUid(firstUid + at);
             uids.add(uid);
             Partition created = partition(edit, uid, new PartitionId(topic, first + at), replicas.get(at));
-            edit.put(withoutUnfitHolders(edit, Election.elect(edit, created), minInsyncReplicas));
+            created = withoutUnfitHolders(edit, Election.elect(edit, created), minInsyncReplicas);
+            boolean alone = LoneSurvivor.lowersMinimum(edit.base(), created.replicas(), minInsyncReplicas);
+            edit.put(alone ? created.regrowing(edit.index()) : created);
         }
         edit.counters(edit.counters().withNextPartitionUid(firstUid + uids.size()));
         return uids;

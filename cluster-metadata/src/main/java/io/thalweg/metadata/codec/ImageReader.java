@@ -49,7 +49,8 @@ final class ImageReader {
                 message.getTimeMillis(),
                 message.getNextProducerId(),
                 message.getNextPartitionUid(),
-                message.getFeatureLevel()));
+                message.getFeatureLevel(),
+                message.getRecoveryIndex()));
         message.getBrokersList().forEach(broker -> edit.put(broker(broker)));
         message.getTopicsList().forEach(topic -> readTopic(edit, topic));
         message.getTombstonesList().forEach(tombstone -> edit.put(tombstone(tombstone)));

@@ -40,6 +40,7 @@ final class ImageWriter {
                 .setTimeMillis(image.counters().timeMillis())
                 .setNextProducerId(image.counters().nextProducerId())
                 .setNextPartitionUid(image.counters().nextPartitionUid())
+                .setRecoveryIndex(image.counters().recoveryIndex())
                 .setSchemaRevision(image.schemas().revision())
                 .setFeatureLevel(image.counters().featureLevel());
         image.brokers().forEach(broker -> message.addBrokers(write(broker)));

@@ -58,12 +58,12 @@ final class EntityHash {
     }
 
     static long of(ImageCounters counters) {
-        return new EntityHash(1)
+        EntityHash hash = new EntityHash(1)
                 .add(counters.timeMillis())
                 .add(counters.nextProducerId())
                 .add(counters.nextPartitionUid())
-                .add(counters.featureLevel())
-                .value();
+                .add(counters.featureLevel());
+        return (counters.recoveryIndex() == 0 ? hash : hash.add(counters.recoveryIndex())).value();
     }
 
     static long of(Broker broker) {

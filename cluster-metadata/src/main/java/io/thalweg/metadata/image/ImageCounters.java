@@ -7,24 +7,26 @@ package io.thalweg.metadata.image;
  * @param nextProducerId first producer id never given out
  * @param nextPartitionUid next uid to give
  * @param featureLevel finalised feature level: every broker has what belongs to it; never goes back
+ * @param recoveryIndex the index of the last quorum recovery; 0 for none, and for one below feature level 6
  */
-public record ImageCounters(long timeMillis, long nextProducerId, int nextPartitionUid, int featureLevel) {
+public record ImageCounters(
+        long timeMillis, long nextProducerId, int nextPartitionUid, int featureLevel, long recoveryIndex) {
 
-    static final ImageCounters INITIAL = new ImageCounters(0, 1, 1, 0);
+    static final ImageCounters INITIAL = new ImageCounters(0, 1, 1, 0, 0);
 
     public ImageCounters withTime(long next) {
-        return new ImageCounters(next, nextProducerId, nextPartitionUid, featureLevel);
+        return new ImageCounters(next, nextProducerId, nextPartitionUid, featureLevel, recoveryIndex);
     }
 
     public ImageCounters withNextProducerId(long next) {
-        return new ImageCounters(timeMillis, next, nextPartitionUid, featureLevel);
+        return new ImageCounters(timeMillis, next, nextPartitionUid, featureLevel, recoveryIndex);
     }
 
     public ImageCounters withFeatureLevel(int next) {
-        return new ImageCounters(timeMillis, nextProducerId, nextPartitionUid, next);
+        return new ImageCounters(timeMillis, nextProducerId, nextPartitionUid, next, recoveryIndex);
     }
 
     public ImageCounters withNextPartitionUid(int next) {
-        return new ImageCounters(timeMillis, nextProducerId, next, featureLevel);
+        return new ImageCounters(timeMillis, nextProducerId, next, featureLevel, recoveryIndex);
     }
 }

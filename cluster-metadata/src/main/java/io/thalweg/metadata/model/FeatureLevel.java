@@ -133,6 +133,9 @@ public final class FeatureLevel {
     /** Ticks that extend leases. */
     public static final int EXTENDED_LEASES = 6;
 
+    /** After a quorum recovery, new and altered partitions accept writes with the brokers that are left. */
+    public static final int LONE_SURVIVOR = 6;
+
     /** The automatic replacement of a voter that stays down. */
     public static final int VOTER_REPLACEMENT = 6;
 

@@ -265,12 +265,30 @@ public record Partition(
 
     /** Whether the partition has had no leader since a quorum recovery. */
     public boolean awaitsRecovery() {
-        return !recoveries.isEmpty() && recoveries.get(recoveries.size() - 1).ofQuorum();
+        return recoveryEpoch > 0
+                && !recoveries.isEmpty()
+                && recoveries.get(recoveries.size() - 1).ofQuorum();
     }
 
     /**
-     * The topic's {@code min.insync.replicas}. After a quorum recovery, and until the topic is altered, it is limited
-     * to the size of the holder set. No set shrinks below this value, so the value only rises.
+     * The same partition, whose {@link #minInsyncReplicas} is limited for the topic version {@code index}. The mark is
+     * no recovery: it is not forced, comes first in the list, and leaves the recovery epoch alone.
+     */
+    public Partition regrowing(long index) {
+        List<Recovery> next = new ArrayList<>(recoveries);
+        next.removeIf(each -> each.ofQuorum() && !each.forced());
+        next.subList(0, Math.max(0, next.size() + 1 - RECOVERIES_KEPT)).clear();
+        BrokerId holder = holders.get(0).broker();
+        next.add(0, new Recovery(index, holder, false, "lower minimum after thalweg server recover", List.of()));
+        Builder changed = new Builder(this);
+        changed.recoveries = next;
+        return changed.build(index);
+    }
+
+    /**
+     * The topic's {@code min.insync.replicas}. After a quorum recovery, it is limited to the size of the holder set,
+     * until the topic is altered without a new {@linkplain #regrowing mark}. No set shrinks below this value, so the
+     * value only rises.
      */
     public int minInsyncReplicas(Topic owner) {
         int configured = owner.config().minInsyncReplicas();

@@ -1,6 +1,7 @@
 package io.thalweg.metadata.planning;
 
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.LoneSurvivor;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.CompactionConfig;
@@ -52,10 +53,20 @@ final class TopicRisks {
                 .toList();
         List<String> risks = new ArrayList<>();
         down.forEach(id -> risks.add("Broker " + id + " is down: its new replicas catch up when it returns."));
-        long waiting = placed.stream()
+        int least = config.minInsyncReplicas();
+        List<List<BrokerId>> incomplete = placed.stream()
                 .filter(replicas ->
-                        replicas.stream().filter(id -> !down.contains(id)).count() < config.minInsyncReplicas())
+                        replicas.stream().filter(id -> !down.contains(id)).count() < least)
+                .toList();
+        long alone = incomplete.stream()
+                .filter(replicas -> LoneSurvivor.lowersMinimum(image, replicas, least))
                 .count();
+        if (alone > 0) {
+            risks.add("Until then, " + alone + " of " + placed.size()
+                    + " new partitions acknowledge writes with fewer than " + least
+                    + " copies, because the cluster continues from `thalweg server recover`.");
+        }
+        long waiting = incomplete.size() - alone;
         if (waiting > 0) {
             risks.add("Until then, " + waiting + " of " + placed.size() + " new partitions reject writes, because "
                     + TopicConfig.MIN_INSYNC_REPLICAS + " is " + config.minInsyncReplicas() + ".");

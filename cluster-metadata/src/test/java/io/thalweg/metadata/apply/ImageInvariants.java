@@ -215,9 +215,19 @@ final class ImageInvariants {
             assertThat(old.partitions())
                     .map(before::partition)
                     .filteredOn(partition -> partition.reassignment() == null)
-                    .allSatisfy(partition ->
-                            assertThat(after.partition(partition.uid())).isEqualTo(partition));
+                    .allSatisfy(partition -> assertThat(after.partition(partition.uid()))
+                            .isEqualTo(
+                                    keepsLowerMinimum(old, topic, partition)
+                                            ? partition.regrowing(after.index())
+                                            : partition));
         }
+    }
+
+    private boolean keepsLowerMinimum(Topic old, Topic now, Partition partition) {
+        int minimum = now.config().minInsyncReplicas();
+        return after.counters().featureLevel() >= FeatureLevel.LONE_SURVIVOR
+                && minimum <= old.config().minInsyncReplicas()
+                && before.minInsyncReplicas(partition) < minimum;
     }
 
     /** L4: what is complete has ended. Every replica is on a registered broker. */

@@ -103,6 +103,11 @@ new LevelChange(
                                     "reused",
                                     "skipped",
                                     "New records follow a gap. --reuse-offsets leaves none."),
+new LevelChange(
+                                    "new and altered topics after server recover",
+                                    "reject writes",
+                                    "accept writes",
+                                    "A survivor acknowledges them with one copy until another replica has caught up."),
                             new LevelChange(
                                     "partitions that move together",
                                     "10",
