@@ -40,9 +40,11 @@ final class S3Store implements ObjectStore {
     private static final int MAX_PAGE_KEYS = 1000;
     private static final int MAX_PRESIZED_BYTES = 4 << 20;
     private static final int BAD_REQUEST = 400;
-    private static final int FORBIDDEN = 403;
     private static final int RANGE_NOT_SATISFIABLE = 416;
     private static final int SERVER_ERROR = 500;
+
+    /** AWS rejects a key with the status 403, and some other servers with 401. */
+    private static final Set<Integer> DENIED_STATUSES = Set.of(401, 403);
 
     /** AWS sends these with the status 400. */
     private static final Set<String> TOKEN_CODES = Set.of("ExpiredToken", "InvalidToken", "TokenRefreshRequired");
@@ -350,7 +352,9 @@ final class S3Store implements ObjectStore {
         if (code(response).equals(ARCHIVED_CODE)) {
             return Kind.ARCHIVED;
         }
-        return response.statusCode() == FORBIDDEN || TOKEN_CODES.contains(code(response)) ? Kind.DENIED : Kind.FAILED;
+        return DENIED_STATUSES.contains(response.statusCode()) || TOKEN_CODES.contains(code(response))
+                ? Kind.DENIED
+                : Kind.FAILED;
     }
 
     private static String remedy(S3Exception response) {
@@ -364,7 +368,7 @@ final class S3Store implements ObjectStore {
             return "check AWS_S3_STORAGE_CLASS, AWS_S3_SSE_KMS_KEY_ID, and the permissions on the KMS key";
         }
         int status = response.statusCode();
-        if (status == FORBIDDEN) {
+        if (DENIED_STATUSES.contains(status)) {
             return "check the credentials, their permissions on the bucket, and this machine's clock";
         }
         return status >= SERVER_ERROR

@@ -383,6 +383,9 @@ final class S3StoreTest {
         "400,InvalidToken,DENIED,session token",
         "400,TokenRefreshRequired,DENIED,session token",
         "400,InvalidArgument,FAILED,bucket exists",
+        "401,Unauthorized,DENIED,check the credentials",
+        "401,'',DENIED,check the credentials",
+        "403,InvalidAccessKeyId,DENIED,check the credentials",
         "403,InvalidObjectState,ARCHIVED,storage class"
     })
     void shouldClassifyAnErrorByItsCode(int status, String code, Kind kind, String remedy) {
