@@ -9,6 +9,7 @@ import io.thalweg.broker.metrics.named.SeriesLimit;
 import io.thalweg.broker.rpc.queue.admin.QueueAdminEndpoint;
 import io.thalweg.broker.rpc.queue.admin.QueueCensus;
 import io.thalweg.broker.rpc.queue.admin.QueueGuard;
+import io.thalweg.broker.rpc.queue.admin.QueueHints;
 import io.thalweg.broker.rpc.queue.admin.QueueUpkeep;
 import io.thalweg.metadata.model.BrokerId;
 import java.time.Duration;
@@ -55,7 +56,8 @@ final class NodeQueueAdmin {
                 sources.view()::image,
                 sources.coordinatorTopic().images()::next,
                 sources.groups().access().shares(),
-                census(sources, queues));
+                census(sources, queues),
+                new QueueHints(sources.view()::image, queues.leaders())::announce);
         long interval = QueueUpkeep.INTERVAL_SECONDS;
         timer.scheduleWithFixedDelay(upkeep::run, interval, interval, TimeUnit.SECONDS);
     }

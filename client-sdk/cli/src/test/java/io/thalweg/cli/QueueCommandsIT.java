@@ -262,6 +262,27 @@ final class QueueCommandsIT {
     }
 
     @Test
+    void shouldCompactDeadLettersOnlyByForce() {
+        fill("done");
+        source.run("queue alter done --dead-letter-topic done.dead").ended(0);
+        acknowledge(source, "done", receive(source, "done", "done", 1).get(0), AckOutcome.REJECT);
+        await().atMost(CopiedCluster.PATIENCE)
+                .untilAsserted(() -> text("dead-letter list done.dead").ended(0, "done-0@0"));
+        String compact = "topic alter done.dead --config cleanup.policy=compact";
+
+        source.run(compact).ended(4, "dead-letter topic with records", "--force");
+        CommandRun.withInput("""
+                topics: [{name: done.dead, config: {cleanup.policy: compact}}]
+                ...
+                """, source.command("apply -f - --yes")).ended(2, "dead-letter topic with records");
+        source.run("topic alter done.dead --reset " + QueueAdmin.ACCEPTS_DEAD_LETTERS)
+                .ended(0);
+        source.run(compact).ended(4, "dead-letter topic with records");
+
+        source.run(compact + " --force").ended(0, "allowed by force");
+    }
+
+    @Test
     void shouldDeleteADeadLetterTopicBeforeItsQueue() {
         fill("ended");
         source.run("queue reset ended --topic ended --to earliest --yes").ended(0);

@@ -1,6 +1,7 @@
 package io.thalweg.broker.app.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.tuple;
 
 import io.thalweg.broker.app.RawClient;
@@ -224,6 +225,17 @@ final class KafkaTopicSettingsIT {
         }
 
         assertThat(read("large", 1)).map(record -> value.equals(record.value())).containsExactly(true);
+    }
+
+    @Test
+    void shouldNotCompactADeadLetterTopicWithRecords() throws Exception {
+        ConfigResource topic = create("letters", Map.of("errors.deadletterqueue.group.enable", "true"));
+        try (var producer = cluster.producer()) {
+            producer.send(new ProducerRecord<>("letters", "key", "letter")).get();
+        }
+
+        assertThatThrownBy(() -> set(topic, "cleanup.policy", "compact"))
+                .hasMessageContainingAll("InvalidConfigurationException", "dead-letter topic with records");
     }
 
     private int leaderId(String topic) {

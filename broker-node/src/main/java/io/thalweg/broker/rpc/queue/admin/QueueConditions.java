@@ -62,10 +62,12 @@ public final class QueueConditions {
     }
 
     static boolean losesDeadLetterTopic(ShareGroupDescription queue, Topic before, @Nullable Topic after) {
-        return endsDeadLetters(before, after)
-                && before.name()
-                        .equals(ShareSettingCatalogue.parse(queue.storedSettings())
-                                .deadLetterTopic());
+        return endsDeadLetters(before, after) && writesDeadLetters(queue, before);
+    }
+
+    static boolean writesDeadLetters(ShareGroupDescription queue, Topic topic) {
+        return topic.name()
+                .equals(ShareSettingCatalogue.parse(queue.storedSettings()).deadLetterTopic());
     }
 
     /**

@@ -47,7 +47,10 @@ public final class QueueGuard {
 
     public TopicRules.Guard forCaller(Supplier<CompletableFuture<Boolean>> anyDiskFull) {
         return new TopicGuard(
-                census.retrying(AFTER_FAILOVER), Caller.current().visible(ResourceType.GROUP), anyDiskFull);
+                census.retrying(AFTER_FAILOVER),
+                Caller.current().visible(ResourceType.GROUP),
+                new QueueHints(image, leaders)::mayHaveQueue,
+                anyDiskFull);
     }
 
     CompletableFuture<Void> checkChange(GroupId group, Map<String, String> set, Set<String> unset) {

@@ -15,7 +15,9 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
@@ -23,7 +25,7 @@ import java.util.stream.Collectors;
 /**
  * The periodic work for the share groups that this broker coordinates, which must not depend on workers. It makes new
  * partition leaders write pending dead letters, and removes the states of topics whose deletion the coordinator has
- * missed. A step that fails is repeated in the next round. Never blocks.
+ * missed. It also renews the {@link QueueHints}. A step that fails is repeated in the next round. Never blocks.
  */
 public final class QueueUpkeep {
     public static final long INTERVAL_SECONDS = 10;
@@ -38,6 +40,10 @@ public final class QueueUpkeep {
     private final Supplier<CompletableFuture<ClusterImage>> freshImage;
     private final ShareCoordinators coordinators;
     private final QueueCensus census;
+    private final Consumer<TopicId> announce;
+
+    /** The topics that were announced since the last sweep. */
+    private final Set<TopicId> announced = ConcurrentHashMap.newKeySet();
 
     private long rounds;
     private CompletableFuture<?> round = CompletableFuture.allOf();
@@ -48,12 +54,14 @@ public final class QueueUpkeep {
             Supplier<ClusterImage> image,
             Supplier<CompletableFuture<ClusterImage>> freshImage,
             ShareCoordinators coordinators,
-            QueueCensus census) {
+            QueueCensus census,
+            Consumer<TopicId> announce) {
         this.self = self;
         this.image = image;
         this.freshImage = freshImage;
         this.coordinators = coordinators;
         this.census = census;
+        this.announce = announce;
     }
 
     /** Starts a round, unless the previous one is still running. For one thread at a time. */
@@ -64,12 +72,18 @@ public final class QueueUpkeep {
             return;
         }
         boolean sweep = ++rounds % ROUNDS_PER_SWEEP == 0;
+        if (sweep) {
+            announced.clear();
+        }
         List<CompletableFuture<?>> steps = new ArrayList<>();
         List<CompletableFuture<List<ShareKey>>> unattended = new ArrayList<>();
         for (int shard = 0; shard < topic.partitions().size(); shard++) {
             Partition partition = known.partition(new PartitionId(topic.id(), shard));
             if (partition != null && partition.ledBy(self)) {
-                steps.add(forgetDeletedTopics(shard));
+                CompletableFuture<Set<TopicId>> read = query(shard, ShareShard::topics);
+                steps.add(read.thenAccept(
+                        ids -> ids.stream().filter(announced::add).forEach(announce)));
+                steps.add(forgetDeletedTopics(shard, read));
                 unattended.add(query(
                                 shard,
                                 groups -> groups.unattended(id -> sweep ? Long.MAX_VALUE : leaderEpoch(known, id)))
@@ -95,8 +109,8 @@ public final class QueueUpkeep {
      * This broker's image may be older than a topic. An image that is requested after the state was stored cannot be,
      * so a topic that it lacks is deleted.
      */
-    private CompletableFuture<?> forgetDeletedTopics(int shard) {
-        return query(shard, ShareShard::topics).thenCompose(stored -> {
+    private CompletableFuture<?> forgetDeletedTopics(int shard, CompletableFuture<Set<TopicId>> read) {
+        return read.thenCompose(stored -> {
             if (absent(stored, image.get()).isEmpty()) {
                 return CompletableFuture.completedFuture(false);
             }

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Stream;
@@ -26,10 +27,22 @@ import org.jspecify.annotations.Nullable;
  * Checks a change of a topic against all queues. It rejects the change only on evidence that jobs would be lost or
  * blocked. Without a response from a coordinator or a leader, a change that removes records must be retried, with two
  * exceptions for a lower retention: no queue is known to read the topic, or a disk is full.
+ *
+ * @param mayHaveQueue as {@link QueueHints#mayHaveQueue}
  */
-record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<CompletableFuture<Boolean>> anyDiskFull)
+record TopicGuard(
+        QueueCensus census,
+        Predicate<String> visibleGroup,
+        Function<Topic, CompletableFuture<Boolean>> mayHaveQueue,
+        Supplier<CompletableFuture<Boolean>> anyDiskFull)
         implements TopicRules.Guard {
     private static final int MAX_WARNINGS = 20;
+
+    /** A mirror postpones a rejected change only if the message has the word "queue". */
+    private static final Risk LOST_LETTERS = new Risk(
+            true,
+            "it is a dead-letter topic with records, and compaction (cleanup.policy) would remove all but the last"
+                    + " letter of each key that a queue has written");
 
     @Override
     public CompletableFuture<List<String>> check(
@@ -44,6 +57,7 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<C
         var noLeader = new AtomicBoolean();
         return census.reachableGroups(() -> noCoordinator.set(true))
                 .thenCompose(all -> writerRisks(all, before, after)
+                        .thenCombine(letterRisks(all, before, after, sizes, () -> noLeader.set(true)), Stream::concat)
                         .thenCombine(readerRisks(all, before, after, sizes, () -> noLeader.set(true)), Stream::concat))
                 .thenCompose(risks -> {
                     boolean incomplete = noCoordinator.get() || noLeader.get();
@@ -57,12 +71,15 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<C
     }
 
     private CompletableFuture<Void> admitUnchecked(Topic before, Topic after, boolean hasQueue) {
-        boolean compacts = QueueConditions.startsCompaction(before, after);
-        if (!compacts && !(hasQueue && QueueConditions.removesMore(before, after))) {
+        if (!QueueConditions.removesMore(before, after)) {
             return CompletableFuture.allOf();
         }
-        return anyDiskFull.get().thenAccept(full -> {
-            if (compacts || !full) {
+        CompletableFuture<Boolean> rejects = QueueConditions.startsCompaction(before, after)
+                ? CompletableFuture.completedFuture(true)
+                : (hasQueue ? CompletableFuture.completedFuture(true) : mayHaveQueue.apply(before))
+                        .thenCombine(anyDiskFull.get(), (queue, full) -> queue && !full);
+        return rejects.thenAccept(rejected -> {
+            if (rejected) {
                 throw new ShareException(
                         ShareError.COORDINATOR_UNAVAILABLE,
                         unchecked(before.name()) + " Retry the request, or use `thalweg topic alter --force`.");
@@ -89,6 +106,37 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<C
                             .reduce(ShareFigures.NONE, ShareFigures::plus);
                     return named(queue, QueueConditions.risks(queue, before, after, total));
                 }));
+    }
+
+    /**
+     * The risk for the letters that the topic holds. They outlive their queue, and a queue's letters outlive the
+     * topic's setting, so either makes this a dead-letter topic.
+     */
+    private static CompletableFuture<Stream<Risk>> letterRisks(
+            List<ShareGroupDescription> all,
+            Topic before,
+            @Nullable Topic after,
+            Supplier<CompletableFuture<DescribeTopicResponse>> sizes,
+            Runnable unreachable) {
+        if (after == null
+                || !QueueConditions.startsCompaction(before, after)
+                || !(before.config().acceptsDeadLetters()
+                        || all.stream().anyMatch(queue -> QueueConditions.writesDeadLetters(queue, before)))) {
+            return CompletableFuture.completedFuture(Stream.empty());
+        }
+        return sizes.get()
+                .exceptionally(problem -> DescribeTopicResponse.getDefaultInstance())
+                .thenApply(topic -> {
+                    var logs = topic.getPositionsList().stream()
+                            .filter(log -> !log.hasError())
+                            .toList();
+                    if (logs.size() < before.partitions().size()) {
+                        unreachable.run();
+                    }
+                    return logs.stream().anyMatch(log -> log.getLogEnd() > log.getLogStart())
+                            ? Stream.of(LOST_LETTERS)
+                            : Stream.empty();
+                });
     }
 
     private CompletableFuture<Stream<Risk>> readerRisks(
@@ -166,6 +214,9 @@ record TopicGuard(QueueCensus census, Predicate<String> visibleGroup, Supplier<C
         String remedy = deletes
                 ? "Change or delete the queue first, or empty the topic with `thalweg topic trim`"
                 : "Let the workers finish them, or discard them with `thalweg queue reset` or `thalweg topic trim`";
+        if (risk.equals(LOST_LETTERS)) {
+            remedy = "Resolve the letters with `thalweg dead-letter`, and empty the topic with `thalweg topic trim`";
+        }
         String override = deletes
                 ? "`thalweg topic delete --force` (Java: deleteTopicWithWarnings with force; gRPC: force)"
                 : "`thalweg topic alter --force` or `thalweg apply --force` (Java: forceAlterTopic; gRPC: force)";

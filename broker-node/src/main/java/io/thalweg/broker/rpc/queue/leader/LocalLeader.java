@@ -17,6 +17,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.PeerQueueRequest;
 import io.thalweg.proto.v1.PeerQueueResponse;
 import io.thalweg.proto.v1.ProduceResponse;
@@ -26,6 +27,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
@@ -41,6 +43,7 @@ public final class LocalLeader {
     private final LocalAppends appends;
     private final Executor executor;
     private final Map<Runnable, ShareKey> watches = new ConcurrentHashMap<>();
+    private final Set<TopicId> topicsWithQueues = ConcurrentHashMap.newKeySet();
 
     /** @param executor builds the responses, so that the threads of {@code shares} do not */
     public LocalLeader(ImageView view, ShareAccess shares, LocalAppends appends, Executor executor) {
@@ -74,6 +77,9 @@ public final class LocalLeader {
         PartitionId partition =
                 PartitionLookup.partition(image, topic, request.getPartition()).id();
         BatchIntake.requireWritable(topic);
+        if ((!request.getGroup().isEmpty() || request.getProbe().getHasQueue()) && topicsWithQueues.add(topic.id())) {
+            topicsWithQueues.removeIf(id -> view.image().topic(id) == null);
+        }
         PeerQueueResponse.Builder response = PeerQueueResponse.newBuilder();
         return switch (request.getRequestCase()) {
             case ACQUIRE ->
@@ -94,7 +100,8 @@ public final class LocalLeader {
             case CANCEL_OFFSET ->
                 shares.cancel(key(request, partition), request.getCancelOffset())
                         .thenApply(response::setCanceled);
-            case PROBE -> CompletableFuture.completedFuture(response);
+            case PROBE ->
+                CompletableFuture.completedFuture(response.setKnowsQueue(topicsWithQueues.contains(topic.id())));
             case APPEND -> append(decode(partition, request.getAppend())).thenApply(response::setAppended);
             case CLUSTER_ID, REQUEST_NOT_SET -> throw new IllegalArgumentException("unknown kind of request");
         };

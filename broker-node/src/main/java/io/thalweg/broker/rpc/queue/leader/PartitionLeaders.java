@@ -143,6 +143,18 @@ public final class PartitionLeaders extends PeerCalls<PeerQueueRequest, PeerQueu
         return partition != null && partition.ledBy(self);
     }
 
+    /**
+     * Whether the leader has heard of a queue in the partition's topic since it started.
+     *
+     * @param hasQueue tells it of one
+     */
+    public CompletableFuture<Boolean> knowsQueue(PartitionId partition, boolean hasQueue) {
+        var request = PeerQueueRequest.newBuilder()
+                .setProbe(PeerQueueRequest.Probe.newBuilder().setHasQueue(hasQueue));
+        return send(view.image(), partition, request, ErrorReason.ERROR_REASON_NOT_LEADER)
+                .thenApply(PeerQueueResponse::getKnowsQueue);
+    }
+
     /** Completes when the leader responds. Otherwise fails with a definite reason. */
     CompletableFuture<Void> probe(ClusterImage image, PartitionId partition, long timeoutNanos) {
         var request = PeerQueueRequest.newBuilder().setProbe(PeerQueueRequest.Probe.getDefaultInstance());

@@ -21,6 +21,7 @@ import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicConfigParse;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.DescribeTopicResponse;
+import io.thalweg.proto.v1.PartitionPositions;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -43,6 +44,9 @@ final class QueueConditionsTest {
     private CompletableFuture<ShareFigures> leader =
             CompletableFuture.completedFuture(new ShareFigures(90, 10, 0, 0, 0, 0, 0, 0, false));
     private boolean diskFull;
+    private boolean leaderKnowsQueue;
+    private final PartitionPositions.Builder log =
+            PartitionPositions.newBuilder().setLogEnd(100).setSizeBytes(1 << 30);
     private Topic before = topic(Map.of());
 
     enum Result {
@@ -114,14 +118,7 @@ final class QueueConditionsTest {
     @ParameterizedTest
     @CsvSource({"0, WARNED", "1, REJECTED"})
     void shouldKeepADeadLetterTopicOnlyForFailingJobs(int attempts, Result expected) {
-        before = new Topic(
-                new TopicId(new UUID(1, 3)),
-                "dead",
-                false,
-                topic(Map.of(TopicConfig.DEAD_LETTERS, "true")).config(),
-                1,
-                1,
-                before.partitions());
+        before = deadLetterTopic(true);
         coordinator = serving(Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, "dead"));
         leader = oneJob(0, new ShareDiagnosis(attempts, "", 0, 0, "", 0, 0));
 
@@ -130,9 +127,43 @@ final class QueueConditionsTest {
 
     @ParameterizedTest
     @CsvSource({
+        "compact, true, dead, 0, REJECTED",
+        "'compact,delete', true, dead, 99, REJECTED",
+        "compact, true, other, 0, REJECTED",
+        "compact, false, dead, 0, REJECTED",
+        "compact, true, dead, 100, WARNED",
+        "compact, false, other, 0, PASSED"
+    })
+    void shouldNotCompactDeadLetters(String policy, boolean accepts, String named, long logStart, Result expected) {
+        before = deadLetterTopic(accepts);
+        coordinator = serving(Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, named));
+        log.setLogStart(logStart);
+
+        assertThat(result("cleanup.policy", policy)).isEqualTo(expected);
+    }
+
+    @Test
+    void shouldNotTakeADeadLetterTopicWithASilentLeaderForEmpty() {
+        before = deadLetterTopic(true);
+        log.clear().getErrorBuilder().setMessage("no leader");
+
+        assertThatThrownBy(check("cleanup.policy", "compact", false)::join).hasMessageContainingAll("Retry", "--force");
+    }
+
+    private Topic deadLetterTopic(boolean accepts) {
+        TopicConfig config =
+                topic(Map.of(TopicConfig.DEAD_LETTERS, "" + accepts)).config();
+        return new Topic(new TopicId(new UUID(1, 3)), "dead", false, config, 1, 1, before.partitions());
+    }
+
+    @ParameterizedTest
+    @CsvSource({
         "retention.ms, 1s, coordinator, false, true",
         "retention.bytes, 1, coordinator, false, true",
         "cleanup.policy, compact, coordinator, true, false",
+        "retention.ms, 1s, coordinator of a known queue, false, false",
+        "retention.bytes, 1, coordinator of a known queue, false, false",
+        "retention.bytes, 1, coordinator of a known queue, true, true",
         "retention.ms, 1s, leader, false, false",
         "retention.bytes, 1, leader, false, false",
         "retention.ms, 1s, leader, true, true",
@@ -141,6 +172,7 @@ final class QueueConditionsTest {
     void shouldLowerARetentionUncheckedOnlyWithoutAKnownQueueOrOnAFullDisk(
             String setting, String value, String missing, boolean full, boolean accepted) {
         diskFull = full;
+        leaderKnowsQueue = missing.endsWith("known queue");
         if (missing.equals("leader")) {
             leader = unavailable();
         } else {
@@ -195,8 +227,7 @@ final class QueueConditionsTest {
         metadata.elsewhere(new Command.CreateTopic(ID, "mails", false, Map.of(), replicas));
         metadata.elsewhere(new Command.CreateTopic(
                 new TopicId(new UUID(1, 2)), GroupCoordinators.TOPIC, true, Map.of(), replicas));
-        var sizes = DescribeTopicResponse.newBuilder();
-        sizes.addPositionsBuilder().setLogEnd(100).setSizeBytes(1 << 30);
+        var sizes = DescribeTopicResponse.newBuilder().addPositions(log);
         return new TopicGuard(
                         new QueueCensus(
                                         metadata::image,
@@ -205,6 +236,7 @@ final class QueueConditionsTest {
                                         Duration.ofMinutes(5))
                                 .retrying(Runnable::run),
                         group -> false,
+                        topic -> CompletableFuture.completedFuture(leaderKnowsQueue),
                         () -> CompletableFuture.completedFuture(diskFull))
                 .check(
                         before,

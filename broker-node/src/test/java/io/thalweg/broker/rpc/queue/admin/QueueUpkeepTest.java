@@ -44,12 +44,14 @@ final class QueueUpkeepTest {
     private final LaggingMetadata metadata = new LaggingMetadata(2, 1);
     private final ShareShard shard = new ShareShard(ShardLimits.DEFAULT, group -> false, 1, 0);
     private final List<ShareKey> loaded = new ArrayList<>();
+    private final List<TopicId> announced = new ArrayList<>();
     private final QueueUpkeep upkeep = new QueueUpkeep(
             ONE,
             this::image,
             new FreshImages(metadata.changes)::next,
             new Coordinators(),
-            new QueueCensus(this::image, index -> new CompletableFuture<>(), this::load, Duration.ofMinutes(5)));
+            new QueueCensus(this::image, index -> new CompletableFuture<>(), this::load, Duration.ofMinutes(5)),
+            announced::add);
 
     private boolean leaderResponds = true;
 
@@ -167,6 +169,22 @@ final class QueueUpkeepTest {
         }
 
         assertThat(loaded).containsExactly(pending);
+    }
+
+    @Test
+    void shouldAnnounceTheTopicOfAQueueAtOnceAndInEachSweep() {
+        PartitionId jobs = createTopic("jobs");
+        createTopic("events");
+        store("mail", Map.of(), jobs, 0);
+        metadata.catchUp();
+
+        upkeep.run();
+        assertThat(announced).containsExactly(jobs.topic());
+        for (int round = 0; round < QueueUpkeep.ROUNDS_PER_SWEEP; round++) {
+            upkeep.run();
+        }
+
+        assertThat(announced).containsExactly(jobs.topic(), jobs.topic());
     }
 
     private ClusterImage image() {
