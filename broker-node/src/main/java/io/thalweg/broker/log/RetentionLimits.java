@@ -27,8 +27,13 @@ public record RetentionLimits(long appendedBeforeMillis, long latestMillis, long
         return appendTimeMillis > latestMillis;
     }
 
+    /** The lowest timestamp that counts as scheduled for this append time. */
+    public static long firstScheduledMillis(long appendTimeMillis) {
+        return appendTimeMillis + MIN_DELAY_MILLIS + 1;
+    }
+
     /** Whether a timestamp may be the due time of a job, whose age counts from then and is within the limit. */
     public boolean isScheduled(long appendTimeMillis, long timestampMillis) {
-        return timestampMillis > appendTimeMillis + MIN_DELAY_MILLIS && timestampMillis >= appendedBeforeMillis;
+        return timestampMillis >= firstScheduledMillis(appendTimeMillis) && timestampMillis >= appendedBeforeMillis;
     }
 }

@@ -1,6 +1,7 @@
 package io.thalweg.broker.tier;
 
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
@@ -25,6 +26,7 @@ final class SegmentScan {
     private long earlierCreateMillis = Long.MIN_VALUE;
     private long minAppendMillis = Long.MAX_VALUE;
     private long maxAppendMillis = Long.MIN_VALUE;
+    private boolean hasScheduled;
 
     SegmentScan(BatchSource source, Predicate<RecordBatch> aborted, SegmentProducers producers) {
         this.producers = producers;
@@ -64,6 +66,8 @@ final class SegmentScan {
             // A copied gap has no append time. An erasure keeps leading markers, so they must not make one due.
             if (batch.appendTimeMillis() > 0 && CopiedBatches.isContent(batch)) {
                 minAppendMillis = Math.min(minAppendMillis, batch.appendTimeMillis());
+                hasScheduled |=
+                        batch.maxCreateTimeMillis() >= RetentionLimits.firstScheduledMillis(batch.appendTimeMillis());
             }
         }
         int length = slice.batches().remaining();
@@ -98,6 +102,10 @@ final class SegmentScan {
         byte[] directory = SegmentCodec.encode(predecessors);
         long maxCreateMillis =
                 blocks.stream().mapToLong(TierBlock::maxCreateMillis).max().orElseThrow();
+        if (hasScheduled) {
+            // TierExpiry has only the segment's bounds, in which later appends would hide a job that is already due.
+            maxCreateMillis = Math.max(maxCreateMillis, RetentionLimits.firstScheduledMillis(maxAppendMillis));
+        }
         TierSegment segment = new TierSegment(
                 version,
                 nonce,

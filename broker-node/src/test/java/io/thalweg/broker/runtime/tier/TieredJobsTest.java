@@ -126,6 +126,24 @@ final class TieredJobsTest {
         assertThat(cluster.log.storedStart).isEqualTo(200);
     }
 
+    @Test
+    void shouldKeepAJobThatWasDueBeforeItsSegmentWasFull() {
+        startQueue();
+        open.add(3L);
+        cluster.log.append(3);
+        cluster.log.appendJob(5_000);
+        cluster.broker.nowMillis += 60_000;
+        cluster.log.append(96);
+        cluster.broker.alter(Map.of("retention.bytes", "1"));
+
+        settle(5, Duration.ofMinutes(1));
+        assertThat(readable()).hasSize(11).startsWith(3L, 90L);
+
+        open.clear();
+        settle(5, Duration.ofMinutes(1));
+        assertThat(readable()).doesNotContain(3L);
+    }
+
     private void startQueue() {
         cluster.broker.pass.retainJobsOf(partition -> CompletableFuture.completedFuture(new FixedJobs(true, open)));
     }
