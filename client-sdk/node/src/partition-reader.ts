@@ -2,7 +2,7 @@ import { decodeBatches } from './batch.js';
 import type { Bound } from './broker.js';
 import { typeOf } from './checks.js';
 import type { Cluster } from './cluster.js';
-import { ThalwegError } from './errors.js';
+import { ThalwegError, warn } from './errors.js';
 import { FetchSize } from './fetch-size.js';
 import type { FetchResponse__Output as Fetched } from './generated/thalweg/v1/FetchResponse.js';
 import type { ListOffsetsResponse__Output as Listed } from './generated/thalweg/v1/ListOffsetsResponse.js';
@@ -22,6 +22,7 @@ export class PartitionReader {
   /** Behind the last record that the caller is done with. */
   position: Position = { offset: 0n };
   readonly #size: FetchSize;
+  #hasWarned = false;
 
   constructor(
     private readonly cluster: Cluster,
@@ -62,12 +63,24 @@ export class PartitionReader {
       maxWaitMillis: MAX_WAIT_MILLIS,
     };
     const { batches } = await this.cluster.atLeader(this.source, bound, (leader) =>
-      leader.call<Fetched>(bound, (...rest) =>
-        leader.fetch.fetch({ ...request, maxBytes: this.#size.next(performance.now()) }, ...rest),
-      ),
+      leader
+        .call<Fetched>(bound, (...rest) =>
+          leader.fetch.fetch({ ...request, maxBytes: this.#size.next(performance.now()) }, ...rest),
+        )
+        .catch((error: unknown) => this.#warnOfDamage(error)),
     );
+    this.#hasWarned = false;
     this.#size.receivedBytes = batches.length;
     return this.#records(batches);
+  }
+
+  /** The retries of this error last until an operator acts. */
+  #warnOfDamage(error: unknown): never {
+    if (error instanceof ThalwegError && error.metadata.damaged === 'true' && !this.#hasWarned) {
+      this.#hasWarned = true;
+      warn('DAMAGED_OBJECT', `the consumer keeps its position and retries: ${error.message}`);
+    }
+    throw error;
   }
 
   *#records(batches: Buffer): Generator<ConsumerRecord | undefined> {

@@ -35,8 +35,8 @@ export function connect(t: TestContext, port: number, options: Partial<ClientOpt
 }
 
 /** What a method passes to its callback, or emits on its stream, to fail as a broker does. */
-export function rejection(reason: string) {
-  const details = [{ typeUrl: '/google.rpc.ErrorInfo', value: rpc.ErrorInfo.serialize({ reason }) }];
+export function rejection(reason: string, fields: Record<string, string> = {}) {
+  const details = [{ typeUrl: '/google.rpc.ErrorInfo', value: rpc.ErrorInfo.serialize({ reason, metadata: fields }) }];
   const metadata = new grpc.Metadata();
   metadata.set('grpc-status-details-bin', rpc.Status.serialize({ details }));
   return { code: grpc.status.FAILED_PRECONDITION, details: 'by the test', metadata };

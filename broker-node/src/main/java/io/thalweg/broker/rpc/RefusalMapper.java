@@ -12,6 +12,8 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
     /** The details of a failure that object storage has caused. */
     public static final Map<String, String> OBJECT_STORAGE = Map.of("cause", "OBJECT_STORAGE");
 
+    public static final Map<String, String> DAMAGED_OBJECT = Map.of("cause", "OBJECT_STORAGE", "damaged", "true");
+
     private final LeaderHints hints;
     private final PartitionId partition;
 
@@ -73,7 +75,11 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
     /** Clients of every release retry this reason at the same broker and offset. */
     @Override
     public Failure tier(Refusal.ByTier refusal) {
-        return new Failure(ErrorReason.ERROR_REASON_OFFSET_NOT_YET_AVAILABLE, refusal.message(), OBJECT_STORAGE);
+        boolean damaged = refusal instanceof Refusal.TierUnavailable failure && failure.damaged();
+        return new Failure(
+                ErrorReason.ERROR_REASON_OFFSET_NOT_YET_AVAILABLE,
+                refusal.message(),
+                damaged ? DAMAGED_OBJECT : OBJECT_STORAGE);
     }
 
     @Override

@@ -106,6 +106,10 @@ final class LedPartitions {
         if (failure.details().equals(RefusalMapper.OBJECT_STORAGE)) {
             return new Refused(Errors.KAFKA_STORAGE_ERROR);
         }
+        if (failure.details().equals(RefusalMapper.DAMAGED_OBJECT)) {
+            // Consumers keep their position after both errors, but report only this one.
+            return new Refused(Errors.UNKNOWN_SERVER_ERROR);
+        }
         boolean faulted = failure.reason() == ErrorReason.ERROR_REASON_INTERNAL;
         return new Refused(faulted ? Errors.NOT_LEADER_OR_FOLLOWER : KafkaErrors.of(failure));
     }

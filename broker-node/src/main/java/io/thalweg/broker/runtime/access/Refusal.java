@@ -62,8 +62,16 @@ public sealed interface Refusal {
         }
     }
 
-    /** Object storage has failed, or an object is missing or corrupt. */
-    record TierUnavailable(String message) implements ByTier {}
+    /**
+     * Object storage has failed.
+     *
+     * @param damaged whether an object is missing or corrupt, which only an operator can repair
+     */
+    record TierUnavailable(String message, boolean damaged) implements ByTier {
+        public TierUnavailable(String message) {
+            this(message, false);
+        }
+    }
 
     /** The replica said no; also when no replica is here, as {@link Rejection.NotLeader}. */
     record ByReplica(Rejection rejection) implements Refusal {

@@ -275,7 +275,7 @@ public final class RemoteReads {
             logAtMillis = now + LOG_INTERVAL_MILLIS;
             LOG.warn("{}", message);
         }
-        return new Refusal.TierUnavailable(message);
+        return new Refusal.TierUnavailable(message, failure.isDamage());
     }
 
     /** Throws {@link LoadCache.Miss} instead of waiting. */

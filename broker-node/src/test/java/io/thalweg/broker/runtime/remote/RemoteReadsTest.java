@@ -232,6 +232,8 @@ final class RemoteReadsTest {
         assertThat(((Refusal.TierUnavailable) refusal(settle(() -> read(0)))).message())
                 .contains("orders-0", problem)
                 .doesNotContain("trim");
+        assertThat(((Refusal.TierUnavailable) refusal(settle(() -> read(0)))).damaged())
+                .isEqualTo(!problem.equals("is down"));
         assertThat(reads.damagedReads() == 0).isEqualTo(problem.equals("is down"));
 
         bucket.objects().put(key, intact);
