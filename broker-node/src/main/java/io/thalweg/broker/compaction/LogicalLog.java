@@ -105,6 +105,17 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
         return Math.min(layout.highWatermark(), store.offsetForTime(id, timeMillis, from, layout.highWatermark()));
     }
 
+    /**
+     * The end of the range in which a {@link JobCleaning} has removed expired records, if that is above this offset;
+     * otherwise 0. The holes of a compaction do not count.
+     */
+    public long expiredEnd(long offset) {
+        CleanSection section = layout.cleanSection();
+        return section != null && offset < section.recordsEnd() && directory().cleanedTo() <= layout.logStart()
+                ? section.recordsEnd()
+                : 0;
+    }
+
     /** Records of the clean section from an offset on. Of a batch that the offset is inside, at most one an offset. */
     public long recordsInCleanSection(long offset) {
         long records = 0;

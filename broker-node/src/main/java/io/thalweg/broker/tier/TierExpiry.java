@@ -22,6 +22,12 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
         this(root, logStart, limits, tailBytes, UnfinishedJobs.Uniform.NO_QUEUE);
     }
 
+    /** The end of the {@link JobSegment} of a root, which lacks the expired records; 0 if it has none. */
+    public static long mergedEnd(TierRoot root) {
+        TierSegment first = root.first();
+        return first != null && JobSegment.isMerged(first) ? first.nextOffset() : 0;
+    }
+
     /** Whether the whole first segment is trimmed or has expired. */
     public boolean dropsFirst() {
         TierSegment first = root.first();

@@ -61,6 +61,28 @@ final class ScheduledBatchesTest {
                 .isEqualTo(3);
     }
 
+    @Test
+    void shouldTellOnlyAReaderBelowTheLastExpiredRecordOfTheRemovedOnes() {
+        assertThat(partition.log().expiredEnd(4)).isZero();
+
+        partition.clean(expiredFor(1), jobs(3L));
+
+        assertThat(offsetsFrom(4)).containsExactly(6L);
+        assertThat(partition.log().expiredEnd(4)).isEqualTo(7);
+        assertThat(partition.log().expiredEnd(7)).isZero();
+    }
+
+    @Test
+    void shouldNotTakeTheHolesOfACompactionForAnExpiry() {
+        partition.append(
+                new BatchBuilder(SEED).add(new byte[] {2}, new byte[1], 0).build());
+        partition.commit();
+        partition.clean();
+
+        assertThat(offsetsFrom(2)).doesNotContain(2L);
+        assertThat(partition.log().expiredEnd(2)).isZero();
+    }
+
     private static UnfinishedJobs jobs(Long... offsets) {
         return new FixedJobs(true, Set.of(offsets));
     }

@@ -266,6 +266,35 @@ final class ConsumerTest {
     }
 
     @Test
+    void shouldFailBehindAScheduledJobOnlyIfThePolicySaysSoAndRecordsWereMissed() {
+        send(0, 0, 100);
+        cluster.partition("orders", 0).expireTo(50);
+        try (Consumer<String, String> failing =
+                        consumer().reset(OffsetReset.FAIL).build();
+                Consumer<String, String> continuing = consumer().build()) {
+            continuing.assign(List.of(P0));
+            continuing.seek(P0, 10);
+            assertThat(offsets(continuing, 90)).isEqualTo(range(10, 100));
+
+            failing.assign(List.of(P0));
+            failing.seek(P0, 10);
+            assertThatThrownBy(() -> failing.poll(LONG))
+                    .hasMessageContaining("seek to offset 50")
+                    .isInstanceOfSatisfying(
+                            ThalwegException.class,
+                            e -> assertThat(e.reason()).isEqualTo(ErrorReason.OFFSET_OUT_OF_RANGE));
+            failing.seek(P0, 50);
+            assertThat(offsets(failing, 50)).isEqualTo(range(50, 100));
+            failing.seek(P0, Position.earliest());
+            assertThat(offsets(failing, 100)).isEqualTo(range(0, 100));
+
+            cluster.partition("orders", 0).expireTo(110);
+            send(0, 100, 120);
+            assertThatThrownBy(() -> failing.poll(LONG)).hasMessageContaining("from offset 100 to 109");
+        }
+    }
+
+    @Test
     void shouldEndAPollOnWakeup() {
         try (Consumer<String, String> consumer = consumer().build()) {
             consumer.assign(List.of(P0));

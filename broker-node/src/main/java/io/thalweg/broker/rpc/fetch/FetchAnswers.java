@@ -31,6 +31,7 @@ final class FetchAnswers {
         FetchResponse.Builder response = FetchResponse.newBuilder()
                 .setHighWatermark(data.highWatermark())
                 .setLogStart(data.logStart())
+                .setExpiredEnd(data.expiredEnd())
                 .setLeaderEpoch(data.leaderEpoch());
         if (data.lastStableOffset() < data.highWatermark()) {
             response.setLastStableOffset(data.lastStableOffset());

@@ -15,6 +15,7 @@ import java.util.List;
  * @param lastStableOffset as {@link PartitionPositions#lastStableOffset}
  * @param open the transactions without a marker below the high watermark
  * @param midBlock whether the next read continues in the same block from object storage
+ * @param expiredEnd as {@code FetchResponse.expired_end}; 0 for none
  */
 public record CommittedBatches(
         List<ByteBuffer> batches,
@@ -24,7 +25,8 @@ public record CommittedBatches(
         long leaderEpoch,
         long lastStableOffset,
         List<OpenTransaction> open,
-        boolean midBlock) {
+        boolean midBlock,
+        long expiredEnd) {
     public CommittedBatches {
         batches = List.copyOf(batches);
     }
@@ -38,7 +40,7 @@ public record CommittedBatches(
             long leaderEpoch,
             long lastStableOffset,
             List<OpenTransaction> open) {
-        this(batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open, false);
+        this(batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open, false, 0);
     }
 
     /** Of a partition without open transactions. */
@@ -50,12 +52,25 @@ public record CommittedBatches(
     /** Other batches, with the same positions of the partition. */
     public CommittedBatches with(List<ByteBuffer> otherBatches, long otherNextOffset) {
         return new CommittedBatches(
-                otherBatches, otherNextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open);
+                otherBatches,
+                otherNextOffset,
+                highWatermark,
+                logStart,
+                leaderEpoch,
+                lastStableOffset,
+                open,
+                false,
+                expiredEnd);
     }
 
     public CommittedBatches withMidBlock(boolean value) {
         return new CommittedBatches(
-                batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open, value);
+                batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open, value, expiredEnd);
+    }
+
+    public CommittedBatches withExpiredEnd(long value) {
+        return new CommittedBatches(
+                batches, nextOffset, highWatermark, logStart, leaderEpoch, lastStableOffset, open, midBlock, value);
     }
 
     /** Bytes in all buffers. */

@@ -125,7 +125,11 @@ public final class RuntimeAccess implements PartitionAccess {
             return new Outcome.Refused<>(notHosted(partition));
         }
         try {
-            return reader.read(offset, positionEpoch, maxBytes, memory, mode);
+            Outcome<CommittedBatches> outcome = reader.read(offset, positionEpoch, maxBytes, memory, mode);
+            boolean mayHaveExpired = outcome instanceof Outcome.Found
+                    && !found.config().cleanupPolicy().compacts();
+            long expiredEnd = mayHaveExpired ? reader.expiredEnd(offset) : 0;
+            return expiredEnd == 0 ? outcome : outcome.map(data -> data.withExpiredEnd(expiredEnd));
         } catch (LogDamage damage) {
             Refusal faulted = damaged(found, damage);
             return new Outcome.Refused<>(asFollower ? notHosted(partition) : faulted);

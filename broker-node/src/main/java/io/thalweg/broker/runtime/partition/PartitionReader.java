@@ -21,6 +21,7 @@ import io.thalweg.broker.runtime.remote.RemoteReads;
 import io.thalweg.broker.runtime.remote.TierEstimates;
 import io.thalweg.broker.runtime.tail.PartitionTail;
 import io.thalweg.broker.runtime.tail.TailSlice;
+import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.transaction.OpenTransaction;
 import io.thalweg.broker.transaction.partition.TransactionFilter;
 import io.thalweg.metadata.model.BrokerId;
@@ -341,6 +342,13 @@ public final class PartitionReader {
                 ? now.epochs().epochAt(offset - 1)
                 : EpochHistory.UNKNOWN;
         return epoch == EpochHistory.UNKNOWN ? OptionalLong.empty() : OptionalLong.of(epoch);
+    }
+
+    /** As {@link CommittedBatches#expiredEnd}, for a read from this offset of a topic that is not compacted. */
+    public long expiredEnd(long offset) {
+        Published now = source.get();
+        long inTier = TierExpiry.mergedEnd(now.layout().tier());
+        return offset < inTier ? inTier : logOf(now).expiredEnd(offset);
     }
 
     /** The log as clients see it now. */

@@ -144,6 +144,7 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
                         .setSubscription(subscription)
                         .setData(FetchResponse.newBuilder()
                                 .setHighWatermark(partition.logEnd())
+                                .setExpiredEnd(partition.expiredEnd())
                                 .setUnverified(unverified)
                                 .setBatches(FakeBroker.wrap(data)))
                         .build());

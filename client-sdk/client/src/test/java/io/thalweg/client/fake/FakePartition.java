@@ -40,6 +40,7 @@ public final class FakePartition {
     private final List<Runnable> watchers = new ArrayList<>();
     private long logEnd;
     private long logStart;
+    private long expiredEnd;
     private int leader;
     private boolean damagedFile;
     private int kafkaCodec;
@@ -93,6 +94,15 @@ public final class FakePartition {
     /** Retention: everything below is gone. */
     public synchronized void trimTo(long offset) {
         logStart = offset;
+    }
+
+    synchronized long expiredEnd() {
+        return expiredEnd;
+    }
+
+    /** Retention behind a job that holds the log start. The records stay, as if all were jobs. */
+    public synchronized void expireTo(long offset) {
+        expiredEnd = offset;
     }
 
     /** The leader forgets its producers, as after they expired. */

@@ -51,7 +51,12 @@ final class GrpcFetchStream implements FetchStream {
     private static FetchedData toData(int subscription, FetchResponse response, FrameArrays arrays) {
         ByteBuffer content = FetchMarshaller.batchesOf(response);
         return new FetchedData(
-                subscription, response.getHighWatermark(), response.getUnverified(), content, arrays::recycle);
+                subscription,
+                response.getHighWatermark(),
+                response.getExpiredEnd(),
+                response.getUnverified(),
+                content,
+                arrays::recycle);
     }
 
     @Override

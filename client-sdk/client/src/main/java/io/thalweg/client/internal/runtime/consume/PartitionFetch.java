@@ -52,6 +52,9 @@ final class PartitionFetch {
     private long nextOffset = UNKNOWN;
     private long positionEpoch = UNKNOWN;
     private long routeEpoch = UNKNOWN;
+    /** The expired range that needs no report. Unknown after a lookup, which chooses among the remaining records. */
+    private long acceptedExpiredEnd;
+
     private @Nullable BrokerFetcher fetcher;
     private @Nullable UUID topicId;
     private @Nullable BatchSeed seed;
@@ -108,6 +111,7 @@ final class PartitionFetch {
         topicId = id;
         seed = new BatchSeed(id, partition.partition());
         positionEpoch = UNKNOWN;
+        acceptedExpiredEnd = 0;
         if (start instanceof StartAt.Offset at
                 && at.topicId() != null
                 && !at.topicId().equals(id)) {
@@ -151,7 +155,10 @@ final class PartitionFetch {
     private void ask(Position position) {
         UUID id = topicId;
         if (id != null) {
-            then(session.locate(partition, id, position), found -> located(found.offset()));
+            acceptedExpiredEnd = position instanceof Position.AtOffset ? 0 : UNKNOWN;
+            then(
+                    session.locate(partition, id, position),
+                    found -> located(found.offset()));
         }
     }
 
@@ -333,6 +340,10 @@ final class PartitionFetch {
         backoff.reset();
         internalErrors = 0;
         clearTierError();
+        if (failsOnExpiry(data.expiredEnd())) {
+            from.consumed(data.length());
+            return;
+        }
         try {
             int at = data.offset();
             long next = nextOffset;
@@ -357,6 +368,22 @@ final class PartitionFetch {
             from.consumed(data.length());
             fail(e);
         }
+    }
+
+    /** A scheduled job holds the log start, so the broker cannot report the expired records as out of range. */
+    private boolean failsOnExpiry(long expiredEnd) {
+        boolean missed = acceptedExpiredEnd != UNKNOWN && expiredEnd > Math.max(nextOffset, acceptedExpiredEnd);
+        acceptedExpiredEnd = Math.max(acceptedExpiredEnd, expiredEnd);
+        if (!missed) {
+            return false;
+        }
+        String why = "retention has removed records from offset " + nextOffset + " to " + (expiredEnd - 1);
+        if (session.resetPolicy() != OffsetReset.FAIL) {
+            LOG.warn("{} continues with the remaining records: {}", partition, why);
+            return false;
+        }
+        reset(why + "; seek to offset " + expiredEnd + ", or to the earliest position for the remaining jobs", false);
+        return true;
     }
 
     /** Asks for the same batches again, so that the broker finds the damage and hands over to an intact replica. */

@@ -8,6 +8,7 @@ import org.jspecify.annotations.Nullable;
 public final class FetchedData {
     private final int subscription;
     private final long highWatermark;
+    private final long expiredEnd;
     private final byte[] bytes;
     private final int offset;
     private final int length;
@@ -16,9 +17,15 @@ public final class FetchedData {
 
     /** @param pool takes the array back */
     public FetchedData(
-            int subscription, long highWatermark, boolean unverified, ByteBuffer batches, Consumer<byte[]> pool) {
+            int subscription,
+            long highWatermark,
+            long expiredEnd,
+            boolean unverified,
+            ByteBuffer batches,
+            Consumer<byte[]> pool) {
         this.subscription = subscription;
         this.highWatermark = highWatermark;
+        this.expiredEnd = expiredEnd;
         this.bytes = batches.array();
         this.offset = batches.arrayOffset() + batches.position();
         this.length = batches.remaining();
@@ -32,6 +39,11 @@ public final class FetchedData {
 
     public long highWatermark() {
         return highWatermark;
+    }
+
+    /** Below this offset, retention has left only scheduled jobs and their neighbors; 0 if the read began above. */
+    public long expiredEnd() {
+        return expiredEnd;
     }
 
     /** Whether the broker has left the checksums to the client, which then verifies them on arrival. */
