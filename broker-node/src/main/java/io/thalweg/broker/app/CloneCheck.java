@@ -2,6 +2,7 @@ package io.thalweg.broker.app;
 
 import io.grpc.ManagedChannel;
 import io.grpc.stub.StreamObserver;
+import io.thalweg.broker.config.HostPort;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.VoterSettings;
 import io.thalweg.metadata.model.Endpoint;
@@ -32,6 +33,9 @@ import org.slf4j.LoggerFactory;
  *   <li>all entries of the setting are new, and a listed voter responds at its old address but not at its new one.
  *       This covers a broker whose original is down, or is not a voter.
  * </ul>
+ *
+ * <p>If most entries are new and no old address responds, only the operator can tell a move from a copy whose original
+ * is unreachable. The confirmation names an old address, so it is void in a later copy of the settings.
  */
 final class CloneCheck {
     private static final Logger LOG = LoggerFactory.getLogger(CloneCheck.class);
@@ -58,15 +62,37 @@ final class CloneCheck {
         if (configured.equals(previous)) {
             return;
         }
-        boolean allNew = !previous.isEmpty()
-                && configured.stream().noneMatch(address -> previous.contains(address) || stored.contains(address));
+        long newEntries = configured.stream()
+                .filter(address -> !previous.isEmpty() && !previous.contains(address) && !stored.contains(address))
+                .count();
+        boolean allNew = newEntries == configured.size();
         List<Endpoint> unlisted =
                 stored.stream().filter(address -> !configured.contains(address)).toList();
-        for (Map.Entry<Endpoint, VoterPeer> found : votersAt(unlisted).entrySet()) {
+        Map<Endpoint, VoterPeer> running = votersAt(unlisted);
+        for (Map.Entry<Endpoint, VoterPeer> found : running.entrySet()) {
             VoterPeer voter = found.getValue();
             if (voter.getBrokerId() == settings.node().broker().value() || (allNew && isListedElsewhere(voter))) {
                 throw refusal(voter, found.getKey());
             }
+        }
+        if (2 * newEntries > configured.size() && !unlisted.isEmpty() && running.isEmpty()) {
+            requireConfirmation(unlisted);
+        }
+    }
+
+    private void requireConfirmation(List<Endpoint> unlisted) throws StartRefusal {
+        List<HostPort> former = unlisted.stream()
+                .map(address -> new HostPort(address.host(), address.port()))
+                .toList();
+        HostPort confirmed = settings.quorum().movedFrom();
+        if (confirmed == null || !former.contains(confirmed)) {
+            throw new StartRefusal(
+                    "The data directory " + settings.node().dataDirectory() + " may be a clone",
+                    "Most entries of metadata.voters are new, and no voter responds at the former addresses " + former
+                            + ". If a clone meets its original later, the original can lose data.",
+                    "If the voters have moved, or if this network can never reach the original, set"
+                            + " metadata.moved.from=" + former.get(0) + " on each broker for this start. Otherwise"
+                            + " restore a backup into a new cluster. See docs/operations/voters.md.");
         }
     }
 

@@ -4,6 +4,7 @@ import io.thalweg.metadata.model.BrokerId;
 import java.time.Duration;
 import java.util.List;
 import java.util.Optional;
+import org.jspecify.annotations.Nullable;
 
 /**
  * The metadata plane as seen from one broker.
@@ -12,9 +13,14 @@ import java.util.Optional;
  * @param sessionTimeout silence after which a broker is fenced
  * @param explicitSessionTimeout whether the operator has set it; otherwise it depends on the feature level
  * @param electionTimeout silence after which a voter stands for election
+ * @param movedFrom a former peer address of the voters, which confirms their move; null if there is none
  */
 public record QuorumSettings(
-        List<VoterSettings> voters, Duration sessionTimeout, boolean explicitSessionTimeout, Duration electionTimeout) {
+        List<VoterSettings> voters,
+        Duration sessionTimeout,
+        boolean explicitSessionTimeout,
+        Duration electionTimeout,
+        @Nullable HostPort movedFrom) {
 
     /** Copies the list. */
     public QuorumSettings {

@@ -16,6 +16,7 @@ public final class SettingCatalogue {
     static final String BROKER_RACK_FILE = "broker.rack.file";
     static final String DATA_DIR = "data.dir";
     static final String METADATA_VOTERS = "metadata.voters";
+    static final String MOVED_FROM = "metadata.moved.from";
     static final String ELECTION_TIMEOUT = "metadata.election.timeout";
     static final String SESSION_TIMEOUT = "session.timeout";
     static final String COMPACTION_RATE = "compaction.bytes.per.second";
@@ -74,6 +75,12 @@ public final class SettingCatalogue {
                     "a comma-separated list of ID@HOST:PEERPORT:RAFTPORT",
                     "The initial voters (one, three or five), which a broker contacts to find the metadata leader; the"
                             + " same list on all brokers."),
+            new Setting(
+                    MOVED_FROM,
+                    "",
+                    HOST_PORT,
+                    "A former peer address of a voter. It confirms that most voters have moved, and that this data"
+                            + " directory is not a clone. Only the first start after such a move needs it."),
             new Setting(CLIENT_BIND, "0.0.0.0:7400", HOST_PORT, "The address on which the broker listens for clients."),
             new Setting(
                     CLIENT_ADVERTISED,

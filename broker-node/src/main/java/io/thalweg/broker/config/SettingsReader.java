@@ -45,7 +45,8 @@ final class SettingsReader {
                 voters(),
                 duration(SettingCatalogue.SESSION_TIMEOUT, Duration.ofSeconds(2), Duration.ofMinutes(1)),
                 values.isSet(SettingCatalogue.SESSION_TIMEOUT),
-                duration(SettingCatalogue.ELECTION_TIMEOUT, Duration.ofMillis(100), Duration.ofSeconds(30)));
+                duration(SettingCatalogue.ELECTION_TIMEOUT, Duration.ofMillis(100), Duration.ofSeconds(30)),
+                movedFrom());
         Duration shutdown = duration(SettingCatalogue.SHUTDOWN_TIMEOUT, Duration.ZERO, Duration.ofHours(1));
         ListenersSettings listeners = listeners(node.broker(), quorum);
         listeners.requireConnectionsForEachPort();
@@ -191,6 +192,15 @@ final class SettingsReader {
             throw values.notAllowed(SettingCatalogue.METADATA_VOTERS);
         }
         return voters;
+    }
+
+    private @Nullable HostPort movedFrom() throws SettingsException {
+        String text = values.text(SettingCatalogue.MOVED_FROM);
+        HostPort address = HostPort.parse(text);
+        if (address == null && !text.isEmpty()) {
+            throw values.notAllowed(SettingCatalogue.MOVED_FROM);
+        }
+        return address;
     }
 
     private long rate(String key) throws SettingsException {
