@@ -41,7 +41,8 @@ final class NodeTiering {
         settings = TierSettings.defaults(node.eraseAfter(), node.tierDeletionDelay())
                 .withLimits(
                         node.tierLimits().uploadBytesPerSecond(),
-                        node.tierLimits().tailBytes());
+                        node.tierLimits().tailBytes())
+                .withScrub(node.tierLimits().scrubInterval());
         store = new EnabledTierStore(view::image, buckets::shared);
         Executor executor = threads.uninterruptedPool("tier-upload", TierSettings.PARALLEL_SEGMENTS);
         sweeper = new TierSweeper(node.broker(), store, threads.pool("tier-sweep", 2), settings, this::requestCommit);

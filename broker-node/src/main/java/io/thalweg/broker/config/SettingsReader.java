@@ -38,7 +38,11 @@ final class SettingsReader {
                 folder(SettingCatalogue.DATA_DIR),
                 eraseAfter(),
                 duration(SettingCatalogue.TIER_DELETION_DELAY, Duration.ZERO, Duration.ofDays(7)),
-                new TierLimits(rate(TierLimits.UPLOAD_RATE), rate(TierLimits.TAIL_BYTES), rate(TierLimits.CACHE_BYTES)),
+                new TierLimits(
+                        rate(TierLimits.UPLOAD_RATE),
+                        rate(TierLimits.TAIL_BYTES),
+                        rate(TierLimits.CACHE_BYTES),
+                        duration(TierLimits.SCRUB_INTERVAL, Duration.ZERO, Duration.ofDays(7))),
                 values.choice(SettingCatalogue.DIRECT_WRITES, new Boolean[] {true, false}),
                 transactionMaxTimeoutMillis());
         QuorumSettings quorum = new QuorumSettings(

@@ -20,6 +20,7 @@ final class LeaderSweeps {
 
     private final BrokerId self;
     private final long passMillis;
+    private final TierScrub scrub;
     private final Consumer<PartitionUid> requestCommit;
     private final Set<PartitionUid> requests = ConcurrentHashMap.newKeySet();
 
@@ -29,9 +30,10 @@ final class LeaderSweeps {
     private Set<PartitionUid> origins = Set.of();
     private volatile Map<PartitionUid, DamagedSegment> damage = Map.of();
 
-    LeaderSweeps(BrokerId self, long passMillis, Consumer<PartitionUid> requestCommit) {
+    LeaderSweeps(BrokerId self, TierSettings settings, Consumer<PartitionUid> requestCommit) {
         this.self = self;
-        this.passMillis = passMillis;
+        this.passMillis = settings.passMillis();
+        this.scrub = new TierScrub(settings.scrubMillis());
         this.requestCommit = requestCommit;
     }
 
@@ -49,9 +51,11 @@ final class LeaderSweeps {
         origins.stream().filter(uid -> !step.garbage().heirs().containsKey(uid)).forEach(this::request);
         origins = step.garbage().heirs().keySet();
         refresh(step);
+        scrub.run(step, sweeps.keySet());
         Map<PartitionUid, DamagedSegment> found = new LinkedHashMap<>();
         sweeps.forEach((uid, sweep) ->
                 found.computeIfAbsent(uid, unused -> sweep.scan().damage()));
+        sweeps.keySet().forEach(uid -> found.computeIfAbsent(uid, scrub::damage));
         damage = found;
         int expiredPages = 0;
         int otherPages = 0;

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param deletionDelay how long they should stay there, so that a deletion can be undone
  * @param uploadBytesPerSecond 0 for no limit
  * @param maxTailBytes with a continuous backup, the total backlog above which uploads start early; 0 for no limit
+ * @param scrubMillis the time between two segments of the {@link TierScrub}; 0 for no scrub
  */
 public record TierSettings(
         SegmentSizes sizes,
@@ -22,7 +23,8 @@ public record TierSettings(
         @Nullable Duration eraseAfter,
         Duration deletionDelay,
         long uploadBytesPerSecond,
-        long maxTailBytes) {
+        long maxTailBytes,
+        long scrubMillis) {
 
     /** System property that replaces the segment size, for tests. */
     public static final String SEGMENT_BYTES_PROPERTY = "thalweg.tier.segment.bytes";
@@ -36,19 +38,38 @@ public record TierSettings(
     private static final int BLOCKS_PER_SEGMENT = 64;
     private static final long DEFAULT_PASS_MILLIS = 500;
 
-    /** Without a rate limit, and with tails of two segments. */
+    /** Without a rate limit or a scrub, and with tails of two segments. */
     public TierSettings(
             SegmentSizes sizes,
             long minSegmentBytes,
             long passMillis,
             @Nullable Duration eraseAfter,
             Duration deletionDelay) {
-        this(sizes, minSegmentBytes, passMillis, eraseAfter, deletionDelay, 0, 2L * sizes.segmentBytes());
+        this(sizes, minSegmentBytes, passMillis, eraseAfter, deletionDelay, 0, 2L * sizes.segmentBytes(), 0);
     }
 
     public TierSettings withLimits(long uploadBytesPerSecond, long maxTailBytes) {
         return new TierSettings(
-                sizes, minSegmentBytes, passMillis, eraseAfter, deletionDelay, uploadBytesPerSecond, maxTailBytes);
+                sizes,
+                minSegmentBytes,
+                passMillis,
+                eraseAfter,
+                deletionDelay,
+                uploadBytesPerSecond,
+                maxTailBytes,
+                scrubMillis);
+    }
+
+    public TierSettings withScrub(Duration interval) {
+        return new TierSettings(
+                sizes,
+                minSegmentBytes,
+                passMillis,
+                eraseAfter,
+                deletionDelay,
+                uploadBytesPerSecond,
+                maxTailBytes,
+                interval.toMillis());
     }
 
     /** The production settings, unless the system properties replace them. */

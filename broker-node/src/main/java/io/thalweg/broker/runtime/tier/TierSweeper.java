@@ -80,7 +80,7 @@ public final class TierSweeper {
         this.executor = executor;
         this.passMillis = settings.passMillis();
         this.oldest = settings.undoMillis() == 0 ? null : new OldestCatalog(store, settings.undoMillis() / REFRESHES);
-        this.leaderSweeps = new LeaderSweeps(self, passMillis, requestCommit);
+        this.leaderSweeps = new LeaderSweeps(self, settings, requestCommit);
         var deletedTopics = new DeletedTopicSweep(self, passMillis);
         this.lanes = List.of(new Lane(leaderSweeps::run), new Lane(step -> {
             origins.run(store);
@@ -135,7 +135,7 @@ public final class TierSweeper {
         leaderSweeps.request(uid);
     }
 
-    /** The last segment of each led partition that a listing has found to be missing. */
+    /** A segment of each led partition that a listing has found to be missing, or the scrub to be corrupt. */
     public Map<PartitionUid, DamagedSegment> damage() {
         return leaderSweeps.damage();
     }

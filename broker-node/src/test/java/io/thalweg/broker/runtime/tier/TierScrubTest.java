@@ -1,0 +1,90 @@
+package io.thalweg.broker.runtime.tier;
+
+import static java.util.Objects.requireNonNull;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.MemoryTierStore.Request;
+import java.time.Duration;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** The bucket has five segments of ten records, which no consumer reads. */
+final class TierScrubTest {
+    private static final Duration INTERVAL = Duration.ofMinutes(10);
+
+    private final MemoryTierStore bucket = new MemoryTierStore();
+
+    @ParameterizedTest
+    @ValueSource(ints = {0, 2, 4})
+    void shouldReportACorruptBlockUntilTheObjectIsPutBack(int segment) {
+        TieredProcess cluster = start(INTERVAL);
+        String key = cluster.segments().get(segment);
+        byte[] intact = corrupt(key);
+
+        bucket.setDown(true);
+        pass(cluster, 1);
+        bucket.setDown(false);
+        pass(cluster, 6);
+        assertThat(cluster.sweeper.damage().values())
+                .singleElement()
+                .satisfies(damage -> assertThat(damage.problem()).contains(key, "is corrupt"));
+        assertThat(cluster.error()).as("uploads").isEmpty();
+
+        bucket.objects().put(key, intact);
+        pass(cluster, 2);
+        assertThat(cluster.sweeper.damage()).isEmpty();
+    }
+
+    @Test
+    void shouldForgetACorruptBlockThatIsTrimmed() {
+        TieredProcess cluster = start(INTERVAL);
+        corrupt(cluster.segments().get(0));
+        pass(cluster, 6);
+        assertThat(cluster.sweeper.damage()).hasSize(1);
+
+        cluster.log.trim(9);
+        pass(cluster, 6);
+
+        assertThat(cluster.sweeper.damage()).isEmpty();
+    }
+
+    @Test
+    void shouldReadOneSegmentInAnIntervalAndNoneIfDisabled() {
+        int without = getsInAnHour(start(Duration.ZERO));
+        bucket.objects().clear();
+
+        // Ten blocks, the index, and at most two directories.
+        assertThat(getsInAnHour(start(INTERVAL)) - without).isBetween(5 * 11, 6 * 13);
+    }
+
+    private int getsInAnHour(TieredProcess cluster) {
+        int before = bucket.requests(Request.GET);
+        IntStream.range(0, 15).forEach(round -> cluster.settle(Duration.ZERO));
+        return bucket.requests(Request.GET) - before;
+    }
+
+    private TieredProcess start(Duration interval) {
+        var cluster = TieredProcess.create(
+                bucket, TieredBroker.settings(null, Duration.ZERO).withScrub(interval));
+        cluster.log.append(50);
+        cluster.settle(Duration.ZERO);
+        assertThat(cluster.segments()).hasSize(5);
+        return cluster;
+    }
+
+    /** Changes a byte of the fourth record, and returns the intact object. */
+    private byte[] corrupt(String key) {
+        byte[] intact = requireNonNull(bucket.objects().get(key));
+        byte[] changed = intact.clone();
+        changed[3 * TieredBroker.BATCH_BYTES + 20] ^= 1;
+        bucket.objects().put(key, changed);
+        return intact;
+    }
+
+    private static void pass(TieredProcess cluster, int intervals) {
+        IntStream.range(0, intervals).forEach(round -> cluster.settle(INTERVAL));
+    }
+}
