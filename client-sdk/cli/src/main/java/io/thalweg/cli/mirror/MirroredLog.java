@@ -89,6 +89,8 @@ final class MirroredLog implements CopyLane {
 
     /** The log start to which the copy has jumped since the last cut; 0 if it has not. */
     private long skippedTo;
+    /** Records below this offset are known to have expired behind a scheduled job. */
+    private long expiredEnd;
 
     /** Whether a read without a cut would probably be in vain. */
     private boolean needsCut;
@@ -276,6 +278,7 @@ final class MirroredLog implements CopyLane {
         SourceRead read;
         try {
             read = read(maxBytes);
+            checkExpiry(read);
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;
@@ -290,6 +293,24 @@ final class MirroredLog implements CopyLane {
             checkEnd(toward);
         }
         return toward == null || toward.scan().accepts(read) ? store(read, toward) : List.of();
+    }
+
+    /** A scheduled job holds the source's log start, so the records that expire after it leave only a gap. */
+    private void checkExpiry(SourceRead read) {
+        boolean hasGap = read.compactedEnd() > 0
+                || read.batches().stream()
+                        .map(SourceBatch::batch)
+                        .anyMatch(batch -> batch.control() && batch.nextOffset() > batch.offset() + 1);
+        long done = Math.max(stagedEnd, target.checkpoint().done());
+        boolean isNew = done == 0;
+        long end = !topic.isCompacted() && (hasGap || (isNew && !read.batches().isEmpty()))
+                ? source.expiredEnd(name, next)
+                : 0;
+        long from = Math.max(Math.max(next, done), expiredEnd);
+        if (end > from && !isNew) {
+            rules.losses().lost(name, from, end);
+        }
+        expiredEnd = Math.max(expiredEnd, end);
     }
 
     /** Finds out why nothing can be read below the end of the cut. */

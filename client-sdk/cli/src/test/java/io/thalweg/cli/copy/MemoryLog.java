@@ -30,6 +30,7 @@ public final class MemoryLog implements StoredLogs {
     private int readLimit;
     private long start;
     private long localStart;
+    private long expiredEnd;
     private long end;
     private long uncommitted;
     private long openFrom = Long.MAX_VALUE;
@@ -93,6 +94,19 @@ public final class MemoryLog implements StoredLogs {
     public void expire() {
         start = end;
         batches.clear();
+    }
+
+    /** Retention keeps a job below this batch boundary, and leaves a gap for all later records. */
+    public void expireFrom(long offset) {
+        batches.removeIf(batch -> batch.offset() >= offset);
+        expiredEnd = end;
+        end = offset;
+        fill(expiredEnd);
+    }
+
+    @Override
+    public long expiredEnd(LogName log, long offset) {
+        return offset < expiredEnd ? expiredEnd : 0;
     }
 
     /** The log starts there, perhaps inside a batch. */

@@ -74,6 +74,14 @@ public interface StoredLogs {
                 0);
     }
 
+    /**
+     * If retention has removed records from this offset on while a scheduled job holds the log start, returns the end
+     * of that range. Otherwise returns 0, as brokers before 0.6.0 always do.
+     */
+    default long expiredEnd(LogName log, long offset) {
+        return 0;
+    }
+
     /** Blocks until this offset is committed or out of range, or until the leader has waited for {@code atMost}. */
     void awaitCommit(LogName log, long offset, Duration atMost);
 

@@ -97,6 +97,7 @@ final class GrpcCopyCalls implements CopyCalls {
                         FetchMarshaller.batchesOf(answer),
                         answer.getTransactionNumbersList(),
                         answer.getCompactedEnd(),
+                        answer.getExpiredEnd(),
                         answer.getUndecidedOffsetsList()));
     }
 

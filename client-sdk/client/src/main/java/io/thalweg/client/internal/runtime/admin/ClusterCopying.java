@@ -91,6 +91,12 @@ public final class ClusterCopying implements Copying {
     }
 
     @Override
+    public long expiredEnd(LogName log, long offset) {
+        return onLeader(log, leader -> calls.read(leader, log, offset, -1, 1, false))
+                .expiredEnd();
+    }
+
+    @Override
     public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
         CopyCalls.Fetched fetched =
                 onLeader(log, leader -> calls.read(leader, log, offset, epochBefore, maxBytes, false));

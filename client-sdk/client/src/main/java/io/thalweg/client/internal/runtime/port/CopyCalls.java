@@ -30,7 +30,12 @@ public interface CopyCalls {
     record ImportStep(String user, long expiresMillis, Function<BrokerAddress, CompletableFuture<Long>> call) {}
 
     /** @param transactionNumbers one for each batch, or none if all are 0 */
-    record Fetched(ByteBuffer batches, List<Long> transactionNumbers, long compactedEnd, List<Long> undecidedOffsets) {}
+    record Fetched(
+            ByteBuffer batches,
+            List<Long> transactionNumbers,
+            long compactedEnd,
+            long expiredEnd,
+            List<Long> undecidedOffsets) {}
 
     /** @param withOpen whether to continue past the last stable offset */
     CompletableFuture<Fetched> read(
