@@ -98,12 +98,12 @@ record LevelChange(String name, String before, String after, String note) {
                                     "false",
                                     "true",
                                     "Kafka's Java consumers verify large batches themselves. Set it to false if they disable check.crcs."),
-new LevelChange(
+                            new LevelChange(
                                     "offsets after server recover",
                                     "reused",
                                     "skipped",
                                     "New records follow a gap. --reuse-offsets leaves none."),
-new LevelChange(
+                            new LevelChange(
                                     "new and altered topics after server recover",
                                     "reject writes",
                                     "accept writes",

@@ -156,9 +156,7 @@ final class PartitionFetch {
         UUID id = topicId;
         if (id != null) {
             acceptedExpiredEnd = position instanceof Position.AtOffset ? 0 : UNKNOWN;
-            then(
-                    session.locate(partition, id, position),
-                    found -> located(found.offset()));
+            then(session.locate(partition, id, position), found -> located(found.offset()));
         }
     }
 
