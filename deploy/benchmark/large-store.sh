@@ -90,8 +90,8 @@ await() {
   done
 }
 start_broker() {
-  THALWEG_JAVA_OPTS="-Xmx$heap -XX:MaxDirectMemorySize=256m" "$home/deploy/bin/thalweg" server --config "$work/broker.properties" \
-    >>"$work/broker.log" 2>&1 &
+  THALWEG_JAVA_OPTS="-Xms$heap -Xmx$heap -XX:MaxDirectMemorySize=256m" \
+    "$home/deploy/bin/thalweg" server --config "$work/broker.properties" >>"$work/broker.log" 2>&1 &
   pid=$!
   await is_ready 0.2
 }

@@ -57,7 +57,24 @@ final class LauncherMemoryTest {
         assertThat(limits(512, "-Xms512m")).startsWith("-Xmx512m");
     }
 
+    /** With a growing heap of this size, a store of 20 TB causes a full collection every few seconds. */
+    @Test
+    void shouldKeepBatchesOutOfTheOldRegionsOfTheChartsHeap() throws Exception {
+        String names = "-Xms.*|-XX:(G1NewSizePercent|InitiatingHeapOccupancyPercent).*";
+
+        assertThat(options(1536, "", names))
+                .startsWith("-Xms512m")
+                .endsWith("-XX:G1NewSizePercent=20 -XX:InitiatingHeapOccupancyPercent=45");
+        assertThat(options(LARGE_MIB, "", names)).isEqualTo("-Xms64m -XX:InitiatingHeapOccupancyPercent=30");
+        assertThat(options(1536, "-Xmx300m", names)).startsWith("-Xms64m");
+        assertThat(options(1536, "-XX:+UseZGC", names)).startsWith("-Xms64m");
+    }
+
     private String limits(int machineMib, String javaOptions) throws Exception {
+        return options(machineMib, javaOptions, "-Xmx.*|-XX:MaxDirect.*");
+    }
+
+    private String options(int machineMib, String javaOptions, String pattern) throws Exception {
         write("proc/meminfo", "MemTotal:    " + machineMib * 1024 + " kB\nMemFree: 1 kB");
         write("release", "JAVA_VERSION=\"17\"");
         Path java = write("bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"");
@@ -77,9 +94,7 @@ final class LauncherMemoryTest {
         String options = new String(process.getInputStream().readAllBytes(), StandardCharsets.UTF_8);
         assertThat(process.getErrorStream()).isEmpty();
         assertThat(process.waitFor()).isZero();
-        return options.lines()
-                .filter(line -> line.matches("-Xmx.*|-XX:MaxDirect.*"))
-                .collect(Collectors.joining(" "));
+        return options.lines().filter(line -> line.matches(pattern)).collect(Collectors.joining(" "));
     }
 
     private Path write(String name, String content) throws IOException {
