@@ -105,10 +105,10 @@ final class BucketDrillIT {
             sites.setVariable("AWS_ACCESS_KEY_ID", SeaweedServer.KEY);
             sites.setVariable("AWS_SECRET_ACCESS_KEY", SeaweedServer.SECRET);
             sites.source.heal();
-            ObjectStore bucket =
-                    server.connect(Sites.documented("thalweg backup enable ").get(2));
+            ObjectStore bucket = server.connect(Sites.documented("thalweg backup enable s3://logs/production")
+                    .get(2));
             sites.await("the start of the brokers", sites.source::areReady);
-            sites.runDocumented("thalweg backup enable ", sites.source);
+            sites.runDocumented("thalweg backup enable s3://logs/production", sites.source);
             BankAudit.createTopics(sites);
             TierStore store = Buckets.adapt(bucket);
             var cuts = new StoredCuts(store, Catalog.tierIds(store).get(0));
