@@ -168,6 +168,11 @@ public final class SurvivorPlan {
                 lines,
                 "Unknown partitions in the bucket, which stay until you delete these objects",
                 tier == null ? List.of() : tier.keepMarks(image));
+        describeFeatureLevel(lines);
+        return lines;
+    }
+
+    private void describeFeatureLevel(List<String> lines) {
         if (image.counters().recoveryIndex() == 0) {
             lines.add("- Below feature level " + FeatureLevel.LONE_SURVIVOR
                     + ": writes to new or altered topics, and a first group, until a second broker is back.");
@@ -176,7 +181,6 @@ public final class SurvivorPlan {
             lines.add("- The rollback to an earlier release: the feature level rises to "
                     + image.counters().featureLevel() + ".");
         }
-        return lines;
     }
 
     /** The lines that say what the bucket has, and this recovery would lose; empty if there is nothing. */
