@@ -276,7 +276,7 @@ public record Partition(
      */
     public Partition regrowing(long index) {
         List<Recovery> next = new ArrayList<>(recoveries);
-        next.removeIf(each -> each.ofQuorum() && !each.forced());
+        next.removeIf(Recovery::onlyLowersMinimum);
         next.subList(0, Math.max(0, next.size() + 1 - RECOVERIES_KEPT)).clear();
         BrokerId holder = holders.get(0).broker();
         next.add(0, new Recovery(index, holder, false, "lower minimum after thalweg server recover", List.of()));

@@ -29,4 +29,9 @@ public record Recovery(
     public boolean ofQuorum() {
         return evidence.isEmpty();
     }
+
+    /** Whether this is only the mark of {@link Partition#regrowing}, with which nothing was recovered or lost. */
+    public boolean onlyLowersMinimum() {
+        return ofQuorum() && !forced;
+    }
 }

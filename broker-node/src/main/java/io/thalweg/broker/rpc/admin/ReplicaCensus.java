@@ -108,6 +108,7 @@ final class ReplicaCensus {
                 .setVersion(partition.version())
                 .addAllReplicas(replicas)
                 .addAllRecoveries(partition.recoveries().stream()
+                        .filter(each -> !each.onlyLowersMinimum())
                         .map(ReplicaCensus::recovery)
                         .toList())
                 .build();
