@@ -228,6 +228,22 @@ final class CutRestoreIT {
     }
 
     @Test
+    void shouldMarkSegmentsForADrillWithTheOriginalsClusterId() {
+        Path copy = folder.resolve("twin-source");
+        copyBucket(copy);
+        Map<String, String> settings = Map.of("cluster.id", production.client().clusterId());
+        try (var twin = CopiedCluster.open(folder.resolve("twin"), settings)) {
+            twin.run("cluster tiering enable", folder.resolve("twin-bucket")).ended(0);
+
+            twin.run("backup restore --topic orders", copy).ended(0, "\"attachedTopics\":1");
+
+            assertThat(copy.resolve("attached"))
+                    .as("the command has written marks")
+                    .exists();
+        }
+    }
+
+    @Test
     void shouldHoldExpiredRecordsInTailsAndInTheTier() {
         production
                 .run("topic create aged --partitions 2 --config retention.ms=1h")

@@ -87,6 +87,10 @@ public final class TierSweeper {
             if (step.nowMillis() >= nextMarksMillis) {
                 nextMarksMillis = step.nowMillis() + MARKS_PASSES * passMillis;
                 marks.refresh(store, step.garbage().keys());
+                // Marks never expire, so the alert must fire for those of an abandoned drill.
+                if (!marks.delayed().isEmpty()) {
+                    failures.incrementAndGet();
+                }
             }
             return deletedTopics.run(step, standsIn);
         }));
@@ -140,7 +144,7 @@ public final class TierSweeper {
         return leaderSweeps.damage();
     }
 
-    /** The number of failed steps since the broker started. */
+    /** The number of failed steps since the broker started, and of listings that found a mark delaying a deletion. */
     public long failures() {
         return failures.get();
     }

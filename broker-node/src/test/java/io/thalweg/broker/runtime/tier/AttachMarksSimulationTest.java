@@ -50,6 +50,9 @@ final class AttachMarksSimulationTest {
         original.settle(Duration.ofDays(random.nextInt(9)));
         assertThat(original.segments()).as("only the attached segments stay").hasSize(8);
         assertThat(original.sweeper.lastError()).contains("Topic restored", "attached/" + TieredProcess.TIER);
+        long failures = original.sweeper.failures();
+        original.settle(Duration.ZERO);
+        assertThat(original.sweeper.failures()).as("the alert's counter").isGreaterThan(failures);
 
         boolean abandoned = seed % 3 == 0;
         for (int pass = 0; pass < (abandoned ? 1 : 400); pass++) {
@@ -66,6 +69,9 @@ final class AttachMarksSimulationTest {
 
         assertThat(original.segments()).isEmpty();
         assertThat(original.sweeper.lastError()).isEmpty();
+        failures = original.sweeper.failures();
+        original.settle(Duration.ZERO);
+        assertThat(original.sweeper.failures()).isEqualTo(failures);
         assertThat(AttachMarks.list(original.broker.bucket, "attached/")).isEmpty();
     }
 

@@ -98,7 +98,7 @@ public final class Attachments implements TopicHistories {
         TieredCluster tier = requireNonNull(source.tier());
         String prefix = AttachMarks.prefix(tier.id(), client.clusterId(), topic.name());
         // A cluster keeps the segments that its own topics have attached, and needs marks to know of another's.
-        boolean foreign = !client.clusterId().equals(tier.clusterId());
+        boolean foreign = !ownsSource();
         Map<Integer, String> marks = new ConcurrentHashMap<>();
         try {
             Optional<Attached> attached =
@@ -112,6 +112,23 @@ public final class Attachments implements TopicHistories {
             throw e;
         } finally {
             unmark(List.copyOf(marks.values()));
+        }
+    }
+
+    /** A drill that uses the original's configuration has the same cluster id, but another tier. */
+    private boolean ownsSource() {
+        TieredCluster tier = requireNonNull(source.tier());
+        if (!client.clusterId().equals(tier.clusterId())) {
+            return false;
+        }
+        try {
+            return Workers.await(client.admin().describeTiering()).tierId().equals(tier.id());
+        } catch (ThalwegException e) {
+            // Without that permission, the caller may not attach a topic either.
+            if (e.reason() != ErrorReason.FORBIDDEN) {
+                throw e;
+            }
+            return false;
         }
     }
 
@@ -214,9 +231,7 @@ public final class Attachments implements TopicHistories {
             return Optional.empty();
         }
         // A deletion that has begun does not see the mark.
-        if (mode == Mode.IF_POSSIBLE
-                && source.isExpiring(log.name())
-                && !client.clusterId().equals(source.manifest().clusterId())) {
+        if (mode == Mode.IF_POSSIBLE && source.isExpiring(log.name()) && !ownsSource()) {
             replay(log.name().toString(), "the source cluster is about to delete them; if it is lost, add --attach");
             return Optional.empty();
         }

@@ -124,7 +124,10 @@ final class BucketDrillIT {
             sites.await("the start of the new brokers", sites.standby::areReady);
             Map<String, Long> objects = bucket.list("");
             restore(sites, plan, loss, office);
-            assertThat(bucket.list("")).as("the old location").isEqualTo(objects);
+            Map<String, Long> afterward = new TreeMap<>(bucket.list(""));
+            // The restore's marks stay until the new cluster has copied the segments.
+            afterward.keySet().removeIf(key -> key.startsWith("attached/"));
+            assertThat(afterward).as("the old location").isEqualTo(objects);
             assertThat(sites.standby.alarms()).isEmpty();
         }
     }
