@@ -1,6 +1,7 @@
 // Key and value formats, conditions on decoded values, and the rates of topics, without a browser.
 import assert from "node:assert/strict";
 import { test } from "node:test";
+import { setting } from "../src/core/format";
 import type { FoundRecord, TopicUsage } from "../src/protos";
 import { encoded } from "../src/records/bytes";
 import { decodingOf, textOf } from "../src/records/decoding";
@@ -84,4 +85,10 @@ test("a topic has no rate across a restart of a broker or a recreation of the to
     sampleOf(response(started, recordsIn), 3000, first).topics.get("t")?.rates?.recordsIn;
 
   assert.deepEqual([rate("5", "300"), rate("6", "300"), rate("5", "10")], [100, undefined, undefined]);
+});
+
+test("a held retention shows the original limit", () => {
+  assert.equal(setting("retention.ms", "7000000604800000"), "7 d, on hold since a restore");
+  assert.equal(setting("retention.bytes", "7000000000001024"), "1 KiB, on hold since a restore");
+  assert.equal(setting("retention.ms", "604800000"), "7 d");
 });

@@ -52,9 +52,14 @@ export const word = (constant: string, prefix: string) =>
 /** The largest number of 64 bits, which settings of compaction have for "never". */
 const ENDLESS = "9223372036854775807";
 
+/** A restore suspends a retention limit by adding this number to it. */
+const HOLD = 7e15;
+
 /** The value of a topic's setting, with its unit. */
 export function setting(name: string, value: string): string {
   if (value === "-1" || value === ENDLESS) return "no limit";
+  const held = name.startsWith("retention.") ? Number(value) - HOLD : -1;
+  if (held >= 0 && held < 1e15) return `${setting(name, String(held))}, on hold since a restore`;
   if (name.endsWith(".ms")) return duration(value);
   return name.endsWith(".bytes") ? size(value) : value;
 }

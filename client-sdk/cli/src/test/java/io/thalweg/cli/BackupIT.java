@@ -154,6 +154,7 @@ final class BackupIT {
 
         fresh.run("backup release --dry-run").ended(0, "\"topics\":{\"held-aged\":{\"retention.ms\":\"1\"}}");
         fresh.run("cluster health").ended(0, "retention is on hold in 1 topic", "held-aged");
+        checkViewsOfHold();
         assertThat(fresh.records("held-aged", 0)).isEqualTo(fresh.records("aged", 0));
         fresh.run("backup release").ended(0, "held-aged");
         assertThat(fresh.client().admin().describeTopic("held-aged").join().config())
@@ -161,6 +162,18 @@ final class BackupIT {
         assertThat(fresh.run("cluster health").ended(0).out()).doesNotContain("on hold");
         List.of("aged", "young-aged", "held-aged", "chosen-aged")
                 .forEach(topic -> fresh.client().admin().deleteTopic(topic).join());
+    }
+
+    private static void checkViewsOfHold() throws IOException {
+        Path file = folder.resolve("held.yaml");
+        for (String config : List.of("{retention.ms: 1}", "{}")) {
+            Files.writeString(file, "topics: [{name: held-aged, config: " + config + "}]\n...\n");
+            fresh.run("apply --yes --prune settings -f", file).ended(0, "on hold since a restore");
+        }
+        CommandRun.of("topic", "describe", "held-aged", "--profile", fresh.name())
+                .ended(0, "retention.ms=7000000000000001", "`thalweg backup release` sets it to 1\n");
+        fresh.run("topic alter held-aged --dry-run --config retention.ms=1d").ended(0, "was on hold");
+        assertThat(fresh.run("export").ended(0, "held-aged").out()).doesNotContain("7000000000000001");
     }
 
     private static String sha256(String line) throws NoSuchAlgorithmException {

@@ -18,6 +18,10 @@ public final class RetentionHold {
 
     private static final long MAX_LIMIT = 999_999_999_999_999L;
 
+    /** The warning for a change that ends a hold. */
+    public static final String ENDING =
+            "Retention was on hold since a restore. It now deletes the restored records that have expired.";
+
     private RetentionHold() {}
 
     /** Returns the value that holds a limit. No limit, and one that is held already, stay as they are. */
@@ -27,14 +31,31 @@ public final class RetentionHold {
 
     /** The settings that end a topic's hold; empty if it has none. */
     public static Map<String, String> release(TopicConfig config) {
+        return release(Map.of(
+                TopicConfig.RETENTION_MS, Long.toString(config.retentionMillis()),
+                TopicConfig.RETENTION_BYTES, Long.toString(config.retentionBytes())));
+    }
+
+    /** The same for the settings in a topic's description. */
+    public static Map<String, String> release(Map<String, String> described) {
         Map<String, String> settings = new TreeMap<>();
-        if (isHeld(config.retentionMillis())) {
-            settings.put(TopicConfig.RETENTION_MS, Long.toString(config.retentionMillis() - OFFSET));
-        }
-        if (isHeld(config.retentionBytes())) {
-            settings.put(TopicConfig.RETENTION_BYTES, Long.toString(config.retentionBytes() - OFFSET));
+        for (String name : List.of(TopicConfig.RETENTION_MS, TopicConfig.RETENTION_BYTES)) {
+            long limit = Long.parseLong(described.getOrDefault(name, "-1"));
+            if (isHeld(limit)) {
+                settings.put(name, Long.toString(limit - OFFSET));
+            }
         }
         return settings;
+    }
+
+    /** Whether a change replaces a held limit with one that can delete records. */
+    public static boolean isEnded(TopicConfig before, TopicConfig after) {
+        return isEnded(before.retentionMillis(), after.retentionMillis())
+                || isEnded(before.retentionBytes(), after.retentionBytes());
+    }
+
+    private static boolean isEnded(long before, long after) {
+        return isHeld(before) && after >= 0 && after < OFFSET;
     }
 
     public static boolean isHeld(TopicConfig config) {

@@ -7,6 +7,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.CompactionConfig;
 import io.thalweg.metadata.model.Durability;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
@@ -151,6 +152,9 @@ final class TopicRisks {
         List<String> risks = new ArrayList<>(ofValues(after.config()));
         risks.removeAll(known);
         risks.addAll(ofPolicyChange(before.config(), after.config()));
+        if (RetentionHold.isEnded(before.config(), after.config())) {
+            risks.add(RetentionHold.ENDING);
+        }
         if (before.config().backedUp() && !after.config().backedUp()) {
             risks.add("New backups omit the topic. Earlier cuts and backups keep its records until they expire, and"
                     + " records in the tier stay until retention deletes them. Tiering continues unless "

@@ -17,6 +17,7 @@ import io.thalweg.client.api.access.UserDescription;
 import io.thalweg.client.api.access.rule.AclEntry;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.ThrottledReplicas;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -69,6 +70,8 @@ public final class ExportCommand implements Callable<Integer> {
             TopicDescription topic = existing.describe(name);
             Map<String, String> config = new HashMap<>(topic.config());
             config.keySet().removeIf(ThrottledReplicas::isSetting);
+            // A file with a held limit would start the hold again after its release.
+            config.putAll(RetentionHold.release(config));
             var spec = new NewTopic(name, topic.partitions().size(), existing.replicas(topic), config);
             return new Declaration.Topic(0, spec, Map.of());
         });

@@ -14,7 +14,9 @@ import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.ThrottledReplicas;
+import io.thalweg.metadata.model.TierSource;
 import io.thalweg.metadata.model.TopicConfig;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -32,6 +34,7 @@ import org.jspecify.annotations.Nullable;
 final class TopicChanges {
     private static final int DEFAULT_REPLICAS = 3;
     private static final Map<String, String> DEFAULTS = Map.copyOf(TopicConfig.DEFAULT.everySetting());
+    private static final String RESTORING = Long.toString(TierSource.RESTORING_RETENTION_MILLIS);
 
     private final Admin admin;
     private final ExistingTopics existing;
@@ -142,18 +145,31 @@ final class TopicChanges {
         }
     }
 
-    /** Returns whether {@code --keep-records} skips the change of a setting, and warns if so. */
+    /** Returns whether a restore or {@code --keep-records} prevents the change of a setting, and warns if so. */
     private boolean withhold(TopicDescription topic, String key, @Nullable String value) {
-        boolean withheld =
-                keepRecords && RecordLoss.isPossible(key, topic.config().get(key), value);
-        if (withheld) {
+        if (!RecordLoss.isPossible(key, topic.config().get(key), value)) {
+            return false;
+        }
+        if (RetentionHold.release(topic.config()).containsKey(key)) {
+            plan.warn(
+                    key + " of " + topic.name(),
+                    "not changed, because it is on hold since a restore; `thalweg backup release` ends the hold, and"
+                            + " lets the restored records expire");
+            return true;
+        }
+        if (RESTORING.equals(topic.config().get(TopicConfig.RETENTION_MS))) {
+            plan.warn(
+                    key + " of " + topic.name(), "not changed until `thalweg backup restore` has completed the topic");
+            return true;
+        }
+        if (keepRecords) {
             plan.warn(key + " of " + topic.name(), "not changed with --keep-records, because that can delete records");
             if (key.equals(TopicConfig.CLEANUP_POLICY)) {
                 plan.warn(
                         topic.name(), "cleanup.policy=" + value(topic.config(), key) + " continues to delete records");
             }
         }
-        return withheld;
+        return keepRecords;
     }
 
     private CompletableFuture<AlteredTopic> validate(TopicAlteration change) {

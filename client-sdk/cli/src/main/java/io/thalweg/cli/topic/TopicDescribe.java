@@ -10,6 +10,7 @@ import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.client.api.admin.transaction.BlockingTransaction;
+import io.thalweg.metadata.model.RetentionHold;
 import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
@@ -136,7 +137,14 @@ final class TopicDescribe implements Callable<Integer> {
                         .map(entry -> entry.getKey() + "=" + entry.getValue())
                         .collect(Collectors.joining(" "));
         return topic.name() + "  " + topic.topicId() + "\n" + (config.isEmpty() ? "" : "config  " + config + "\n")
-                + table.text() + recovered(topic);
+                + held(topic) + table.text() + recovered(topic);
+    }
+
+    private static String held(TopicDescription topic) {
+        return RetentionHold.release(topic.config()).entrySet().stream()
+                .map(limit -> limit.getKey() + " is on hold since a restore; `thalweg backup release` sets it to "
+                        + limit.getValue() + "\n")
+                .collect(Collectors.joining());
     }
 
     private static String tierTable(Map<Integer, PartitionTiers> tiers) {

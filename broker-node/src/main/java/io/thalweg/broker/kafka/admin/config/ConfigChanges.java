@@ -4,6 +4,7 @@ import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.SchemaValidation;
 import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TierConfig;
@@ -123,7 +124,20 @@ public final class ConfigChanges {
                         + " set durability=fsync instead");
             }
         }
+        checkHold();
         return new TreeMap<>(changed);
+    }
+
+    /** A tool that reconciles topics sets the original limit again, or resets it. That is no operator's decision. */
+    private void checkHold() throws RejectedException {
+        for (Map.Entry<String, String> original : RetentionHold.release(before).entrySet()) {
+            String name = original.getKey();
+            if (original.getValue().equals(changed.get(name))
+                    || (reset.contains(name) && name.equals(TopicConfig.RETENTION_MS))) {
+                throw invalid(name + " is on hold since a restore, because it would delete restored records; run"
+                        + " `thalweg backup release` to let them expire, or set another value");
+            }
+        }
     }
 
     /** As Kafka does, rejects a new request for tiering in a cluster without it: the protocol has no warnings. */

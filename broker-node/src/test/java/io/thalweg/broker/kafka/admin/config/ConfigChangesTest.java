@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
 import java.lang.reflect.Field;
@@ -157,6 +158,22 @@ final class ConfigChangesTest {
         changes.checkTiering(true);
         assertThat(applied(TopicConfig.DEFAULT, changes).tier()).isEqualTo(TierConfig.DEFAULT);
         assertThatThrownBy(() -> changes.checkTiering(false)).hasMessageContaining("cluster tiering enable");
+    }
+
+    @Test
+    void shouldNotLetAReconcilingToolEndARetentionHold() throws RejectedException {
+        changes.set("retention.ms", Long.toString(RetentionHold.held(60_000)));
+        TopicConfig held = applied(TopicConfig.DEFAULT, changes);
+        ConfigChanges original = new ConfigChanges(held, 3);
+        original.set("retention.ms", "60000");
+        ConfigChanges replaced = new ConfigChanges(held, 3);
+        replaced.deleteOthers();
+        ConfigChanges chosen = new ConfigChanges(held, 3);
+        chosen.set("retention.ms", "90000");
+
+        assertThatThrownBy(original::changed).hasMessageContaining("thalweg backup release");
+        assertThatThrownBy(replaced::changed).hasMessageContaining("thalweg backup release");
+        assertThat(applied(held, chosen).retentionMillis()).isEqualTo(90_000);
     }
 
     private static TopicConfig applied(TopicConfig before, ConfigChanges changes) throws RejectedException {

@@ -62,8 +62,8 @@ final class BackupRelease implements Callable<Integer> {
                 try {
                     if (!dryRun) {
                         var change = new TopicAlteration(topic.name(), limits, Set.of(), topic.partitions());
-                        cluster.await(client.admin().alterTopic(change))
-                                .warnings()
+                        cluster.await(client.admin().alterTopic(change)).warnings().stream()
+                                .filter(warning -> !warning.equals(RetentionHold.ENDING))
                                 .forEach(terminal::note);
                     }
                     released.put(topic.name(), limits);
