@@ -3,6 +3,8 @@ package io.thalweg.client;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.client.api.observe.Metric;
+import io.thalweg.client.api.observe.MetricListener;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
@@ -11,6 +13,8 @@ import java.lang.management.ManagementFactory;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
@@ -78,6 +82,37 @@ final class ClientThreadsTest {
 
             assertThat(loader.get()).isSameAs(application);
         }
+    }
+
+    /** A listener that waits, as for another client's send, would stop the sockets of all clients. */
+    @Test
+    void shouldKeepMetricListenersOffTheNetworkThreads() {
+        Producer<String, String> producer = startProducer(application);
+        ThalwegClient client = clients.get(0);
+        Set<String> samples = ConcurrentHashMap.newKeySet();
+        client.metrics().addListener(new MetricListener() {
+            @Override
+            public void onSample(Metric metric, double value) {
+                samples.add(metric.name() + " on " + Thread.currentThread().getName());
+            }
+        });
+        var consumer = client.consumer(Serdes.string(), Serdes.string())
+                .group("billing")
+                .build();
+        consumer.subscribe(List.of("orders"));
+        consumer.poll(Duration.ofSeconds(60));
+
+        for (int i = 0; i < 10; i++) {
+            send(producer);
+            consumer.poll(Duration.ofSeconds(60));
+            consumer.commit();
+        }
+        send(producer);
+
+        assertThat(samples)
+                .noneMatch(sample -> sample.matches(".* on " + NETWORK))
+                .anyMatch(sample -> sample.startsWith("thalweg.producer.send.latency"))
+                .anyMatch(sample -> sample.startsWith("thalweg.consumer.commit.latency"));
     }
 
     /** With ticks, these threads woke 30 times for each keepalive. */

@@ -93,7 +93,7 @@ public final class GroupOffsets {
             errors.add(1);
             return;
         }
-        latency.recordNanos(core.clocks().nowNanos() - asked);
+        latency.recordNanos(core.clocks().nowNanos() - asked, core.callbacks()::run);
         if (!core.interceptors().isEmpty()) {
             core.callbacks().run(() -> core.interceptors().committed(group, offsets));
         }

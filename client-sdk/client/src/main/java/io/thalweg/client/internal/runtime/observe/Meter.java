@@ -5,6 +5,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.DoubleAdder;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.DoubleSupplier;
@@ -36,15 +37,20 @@ public final class Meter implements Metric {
 
     /** Adds a sample to a timer, if somebody observes. */
     public void recordNanos(long nanos) {
-        record(nanos / 1e9);
+        recordNanos(nanos, Runnable::run);
     }
 
-    /** Adds a sample to a summary, if somebody observes. */
-    public void record(double value) {
+    /** As {@link #recordNanos(long)}, for a caller that may be a network thread: the executor calls the listeners. */
+    public void recordNanos(long nanos, Executor callbacks) {
+        record(nanos / 1e9, callbacks);
+    }
+
+    /** Adds a sample to a summary, if somebody observes. The executor calls the listeners. */
+    public void record(double value, Executor callbacks) {
         if (owner.isObserved()) {
             total.add(value);
             samples.increment();
-            owner.sampled(this, value);
+            owner.sampled(this, value, callbacks);
         }
     }
 

@@ -14,6 +14,7 @@ import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.concurrent.Executor;
 import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 import java.util.function.DoubleSupplier;
@@ -168,9 +169,9 @@ public final class Meters implements ClientMetrics {
         listeners.forEach(this::removeListener);
     }
 
-    void sampled(Meter meter, double value) {
-        for (MetricListener listener : listeners) {
-            tell(() -> listener.onSample(meter, value));
+    void sampled(Meter meter, double value, Executor callbacks) {
+        if (!listeners.isEmpty()) {
+            callbacks.execute(() -> listeners.forEach(listener -> tell(() -> listener.onSample(meter, value))));
         }
     }
 

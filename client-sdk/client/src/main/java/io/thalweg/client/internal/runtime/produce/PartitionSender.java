@@ -324,7 +324,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
         lastProgressNanos = loop.now();
         stalledBytes = Math.max(0, stalledBytes - batch.reservedBytes());
         outstanding.succeeded(batch);
-        meters.acknowledged(batch, lastProgressNanos);
+        meters.acknowledged(batch, lastProgressNanos, loop.callbacks()::run);
         loop.succeed(batch, partition, baseOffset);
     }
 

@@ -7,6 +7,7 @@ import io.thalweg.client.internal.runtime.observe.Meters;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
 
 /** What one producer adds to the metrics of its client. Nothing is done for a single record, unless it fails. */
 final class ProducerMeters {
@@ -66,12 +67,12 @@ final class ProducerMeters {
             fill = meters.summary("thalweg.producer.batch.fill", "Size of a batch as a share of batchSize", tags);
         }
 
-        void acknowledged(ProducerBatch batch, long nowNanos) {
+        void acknowledged(ProducerBatch batch, long nowNanos, Executor callbacks) {
             int size = batch.sealed().length();
             records.add(batch.unexpired());
             bytes.add(size);
-            latency.recordNanos(nowNanos - batch.firstSentNanos());
-            fill.record(Math.min(1, (double) size / batchSize));
+            latency.recordNanos(nowNanos - batch.firstSentNanos(), callbacks);
+            fill.record(Math.min(1, (double) size / batchSize), callbacks);
         }
 
         void retried() {
