@@ -13,12 +13,14 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TimestampType;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
+import java.time.Duration;
 import java.util.ArrayList;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.OptionalLong;
 import java.util.Set;
+import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -31,6 +33,12 @@ public final class QueueConditions {
     private static final long GRACE_MILLIS = 60_000;
 
     private static final int REPORTED_ATTEMPTS = 3;
+
+    private static final Pattern DEAD_LETTER_NAME = Pattern.compile("(?i)(.*[._-])?(dead|dead[._-]?letters?|dlt|dlq)");
+
+    // The settings with which a listener creates its dead-letter topic.
+    private static final long LISTENER_RETENTION_MILLIS = Duration.ofDays(30).toMillis();
+    private static final int LISTENER_MESSAGE_BYTES = 8 << 20;
 
     private static final Risk POSSIBLE_LOSS = new Risk(
             false, "has unfinished records in it, which the new retention may remove before they are finished");
@@ -63,6 +71,15 @@ public final class QueueConditions {
 
     static boolean losesDeadLetterTopic(ShareGroupDescription queue, Topic before, @Nullable Topic after) {
         return endsDeadLetters(before, after) && writesDeadLetters(queue, before);
+    }
+
+    /** A consumer group's listener does not mark its topic, so this also uses names and settings, as pruning does. */
+    static boolean looksLikeDeadLetterTopic(Topic topic) {
+        TopicConfig config = topic.config();
+        return config.acceptsDeadLetters()
+                || DEAD_LETTER_NAME.matcher(topic.name()).matches()
+                || (config.retentionMillis() == LISTENER_RETENTION_MILLIS
+                        && config.maxMessageBytes() == LISTENER_MESSAGE_BYTES);
     }
 
     static boolean writesDeadLetters(ShareGroupDescription queue, Topic topic) {

@@ -41,8 +41,8 @@ record TopicGuard(
     /** A mirror postpones a rejected change only if the message has the word "queue". */
     private static final Risk LOST_LETTERS = new Risk(
             true,
-            "it is a dead-letter topic with records, and compaction (cleanup.policy) would remove all but the last"
-                    + " letter of each key that a queue has written");
+            "it looks like a dead-letter topic with records, and compaction (cleanup.policy) would remove all but the"
+                    + " last letter of each key that a queue or a listener has written");
 
     @Override
     public CompletableFuture<List<String>> check(
@@ -120,7 +120,7 @@ record TopicGuard(
             Runnable unreachable) {
         if (after == null
                 || !QueueConditions.startsCompaction(before, after)
-                || !(before.config().acceptsDeadLetters()
+                || !(QueueConditions.looksLikeDeadLetterTopic(before)
                         || all.stream().anyMatch(queue -> QueueConditions.writesDeadLetters(queue, before)))) {
             return CompletableFuture.completedFuture(Stream.empty());
         }

@@ -119,7 +119,7 @@ final class QueueConditionsTest {
     @CsvSource({"0, WARNED", "1, REJECTED"})
     void shouldKeepADeadLetterTopicOnlyForFailingJobs(int attempts, Result expected) {
         before = deadLetterTopic(true);
-        coordinator = serving(Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, "dead"));
+        coordinator = serving(Map.of(ShareSettingCatalogue.DEAD_LETTER_TOPIC, "failed"));
         leader = oneJob(0, new ShareDiagnosis(attempts, "", 0, 0, "", 0, 0));
 
         assertThat(result(TopicConfig.DEAD_LETTERS, "false")).isEqualTo(expected);
@@ -127,11 +127,11 @@ final class QueueConditionsTest {
 
     @ParameterizedTest
     @CsvSource({
-        "compact, true, dead, 0, REJECTED",
-        "'compact,delete', true, dead, 99, REJECTED",
+        "compact, true, failed, 0, REJECTED",
+        "'compact,delete', true, failed, 99, REJECTED",
         "compact, true, other, 0, REJECTED",
-        "compact, false, dead, 0, REJECTED",
-        "compact, true, dead, 100, WARNED",
+        "compact, false, failed, 0, REJECTED",
+        "compact, true, failed, 100, WARNED",
         "compact, false, other, 0, PASSED"
     })
     void shouldNotCompactDeadLetters(String policy, boolean accepts, String named, long logStart, Result expected) {
@@ -140,6 +140,21 @@ final class QueueConditionsTest {
         log.setLogStart(logStart);
 
         assertThat(result("cleanup.policy", policy)).isEqualTo(expected);
+    }
+
+    @ParameterizedTest
+    @CsvSource({
+        "failed, 30d, 8MiB, REJECTED",
+        "orders.dead, 7d, 1MiB, REJECTED",
+        "orders.DLT, 7d, 1MiB, REJECTED",
+        "failed, 30d, 1MiB, PASSED",
+        "failed, 7d, 8MiB, PASSED",
+        "deadlines, 7d, 1MiB, PASSED"
+    })
+    void shouldNotCompactTheDeadLettersOfAListener(String name, String retention, String size, Result expected) {
+        before = named(name, Map.of("retention.ms", retention, "max.message.bytes", size));
+
+        assertThat(result("cleanup.policy", "compact")).isEqualTo(expected);
     }
 
     @Test
@@ -151,9 +166,12 @@ final class QueueConditionsTest {
     }
 
     private Topic deadLetterTopic(boolean accepts) {
-        TopicConfig config =
-                topic(Map.of(TopicConfig.DEAD_LETTERS, "" + accepts)).config();
-        return new Topic(new TopicId(new UUID(1, 3)), "dead", false, config, 1, 1, before.partitions());
+        return named("failed", Map.of(TopicConfig.DEAD_LETTERS, "" + accepts));
+    }
+
+    private Topic named(String name, Map<String, String> settings) {
+        TopicConfig config = topic(settings).config();
+        return new Topic(new TopicId(new UUID(1, 3)), name, false, config, 1, 1, before.partitions());
     }
 
     @ParameterizedTest
