@@ -1,10 +1,14 @@
 package io.thalweg.testkit;
 
 import io.thalweg.broker.net.FreePorts;
+import java.io.IOException;
+import java.io.UncheckedIOException;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
@@ -81,7 +85,27 @@ final class ClusterLayout {
         }
         all.computeIfPresent(REGISTRY_BIND, (key, given) -> given.isEmpty() ? registryAddress(broker) : given);
         all.putAll(place(broker));
+        formerVoter(broker).ifPresent(address -> all.putIfAbsent("metadata.moved.from", address));
         return all;
+    }
+
+    /** An earlier cluster in the same directory had other ports, and a broker needs one of them to accept the move. */
+    private Optional<String> formerVoter(int broker) {
+        Path file = dataDirectory(broker).resolve("voters");
+        List<String> current =
+                ports.stream().map(each -> LOOPBACK + ":" + each.peer()).toList();
+        try {
+            List<String> stored = Files.exists(file) ? Files.readAllLines(file) : List.of();
+            return stored.stream()
+                    .filter(line -> line.startsWith(LOOPBACK + ":") && !current.contains(line))
+                    .findFirst();
+        } catch (IOException e) {
+            throw new UncheckedIOException(e);
+        }
+    }
+
+    private Path dataDirectory(int broker) {
+        return folder.resolve("broker-" + broker);
     }
 
     private Map<String, String> place(int broker) {
@@ -93,7 +117,7 @@ final class ClusterLayout {
                 "broker.id",
                 Integer.toString(broker),
                 "data.dir",
-                folder.resolve("broker-" + broker).toString(),
+                dataDirectory(broker).toString(),
                 "metadata.voters",
                 IntStream.rangeClosed(1, voters).mapToObj(this::voter).collect(Collectors.joining(",")),
                 "listener.client.bind",
