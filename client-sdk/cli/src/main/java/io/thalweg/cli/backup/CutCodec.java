@@ -159,13 +159,13 @@ final class CutCodec {
             }
         }
         write(coverage.positions(), out);
-        CutCoverage.Retained retained = coverage.retained();
-        write(retained == null ? null : retained.until(), out);
-        if (retained != null) {
+        for (CutCoverage.Retained retained : coverage.retainedCuts()) {
+            write(retained.until(), out);
             out.writeStringNoTag(retained.cut().toString());
             out.writeInt64NoTag(retained.enabledMillis());
             out.writeStringNoTag(String.join(",", retained.topics()));
         }
+        write((Instant) null, out);
     }
 
     private static void write(@Nullable Instant time, CodedOutputStream out) throws IOException {
@@ -297,14 +297,14 @@ final class CutCodec {
             }
         }
         Instant positions = time(in);
-        Instant until = time(in);
-        CutCoverage.Retained retained = until == null
-                ? null
-                : new CutCoverage.Retained(
-                        CutId.parse(in.readString()).orElseThrow(() -> new IOException("it retains an invalid cut")),
-                        until,
-                        in.readInt64(),
-                        List.of(in.readString().split(",")));
+        List<CutCoverage.Retained> retained = new ArrayList<>();
+        for (Instant until = time(in); until != null; until = time(in)) {
+            retained.add(new CutCoverage.Retained(
+                    CutId.parse(in.readString()).orElseThrow(() -> new IOException("it retains an invalid cut")),
+                    until,
+                    in.readInt64(),
+                    List.of(in.readString().split(","))));
+        }
         return new StoredCut(
                 cut.manifest(),
                 cut.catalog(),

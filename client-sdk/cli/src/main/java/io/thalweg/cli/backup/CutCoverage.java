@@ -3,6 +3,7 @@ package io.thalweg.cli.backup;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.TopicConfig;
 import java.time.Instant;
 import java.util.Comparator;
@@ -22,13 +23,14 @@ import org.jspecify.annotations.Nullable;
  * @param behind the logs that have the state of an earlier cut, and that cut's time
  * @param positions the time of all offsets and queues, if the cut holds transactions back
  * @param transactional the topics in which the writer has seen a transaction
+ * @param retainedCuts one for each recent loss of records, oldest first
  */
 public record CutCoverage(
         Map<LogName, Instant> behind,
         @Nullable Instant positions,
         Set<UUID> transactional,
-        @Nullable Retained retained) {
-    public static final CutCoverage COMPLETE = new CutCoverage(Map.of(), null, Set.of(), null);
+        List<Retained> retainedCuts) {
+    public static final CutCoverage COMPLETE = new CutCoverage(Map.of(), null, Set.of(), List.of());
 
     /**
      * The last cut before the cluster lost records. It does not expire while later cuts name it.
@@ -43,6 +45,19 @@ public record CutCoverage(
         return requireNonNull(source.tails()).coverage();
     }
 
+    /** The first of the {@link #retainedCuts}. */
+    public @Nullable Retained retained() {
+        return retainedCuts.isEmpty() ? null : retainedCuts.get(0);
+    }
+
+    /** The numbers that the source may have issued in a log by now, after its state in the cut of this time. */
+    public LostNumbers lostIn(LogName log, Instant cut, long nowMillis) {
+        Instant time = behind.getOrDefault(log, cut);
+        return time.equals(Instant.EPOCH)
+                ? new LostNumbers(nowMillis - cut.toEpochMilli()).withUnknownLag()
+                : new LostNumbers(nowMillis - time.toEpochMilli());
+    }
+
     public boolean isPartial() {
         return !behind.isEmpty();
     }
@@ -54,6 +69,15 @@ public record CutCoverage(
 
     public static String lacks(Instant time) {
         return time.equals(Instant.EPOCH) ? "was never backed up completely" : "has only its state of " + time;
+    }
+
+    /** Nothing shows whether a transaction has written to a log since its last read. */
+    private static String uncertainty(Instant time) {
+        return "The backup had seen no transaction in this topic, but cannot rule out a later one, which a restore"
+                + " would have only in part"
+                + (time.equals(Instant.EPOCH)
+                        ? ""
+                        : "; if transactions write to this topic, restore with --as-of " + time);
     }
 
     /** Passes the name of a topic and a note for everything that a restore of the cut would lack. */
@@ -83,14 +107,14 @@ public record CutCoverage(
                                     .toList()
                             + (transactional.contains(topic.shape().id())
                                     ? "; a partition with transactions was unavailable"
-                                    : ", which were unavailable; the backup had seen no transaction in this topic")));
+                                    : ", which were unavailable. " + uncertainty(time))));
             if (positions != null) {
                 notes.accept(
                         name,
                         "to keep transactions whole, each group and queue in topic " + name + " " + lacks(positions));
             }
         }
-        if (retained != null) {
+        for (Retained retained : retainedCuts) {
             for (String name : retained.topics()) {
                 notes.accept(
                         name,

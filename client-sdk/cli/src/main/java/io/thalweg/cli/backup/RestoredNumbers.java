@@ -41,11 +41,16 @@ public final class RestoredNumbers {
         }
         // The time of a catalog says nothing about the last upload of a log, and some logs are not uploaded at all.
         LostNumbers lost = source.pointInTime().isPresent() ? lost() : lost().withUnknownLag();
+        long nowMillis = System.currentTimeMillis();
         List<Numbering.LostTail> tails = new ArrayList<>();
         source.manifest().logs().forEach(log -> {
             TargetLog copy = target.logs().get(log.name().partition());
             if (copy != null) {
-                tails.add(new Numbering.LostTail(copy.name(), log.end(), lost));
+                LostNumbers inLog = source.isCut()
+                        ? CutCoverage.of(source)
+                                .lostIn(log.name(), source.manifest().began(), nowMillis)
+                        : lost;
+                tails.add(new Numbering.LostTail(copy.name(), log.end(), inLog));
             }
         });
         numbering.skipOffsets(client, tails, notes);

@@ -61,8 +61,9 @@ public record StoredCuts(TierStore store, String tierId) {
     /** The metadata also protects the segments of a cut that the newest one retains, and of all later cuts. */
     private long retainedIndex(CutId newest) {
         try {
-            CutCoverage.Retained retained = read(newest).coverage().retained();
-            return retained == null ? Long.MAX_VALUE : retained.cut().imageIndex();
+            return read(newest).coverage().retainedCuts().stream()
+                    .mapToLong(retained -> retained.cut().imageIndex())
+                    .reduce(Long.MAX_VALUE, Math::min);
         } catch (TierFailure e) {
             if (!e.isDamage()) {
                 throw e;

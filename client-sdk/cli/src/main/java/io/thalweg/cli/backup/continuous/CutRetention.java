@@ -11,6 +11,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import java.time.Instant;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -28,16 +29,13 @@ import org.jspecify.annotations.Nullable;
 record CutRetention(@Nullable StoredCut previous, boolean rolledBack) {
 
     /** @param roots the next cut's image */
-    @Nullable
-    Retained next(Collection<TailCopy> tails, ClusterImage roots, Instant now, long retainMillis) {
+    List<Retained> next(Collection<TailCopy> tails, ClusterImage roots, Instant now, long retainMillis) {
         if (previous == null || roots.counters().featureLevel() < FeatureLevel.PARTIAL_CUTS) {
-            return null;
+            return List.of();
         }
         long enabledMillis = requireNonNull(roots.tiering()).backup().sinceMillis();
-        Retained known = previous.coverage().retained();
-        if (known != null && known.enabledMillis() == enabledMillis && now.isBefore(known.until())) {
-            return known;
-        }
+        List<Retained> retained = new ArrayList<>(previous.coverage().retainedCuts());
+        retained.removeIf(known -> known.enabledMillis() != enabledMillis || !now.isBefore(known.until()));
         Map<LogName, TailCopy> byName = tails.stream().collect(Collectors.toMap(TailCopy::name, Function.identity()));
         ClusterImage before = previous.catalog().image();
         List<String> topics = previous.manifest().logs().stream()
@@ -46,13 +44,11 @@ record CutRetention(@Nullable StoredCut previous, boolean rolledBack) {
                 .map(log -> log.name().partition().topic())
                 .distinct()
                 .toList();
-        return topics.isEmpty()
-                ? null
-                : new Retained(
-                        CutId.parse(previous.manifest().id()).orElseThrow(),
-                        now.plusMillis(retainMillis),
-                        enabledMillis,
-                        topics);
+        if (!topics.isEmpty()) {
+            CutId cut = CutId.parse(previous.manifest().id()).orElseThrow();
+            retained.add(new Retained(cut, now.plusMillis(retainMillis), enabledMillis, topics));
+        }
+        return retained;
     }
 
     /** New records may already have replaced those that a recovery has lost. */

@@ -13,9 +13,16 @@ import org.jspecify.annotations.Nullable;
  * @param threads how many logs are read at a time
  * @param maxStateBytes the heap for the index of the tails, and again for offsets and queue states
  * @param maxPackedBytes the size of all pieces above which large logs are stored in blocks
+ * @param retainMillis how long the last cut before a loss of records is kept
  */
 public record CutSettings(
-        long keepMillis, long purgeMillis, int packBytes, int threads, long maxStateBytes, long maxPackedBytes) {
+        long keepMillis,
+        long purgeMillis,
+        int packBytes,
+        int threads,
+        long maxStateBytes,
+        long maxPackedBytes,
+        long retainMillis) {
     private static final int MAX_PACK_BYTES = 8 << 20;
     private static final int PACKED_PACKS = 512;
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
@@ -23,6 +30,8 @@ public record CutSettings(
     /** @param undoMillis how long the tier keeps deleted segments */
     public static CutSettings of(long undoMillis, @Nullable Duration eraseAfter) {
         long purgeMillis = eraseAfter == null ? DAY_MILLIS : Math.min(DAY_MILLIS, eraseAfter.toMillis() / 5);
+        // The rewrite of a segment takes half of the time of an erasure, and a retained cut delays its deletion.
+        long retainMillis = Math.min(3 * DAY_MILLIS, eraseAfter == null ? Long.MAX_VALUE : eraseAfter.toMillis() / 4);
         long heapBytes = Runtime.getRuntime().maxMemory();
         // Each thread may hold a pack and a few pieces.
         long packBytes = Math.min(MAX_PACK_BYTES, heapBytes / 80);
@@ -32,12 +41,8 @@ public record CutSettings(
                 (int) packBytes,
                 CopyMode.ONCE.threads(),
                 heapBytes / 8,
-                PACKED_PACKS * packBytes);
-    }
-
-    /** How long the last cut before a loss of records is kept: three days, or less if deleted records are erased. */
-    long retainMillis() {
-        return 3 * purgeMillis;
+                PACKED_PACKS * packBytes,
+                retainMillis);
     }
 
     /** A batch is never split, so large batches leave memory for fewer threads. */

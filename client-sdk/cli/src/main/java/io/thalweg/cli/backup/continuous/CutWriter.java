@@ -86,8 +86,7 @@ public final class CutWriter {
                 : round.held().coverage(retention.next(current.tails(), roots, time, settings.retainMillis()));
         long keptFrom = garbage.keptFrom(sequence + 1);
         long keptIndex = round.held().imageIndex();
-        CutCoverage.Retained retained = coverage.retained();
-        if (retained != null) {
+        for (CutCoverage.Retained retained : coverage.retainedCuts()) {
             keptFrom = Math.min(keptFrom, retained.cut().sequence());
             keptIndex = Math.min(keptIndex, retained.cut().imageIndex());
         }
@@ -214,14 +213,16 @@ public final class CutWriter {
     /** What is wrong with the last cut, in the form of {@link BackupWriter#defect}. */
     public Optional<String> defect() {
         Optional<CutCoverage.Retained> retained = Optional.ofNullable(retention.previous())
-                .map(cut -> cut.coverage().retained());
+                .flatMap(cut -> cut.coverage().retainedCuts().stream().reduce((earlier, later) -> later));
         return audit.damage()
                 .map(BackupWriter.DAMAGED::concat)
                 .or(() -> partial.map(BackupWriter.PARTIAL::concat))
                 .or(() -> retained.map(kept -> BackupWriter.RETAINING + "the cut of "
                         + kept.cut().time() + " may have records that a recovery or a rollback has lost."
                         + " Restore them with `thalweg backup restore --as-of "
-                        + kept.cut().time() + " --prefix PREFIX`. Deletions in the bucket wait until "
+                        + kept.cut().time()
+                        + " --prefix PREFIX`; `thalweg backup list` names the topics, and earlier losses."
+                        + " Deletions in the bucket wait until "
                         + kept.until() + ", or until you disable and enable the backup"));
     }
 

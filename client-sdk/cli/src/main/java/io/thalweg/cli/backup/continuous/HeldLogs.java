@@ -96,7 +96,7 @@ final class HeldLogs {
                 : image.index();
     }
 
-    CutCoverage coverage(CutCoverage.@Nullable Retained retained) {
+    CutCoverage coverage(List<CutCoverage.Retained> retained) {
         Instant positions = last == null
                 ? Instant.EPOCH
                 : Optional.ofNullable(last.coverage().positions())
@@ -172,7 +172,9 @@ final class HeldLogs {
                 .min(urgency)
                 .map(log -> behind.size() + " of " + content.tails().size() + " partitions are behind"
                         + (holdsTransactions ? ", and so are all transactions, offsets and queues" : "")
-                        + "; `thalweg backup list` names them. The backup of one "
+                        + "; `thalweg backup list` names them. "
+                        + (imageIndex() < image.index() ? "Deletions in the bucket wait for them. " : "")
+                        + "The backup of one "
                         + CutCoverage.lacks(requireNonNull(behind.get(log))) + ": " + unreadable.get(log));
     }
 }

@@ -62,7 +62,7 @@ final class BackupSimulation {
         long maxPackedBytes = blocks ? random.nextInt(3) * 2_000L : 1 << 30;
         finalizedInRound = blocks ? random.nextInt(3) * 8 : 0;
         cluster = new ModelCluster(
-                new CutSettings(seed % 3 * 120_000, 100_000, packBytes, 1, 1 << 30, maxPackedBytes), random);
+                new CutSettings(seed % 3 * 120_000, 100_000, packBytes, 1, 1 << 30, maxPackedBytes, 300_000), random);
         cluster.create("events", 2, false);
         cluster.create("table", 2, true);
         cluster.create(PLAIN, 1, false);

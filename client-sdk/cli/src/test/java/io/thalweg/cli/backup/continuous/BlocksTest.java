@@ -39,7 +39,8 @@ final class BlocksTest {
 
         Backup(int level, long keepMillis, long maxStateBytes) {
             cluster = new ModelCluster(
-                    new CutSettings(keepMillis, DAY_MILLIS, PACK_BYTES, 1, maxStateBytes, 2 * PACK_BYTES),
+                    new CutSettings(
+                            keepMillis, DAY_MILLIS, PACK_BYTES, 1, maxStateBytes, 2 * PACK_BYTES, 3 * DAY_MILLIS),
                     new Random(1));
             cluster.setLevel(level);
             cluster.create("t", 1, true);

@@ -25,8 +25,8 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class CutWriterTest {
     private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
 
-    private final ModelCluster cluster =
-            new ModelCluster(new CutSettings(DAY_MILLIS, DAY_MILLIS, 8 << 20, 1, 1 << 30, 1L << 32), new Random(1));
+    private final ModelCluster cluster = new ModelCluster(
+            new CutSettings(DAY_MILLIS, DAY_MILLIS, 8 << 20, 1, 1 << 30, 1L << 32, 3 * DAY_MILLIS), new Random(1));
     private final ModelBucket bucket = cluster.bucket;
     private final CutWriter writer = cluster.writer();
 
@@ -81,8 +81,8 @@ final class CutWriterTest {
     }
 
     private static Map<String, Long> costOfATakeover(int segments) throws InterruptedException {
-        var tiered =
-                new ModelCluster(new CutSettings(DAY_MILLIS, DAY_MILLIS, 8 << 20, 1, 1 << 30, 1L << 32), new Random(1));
+        var tiered = new ModelCluster(
+                new CutSettings(DAY_MILLIS, DAY_MILLIS, 8 << 20, 1, 1 << 30, 1L << 32, 3 * DAY_MILLIS), new Random(1));
         tiered.create("t", 1, false);
         ModelLog log = tiered.logs.values().iterator().next();
         for (int segment = 0; segment < segments; segment++) {
@@ -252,7 +252,7 @@ final class CutWriterTest {
 
     @Test
     void shouldLimitItsHeapAndContinueAfterAnUpload() throws InterruptedException {
-        var small = new ModelCluster(new CutSettings(0, 0, 8 << 20, 1, 600, 1L << 32), new Random(1));
+        var small = new ModelCluster(new CutSettings(0, 0, 8 << 20, 1, 600, 1L << 32, 0), new Random(1));
         small.create("t", 3, false);
         small.logs.values().forEach(log -> log.append(0, 1, null));
         CutWriter limited = small.writer();

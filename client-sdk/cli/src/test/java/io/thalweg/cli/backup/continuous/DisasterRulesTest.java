@@ -15,6 +15,7 @@ import java.time.Instant;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
+import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -28,7 +29,8 @@ final class DisasterRulesTest {
 
     private static ModelCluster cluster(int packBytes, long maxPackedBytes) {
         var created = new ModelCluster(
-                new CutSettings(DAY_MILLIS, DAY_MILLIS, packBytes, 1, 1 << 30, maxPackedBytes), new Random(1));
+                new CutSettings(DAY_MILLIS, DAY_MILLIS, packBytes, 1, 1 << 30, maxPackedBytes, 3 * DAY_MILLIS),
+                new Random(1));
         List.of("orders", "invoices", "scratch").forEach(topic -> created.create(topic, 1, false));
         return created;
     }
@@ -152,7 +154,73 @@ final class DisasterRulesTest {
         assertThat(restored("invoices")).hasSize(2);
         assertThat(restored("scratch")).hasSize(1);
         assertThat(offset("scratch")).isZero();
-        assertThat(writer.defect().orElseThrow()).contains("2 of 3", "transactions", "partition invoices/0: ");
+        assertThat(writer.defect().orElseThrow())
+                .contains("2 of 3", "transactions", "Deletions in the bucket wait", "partition invoices/0: ");
+    }
+
+    @Test
+    void shouldNameTheCutThatCannotHaveAPartOfATopicsFirstTransaction() throws InterruptedException {
+        commit("orders");
+        cycle(1);
+        Instant whole = cluster.newest().manifest().began();
+        commit("orders", "scratch");
+        cluster.offline.add(log("scratch").name);
+
+        cycle(3);
+
+        assertThat(notes()).singleElement().asString().contains("cannot rule out", "--as-of " + whole);
+        StoredCut cut =
+                cluster.cuts.read(StoredCuts.asOf(cluster.cuts.ids(), whole).orElseThrow());
+        assertThat(restored(cut, "orders")).hasSize(1);
+        assertThat(restored(cut, "scratch")).isEmpty();
+    }
+
+    @Test
+    void shouldSkipTheOffsetsOfAHeldLogFromItsOwnTime() throws InterruptedException {
+        cluster.offline.add(log("invoices").name);
+        cycle(1);
+        cluster.offline.add(log("scratch").name);
+
+        passDays(1);
+
+        StoredCut cut = cluster.newest();
+        ToLongFunction<String> age = topic -> cut.coverage()
+                .lostIn(log(topic).name, cut.manifest().began(), cluster.nowMillis)
+                .ageMillis();
+        assertThat(age.applyAsLong("orders")).isZero();
+        assertThat(age.applyAsLong("scratch")).isBetween(DAY_MILLIS, 2 * DAY_MILLIS);
+        assertThat(age.applyAsLong("invoices")).isEqualTo(30 * DAY_MILLIS);
+    }
+
+    @Test
+    void shouldRetainTheCutBeforeASecondLossForItsOwnTime() throws InterruptedException {
+        append("scratch");
+        cycle(1);
+        cluster.recover(log("scratch"), 1);
+        append("orders", "orders");
+        passDays(2);
+        List<ModelLog.Row> rows = restored("orders");
+        Instant good = cluster.newest().manifest().began();
+        cluster.recover(log("orders"), 2);
+
+        cycle(1);
+        assertThat(notes()).hasSize(2);
+        assertThat(health().warning().orElseThrow()).contains("--as-of " + good);
+
+        passDays(2);
+        assertThat(notes()).singleElement().asString().contains("orders", "--as-of " + good);
+        CutId kept = StoredCuts.asOf(cluster.cuts.ids(), good).orElseThrow();
+        assertThat(restored(cluster.cuts.read(kept), "orders")).isEqualTo(rows);
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 5, 7, 30})
+    void shouldReleaseARetainedCutInTimeForAnErasure(int days) {
+        Duration limit = Duration.ofDays(days);
+        long rewriteAndCatalogsMillis = 3 * limit.toMillis() / 4;
+
+        assertThat(CutSettings.of(0, limit).retainMillis())
+                .isBetween(limit.toMillis() / 10, limit.toMillis() - rewriteAndCatalogsMillis);
     }
 
     @Test
