@@ -1,6 +1,7 @@
 package io.thalweg.cli.backup.command;
 
 import io.thalweg.cli.backup.Backups;
+import io.thalweg.cli.backup.CutCoverage;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.RestoreSource;
 import io.thalweg.cli.backup.SourceFinder;
@@ -52,7 +53,8 @@ final class BackupVerify implements Callable<Integer> {
         try (Progress progress = terminal.progress("verify", source.bytes(manifest))) {
             new Verification(source, quick, progress::to).run();
         }
-        BackupView.print(terminal, output, manifest, quick ? "present" : "verified", source.bytes(manifest));
+        CutCoverage coverage = source.isCut() ? CutCoverage.of(source) : CutCoverage.COMPLETE;
+        BackupView.print(terminal, output, manifest, quick ? "present" : "verified", source.bytes(manifest), coverage);
         return 0;
     }
 }

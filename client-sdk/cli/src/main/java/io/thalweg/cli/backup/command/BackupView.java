@@ -23,13 +23,19 @@ final class BackupView {
     private final List<Object> json = new ArrayList<>();
 
     static void print(Terminal terminal, OutputOptions output, Manifest manifest, String state) {
-        print(terminal, output, manifest, state, manifest.bytes());
+        print(terminal, output, manifest, state, manifest.bytes(), CutCoverage.COMPLETE);
     }
 
     /** @param bytes the size to show, which may include the segments of a tier */
-    static void print(Terminal terminal, OutputOptions output, Manifest manifest, String state, long bytes) {
+    static void print(
+            Terminal terminal,
+            OutputOptions output,
+            Manifest manifest,
+            String state,
+            long bytes,
+            CutCoverage coverage) {
         var view = new BackupView();
-        view.add(manifest, state, bytes, CutCoverage.COMPLETE);
+        view.add(manifest, state, bytes, coverage);
         output.print(terminal, () -> view.json.get(0), view.table::text);
     }
 
