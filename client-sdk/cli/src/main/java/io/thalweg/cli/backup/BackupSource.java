@@ -63,9 +63,16 @@ final class BackupSource implements CopySource {
         this.notes = notes;
     }
 
-    /** A log whose topic may be deleted. */
-    private record Lane(LogName name, LogBackup log, SourceCluster source, Map<String, ThalwegException> unavailable)
-            implements CopyLane {
+    /** A log whose topic may be deleted. The scheduler uses it as a key. */
+    private final class Lane implements CopyLane {
+        private final LogName name;
+        private final LogBackup log;
+
+        Lane(LogName name, LogBackup log) {
+            this.name = name;
+            this.log = log;
+        }
+
         @Override
         public StepResult copy(Cut cut) {
             try {
@@ -130,7 +137,7 @@ final class BackupSource implements CopySource {
                 List<LogBackup> logs = newLogs.apply(shape);
                 shape.logs()
                         .forEach(name -> lanes.putIfAbsent(
-                                name, new Lane(name, logs.get(name.partition().partition()), source, unavailable)));
+                                name, new Lane(name, logs.get(name.partition().partition()))));
             }
         }
     }
@@ -169,7 +176,7 @@ final class BackupSource implements CopySource {
                 .filter(QueueCopy::isScheduled)
                 .flatMap(queue -> queue.startOffsets().keySet().stream())
                 .collect(Collectors.toSet());
-        lanes.forEach((name, lane) -> lane.log().withJobs(withJobs.contains(name.partition())));
+        lanes.forEach((name, lane) -> lane.log.withJobs(withJobs.contains(name.partition())));
         try {
             return Optional.of(source.cut(request, shapes, queues, whole))
                     .filter(cut -> SourceCluster.matches(cut, shapes, this::isChosen));
@@ -231,8 +238,7 @@ final class BackupSource implements CopySource {
                 .map(shape -> new Manifest.Topic(
                         shape,
                         shape.logs().stream()
-                                .map(name ->
-                                        requireNonNull(lanes.get(name)).log().log())
+                                .map(name -> requireNonNull(lanes.get(name)).log.log())
                                 .toList()))
                 .toList();
     }
