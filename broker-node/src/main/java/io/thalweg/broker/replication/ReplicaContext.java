@@ -167,9 +167,13 @@ final class ReplicaContext {
         become(new StoppedState(this, cause));
     }
 
-    /** The rows of an internal topic's tables wait on the heap without a bound, so they are stored with each append. */
+    /**
+     * Two kinds of partitions do not wait for the timer. The rows of an internal topic's tables wait on the heap
+     * without a bound. A sole holder has the only copy of its records, and a restart truncates the log at damage above
+     * the stored high watermark.
+     */
     void afterAppend() {
-        if (view().internal()) {
+        if (view().internal() || view().holders().size() == 1) {
             log().persist(outbox);
         } else {
             persistTimer.appended(nowMillis);

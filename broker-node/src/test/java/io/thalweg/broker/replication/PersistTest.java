@@ -15,6 +15,7 @@ import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.action.ReplicaAction.StorePositions;
+import io.thalweg.broker.replication.message.FollowerMessage;
 import io.thalweg.broker.replication.message.LeaderMessage;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.ArrayDeque;
@@ -128,6 +129,20 @@ final class PersistTest {
         assertThat(replica.unstored).hasSize(1);
     }
 
+    /** A restart truncates the log at a damaged batch above the stored high watermark, and no replica has the rest. */
+    @Test
+    void shouldStoreWithEachAppendOnceItIsTheOnlyHolder() {
+        Replica replica = new Replica(0, true, cache);
+        replica.appendRecords(10);
+        replica.fixture.settings(1, true);
+        replica.fixture.holders(1);
+        replica.take(replica.fixture.view(1, replica.epoch));
+
+        replica.appendRecords(10);
+
+        assertThat(replica.unstored).hasSize(1);
+    }
+
     @Test
     void shouldStoreACommittedControlBatchWithTheNextAppend() {
         Replica replica = new Replica(0, false, cache);
@@ -167,7 +182,7 @@ final class PersistTest {
         assertThat(only(StorePositions.class, actions)).containsExactly(new StorePositions(0, 9, 30));
     }
 
-    /** The only holder of a partition, or a follower that learns of each commit with the next batch. */
+    /** The leader of two holders, or a follower that learns of each commit with the next batch. */
     private static final class Replica {
         private final ReplicaFixture fixture;
         private final boolean leads;
@@ -186,9 +201,10 @@ final class PersistTest {
             this.leads = leads;
             if (leads) {
                 fixture.replica.allowDenseOffsets(true);
-                fixture.holders(1);
-                fixture.settings(1, true);
+                fixture.holders(1, 2);
                 take(fixture.view(1, epoch));
+                hear(new FollowerMessage.Follow(new LeaderEpoch(epoch), 0, 0, 0, 0, 0, 0, 0, 1));
+                acknowledge();
             } else {
                 follow(epoch);
             }
@@ -219,6 +235,9 @@ final class PersistTest {
             if (leads) {
                 take(fixture.replica.onAppend(
                         new ProducerAppend(offset, batch, Acks.ALL, ProducerAppend.ANY_LOG_END, Long.MAX_VALUE)));
+                take(fixture.replica.onBatchesRead(
+                        stream(2), new LeaderEpoch(epoch), offset, List.of(unstored.getLast())));
+                acknowledge();
             } else {
                 batch.stamp(offset, epoch, 1_000_000);
                 hear(new LeaderMessage.Data(new LeaderEpoch(epoch), 0, offset, List.of(batch)));
@@ -233,6 +252,15 @@ final class PersistTest {
 
         private long logEnd() {
             return fixture.replica.positions().logEnd();
+        }
+
+        private void acknowledge() {
+            hear(new FollowerMessage.Ack(
+                    new LeaderEpoch(epoch), logEnd(), logEnd(), FollowerMessage.Ack.NO_CHAIN, true));
+        }
+
+        private void hear(FollowerMessage message) {
+            take(fixture.replica.onFollowerMessage(stream(2), message));
         }
 
         private void hear(LeaderMessage message) {

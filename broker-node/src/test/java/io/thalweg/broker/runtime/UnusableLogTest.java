@@ -2,9 +2,11 @@ package io.thalweg.broker.runtime;
 
 import static io.thalweg.broker.runtime.testing.Appends.append;
 import static io.thalweg.broker.runtime.testing.Appends.awaitPositions;
+import static io.thalweg.broker.runtime.testing.Appends.committed;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
+import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.replication.action.Acks;
@@ -80,6 +82,30 @@ final class UnusableLogTest {
             leader.access().trim(DAMAGED, 1).join();
 
             awaitPositions(follower.access(), DAMAGED, positions -> positions.highWatermark() == 2);
+        }
+    }
+
+    @Test
+    void shouldKeepTheRecordsAfterADamagedOneIfTheOnlyReplicaCrashes() {
+        BrokerEpoch earlier;
+        try (LocalBroker leader = LocalBroker.start(1, store, BrokerEpoch.NONE, metadata)) {
+            earlier = leader.epoch();
+            metadata.apply(new Command.CreateTopic(
+                    TOPIC, "orders", false, Map.of("min.insync.replicas", "1"), List.of(List.of(new BrokerId(1)))));
+            awaitPositions(leader.access(), DAMAGED, PartitionPositions::epochCommitted);
+            for (int index = 0; index < 5; index++) {
+                append(leader.access(), DAMAGED, Acks.ALL, "value").join();
+            }
+            // The stop cannot store the high watermark.
+            store.failFromNowOn();
+        }
+        store.crash(0);
+        store.corrupt(new LogId(partition(DAMAGED).uid().value()), 1);
+
+        assertThat(store.recover()).extracting(StoredLog::logEnd).containsExactly(5L);
+        try (LocalBroker leader = LocalBroker.start(1, store, earlier, metadata)) {
+            awaitPositions(leader.access(), DAMAGED, PartitionPositions::epochCommitted);
+            assertThat(committed(leader.access(), DAMAGED, 2)).containsExactly(2L, 3L, 4L);
         }
     }
 
