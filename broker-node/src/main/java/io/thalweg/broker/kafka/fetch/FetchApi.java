@@ -6,6 +6,7 @@ import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
@@ -83,10 +84,14 @@ final class FetchApi implements ApiTable.Handler<FetchRequestData> {
     }
 
     private boolean sendsFiles(KafkaConnection connection) {
-        return sendfile
-                && ClientSoftware.of(connection).verifiesChecksums()
+        return ClientSoftware.of(connection).verifiesChecksums()
                 && !connection.admission().usesTls()
-                && parts.view().image().counters().featureLevel() >= FeatureLevel.KAFKA_SENDFILE;
+                && allowsFiles(sendfile, parts.view().image());
+    }
+
+    /** Until the upgrade is finalized, consumers get verified copies, as they do from older brokers. */
+    static boolean allowsFiles(boolean sendfile, ClusterImage image) {
+        return sendfile && image.counters().featureLevel() >= FeatureLevel.KAFKA_SENDFILE;
     }
 
     private ConnectionState open(KafkaConnection connection) {
