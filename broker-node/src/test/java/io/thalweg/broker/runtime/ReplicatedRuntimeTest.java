@@ -21,6 +21,7 @@ import io.thalweg.broker.runtime.access.ReadMode;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.runtime.testing.LocalBroker;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
@@ -164,6 +165,11 @@ final class ReplicatedRuntimeTest {
         metadata.apply(new Command.FenceBrokers(List.of(broker(1).identity())));
         awaitLeading(2);
         join(append(broker(2).access(), PARTITION, Acks.ALL, "instead"));
+        // Otherwise the leadership returns to broker 1 five seconds after it is in sync.
+        List<BrokerId> order = List.of(new BrokerId(2), new BrokerId(1), new BrokerId(3));
+        Partition moved = partition();
+        metadata.apply(new Command.Reassign(List.of(new ReplicaMove(moved.uid(), moved.version(), order))));
+        assertThat(partition().replicas()).isEqualTo(order);
 
         // when
         broker(1).heal();

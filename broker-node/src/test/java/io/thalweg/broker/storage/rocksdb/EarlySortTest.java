@@ -9,6 +9,7 @@ import io.thalweg.broker.storage.cache.PageCache;
 import io.thalweg.broker.storage.cache.SimulatedPageCache;
 import java.nio.channels.FileChannel;
 import java.nio.file.Path;
+import java.util.Comparator;
 import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
@@ -128,10 +129,16 @@ final class EarlySortTest {
             write(broker, 26, volume.millisPerTable);
             broker.opened().store().reclaim(volume);
             assertThat(broker.usage().copiedBytes()).isZero();
+            // The journal ends a file early when a preallocated one becomes ready, so the sizes of the tables vary.
+            long newestBytes = broker.opened().tables().stream()
+                    .sorted(Comparator.comparingLong(DataTable::first).reversed())
+                    .limit(15)
+                    .mapToLong(table -> (table.last() - table.first() + 1) * BATCH)
+                    .sum();
 
             rest(broker);
 
-            assertThat(broker.usage().copiedBytes()).isBetween(14L * MEBIBYTE, 17L * MEBIBYTE);
+            assertThat(broker.usage().copiedBytes()).isBetween(newestBytes * 14 / 15, 17L * MEBIBYTE);
             broker.assertComplete();
         }
     }
