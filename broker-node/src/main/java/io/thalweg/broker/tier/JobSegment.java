@@ -23,9 +23,6 @@ import org.jspecify.annotations.Nullable;
  * {@link TierFailure}.
  */
 public final class JobSegment {
-    /** A longer range has the offsets that were skipped at feature level 6, and would take too many narrow gaps. */
-    private static final long MAX_NARROW_OFFSETS = 1L << 32;
-
     /** The low half of the nonce of such a segment: "JOBS". */
     private static final int MARK = 0x4a4f4253;
 
@@ -35,6 +32,7 @@ public final class JobSegment {
     private final TierExpiry expiry;
     private final TierParts parts;
     private final BatchSeed seed;
+    private final boolean wideGaps;
 
     /** Consecutive ranges, by their end. */
     private final NavigableMap<Long, Piece> pieces = new TreeMap<>();
@@ -47,10 +45,12 @@ public final class JobSegment {
     /** One kept block, or removed records that end in this segment. */
     private record Piece(TierSegment segment, @Nullable StoredBatches kept) {}
 
-    public JobSegment(TierExpiry expiry, TierParts parts, BatchSeed seed) {
+    /** @param wideGaps whether the feature level allows {@link CopiedBatches#wideGap} */
+    public JobSegment(TierExpiry expiry, TierParts parts, BatchSeed seed, boolean wideGaps) {
         this.expiry = expiry;
         this.parts = parts;
         this.seed = seed;
+        this.wideGaps = wideGaps;
     }
 
     /**
@@ -142,9 +142,8 @@ public final class JobSegment {
                 .leaderEpoch();
         List<RecordBatch> gaps = new ArrayList<>();
         for (long offset = from; offset < to; offset = gaps.get(gaps.size() - 1).nextOffset()) {
-            RecordBatch gap = to - from > MAX_NARROW_OFFSETS
-                    ? CopiedBatches.wideGap(offset, to, seed, 0)
-                    : CopiedBatches.gap(offset, to, seed);
+            RecordBatch gap =
+                    wideGaps ? CopiedBatches.wideGap(offset, to, seed, 0) : CopiedBatches.gap(offset, to, seed);
             gap.stamp(offset, epoch, 0);
             gaps.add(gap);
         }

@@ -165,13 +165,14 @@ final class TierJobs {
     }
 
     /** Removes the expired records between jobs, up to an offset. Is canceled if that would free too little. */
-    CompletableFuture<TierProposal> mergeJobs(TierKeys keys, Partition partition, TierExpiry expiry, long endOffset) {
+    CompletableFuture<TierProposal> mergeJobs(
+            TierKeys keys, Partition partition, TierExpiry expiry, long endOffset, boolean wideGaps) {
         UUID topic = partition.id().topic().value();
         var seed = new BatchSeed(
                 topic.getMostSignificantBits(),
                 topic.getLeastSignificantBits(),
                 partition.id().index());
-        var merge = new JobSegment(expiry, reader(keys, partition), seed);
+        var merge = new JobSegment(expiry, reader(keys, partition), seed, wideGaps);
         CompletableFuture<TierProposal> result = submit(() -> {
             SegmentUpload upload = merge.prepare(
                     endOffset, settings.sizes().segmentBytes(), ports.random().getAsLong());

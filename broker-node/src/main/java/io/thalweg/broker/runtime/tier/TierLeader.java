@@ -10,6 +10,7 @@ import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Topic;
@@ -213,7 +214,7 @@ final class TierLeader {
             merges.setHeld(rule.isHeldByJobs());
             DueJob expiry = dueExpiry(keys, partition, rule, now);
             if (expiry == null && merges.isDue(image, rule, now)) {
-                expiry = dueMerge(keys, partition, rule, now);
+                expiry = dueMerge(keys, partition, rule, now, image.counters().featureLevel());
             }
             if (expiry != null) {
                 unfinished.onExpiry(rule, topic.name(), time.earliestMillis());
@@ -296,10 +297,15 @@ final class TierLeader {
         });
     }
 
-    private DueJob dueMerge(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis) {
+    private DueJob dueMerge(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis, int featureLevel) {
         return dueChange(settings.sizes().segmentBytes(), nowMillis, () -> {
             merging = true;
-            return jobs.mergeJobs(keys, partition, expiry, merges.begin(localStart, nowMillis));
+            return jobs.mergeJobs(
+                    keys,
+                    partition,
+                    expiry,
+                    merges.begin(localStart, nowMillis),
+                    featureLevel >= FeatureLevel.WIDE_GAPS);
         });
     }
 

@@ -7,6 +7,7 @@ import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.ChainHash;
 import io.thalweg.broker.record.CompactionRecords;
+import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import java.nio.ByteBuffer;
@@ -104,6 +105,13 @@ public final class TestLog {
         RecordBatch batch = next(1, dueMillis);
         batch.stamp(end, epoch, timeMillis);
         write(batch);
+    }
+
+    /** Appends a gap of 2^30 offsets. */
+    public void appendGap(long timeMillis) {
+        RecordBatch gap = CopiedBatches.wideGap(end, end + (1 << 30), SEED, timeMillis);
+        gap.stamp(end, epoch, timeMillis);
+        write(gap);
     }
 
     /** Appends a batch that is withheld from clients. */

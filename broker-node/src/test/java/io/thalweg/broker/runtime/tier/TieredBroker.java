@@ -220,6 +220,10 @@ final class TieredBroker {
             batches.appendJob(nowMillis, nowMillis + delayMillis);
         }
 
+        void appendGap() {
+            batches.appendGap(nowMillis);
+        }
+
         long end() {
             return batches.end();
         }

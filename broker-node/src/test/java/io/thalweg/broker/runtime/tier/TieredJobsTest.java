@@ -89,6 +89,30 @@ final class TieredJobsTest {
         assertThat(readable()).hasSize(11).startsWith(3L, 90L);
     }
 
+    /** Below the level of wide gaps, the appended ones stand for five billion records. */
+    @ParameterizedTest
+    @ValueSource(ints = {FeatureLevel.DURABLE_JOBS, FeatureLevel.WIDE_GAPS})
+    void shouldWriteWideGapsOnlyFromTheirLevel(int level) {
+        var metadata = new DirectMetadata(ClusterImage.empty(new UUID(1, 1)));
+        TieredBroker.register(metadata, 1, level);
+        cluster = cluster.start(new TieredProcess.Snapshot(metadata.image(), 0, 0), 2);
+        startQueue();
+        open.add(3L);
+        appendWithJob(50);
+        IntStream.range(0, 5).forEach(gap -> cluster.log.appendGap());
+        cluster.log.append(100);
+        cluster.broker.alter(Map.of("retention.bytes", "1"));
+
+        settle(5, Duration.ofMinutes(1));
+
+        assertThat(readable()).startsWith(3L).hasSizeLessThan(20).isSorted();
+        var first = Objects.requireNonNull(cluster.log.root().first());
+        assertThat(first.nextOffset()).isGreaterThan(5L << 30);
+        var replay = new TierReplay(bucket, tierId(), cluster.log.partition());
+        RecordBatch gap = RecordBatch.wrap(replay.read(2L << 30).batches());
+        assertThat(gap.isSparse()).isEqualTo(level == FeatureLevel.WIDE_GAPS);
+    }
+
     @Test
     void shouldUndoAWrongRetentionBehindAJob() {
         startQueue();
