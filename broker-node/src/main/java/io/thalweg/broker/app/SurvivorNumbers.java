@@ -5,13 +5,12 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
-import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.schema.Subject;
+import io.thalweg.metadata.planning.SkippedOffsets;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -49,10 +48,9 @@ public final class SurvivorNumbers {
             }
         }
         edit.schemas(schemas.image(edit.index()));
-        if (!reuseOffsets && hasGaps(recovered)) {
+        if (!reuseOffsets && SkippedOffsets.obstacle(recovered) == null) {
             for (Partition partition : recovered.partitions()) {
-                Topic topic = recovered.topic(partition.topic());
-                if (topic != null && !topic.internal()) {
+                if (SkippedOffsets.covers(recovered.topic(partition.topic()))) {
                     edit.put(partition.skippingTo(nextOffset(partition, lost), edit.index()));
                 }
             }
@@ -60,16 +58,10 @@ public final class SurvivorNumbers {
         return edit.restored();
     }
 
-    private static boolean hasGaps(ClusterImage image) {
-        return image.counters().featureLevel() >= FeatureLevel.WIDE_GAPS;
-    }
-
     private long nextOffset(Partition partition, LostNumbers sinceImage) {
         StoredLog log = logs.get(partition.uid());
-        long known = Math.max(
-                Math.max(log == null ? 0 : log.logEnd(), partition.tier().endOffset()),
-                Math.max(partition.trimmedTo(), partition.skipTo()));
-        return known + lostIn(partition.uid(), log, sinceImage).offsets(FeatureLevel.WIDE_GAPS);
+        return SkippedOffsets.after(
+                partition, log == null ? 0 : log.logEnd(), lostIn(partition.uid(), log, sinceImage));
     }
 
     private LostNumbers lostIn(PartitionUid uid, @Nullable StoredLog log, LostNumbers sinceImage) {
@@ -92,9 +84,10 @@ public final class SurvivorNumbers {
         if (reuseOffsets) {
             return reused + ".";
         }
-        return hasGaps(recovered)
+        String obstacle = SkippedOffsets.obstacle(recovered);
+        return obstacle == null
                 ? "Offsets:        skipped. New records follow a gap of at least " + LostNumbers.MIN_OFFSETS
                         + " offsets; --reuse-offsets leaves none."
-                : reused + ", because a gap requires feature level " + FeatureLevel.WIDE_GAPS + ".";
+                : reused + ", because " + obstacle + ".";
     }
 }

@@ -206,7 +206,8 @@ final class RecoveredPartitionTest {
                 List.of(report.evidence()),
                 true,
                 "a test",
-                null));
+                null,
+                0));
     }
 
     private @Nullable ReplicaReport report(int id) {

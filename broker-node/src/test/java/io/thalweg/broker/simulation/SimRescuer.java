@@ -62,7 +62,8 @@ final class SimRescuer {
                         List.copyOf(evidence),
                         true,
                         "somebody is in a hurry",
-                        clock.chance(0.2) && !calm ? some.broker().id() : null));
+                        clock.chance(0.2) && !calm ? some.broker().id() : null,
+                        0));
             }
         });
     }

@@ -77,7 +77,8 @@ final class RecoverPartitionIT {
             assertThatThrownBy(() -> admin.recoverPartition(WANTED).join())
                     .satisfies(problem -> assertReason(problem, ErrorReason.WOULD_LOSE_DATA));
 
-            RecoveryOutcome plan = force(admin);
+            RecoveryOutcome.WithGap done = force(admin);
+            RecoveryOutcome plan = done.outcome();
             assertThat(plan.leader()).isEqualTo(behind);
             assertThat(plan.losses())
                     .anySatisfy(
@@ -91,7 +92,8 @@ final class RecoverPartitionIT {
                 assertThat(recovery.forced()).isTrue();
                 assertThat(recovery.leader()).isEqualTo(behind);
             });
-            assertThat(end(admin)).isBetween(20L + 5, 20L + 5 + 10);
+            assertThat(done.skipTo()).isGreaterThan(1_000_000_000);
+            assertThat(end(admin) - done.skipTo()).isBetween(5L, 5L + 10);
 
             assertTakenBack(cluster, missing);
         }
@@ -159,11 +161,14 @@ final class RecoverPartitionIT {
         return new Holders(behind, lost, missing);
     }
 
-    private static RecoveryOutcome force(Admin admin) {
+    private static RecoveryOutcome.WithGap force(Admin admin) {
         RecoveryOutcome plan = admin.planRecovery(WANTED.forced(true)).join();
-        return admin.recoverPartition(WANTED.forced(true)
-                        .leader(plan.leader())
-                        .at(plan.evidence().version()))
+        return admin.recover(
+                        WANTED.forced(true)
+                                .leader(plan.leader())
+                                .at(plan.evidence().version()),
+                        true,
+                        false)
                 .join();
     }
 

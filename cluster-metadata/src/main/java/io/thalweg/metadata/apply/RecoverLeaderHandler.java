@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Durability;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Recovery;
@@ -56,14 +57,19 @@ final class RecoverLeaderHandler {
             return CommandReply.rejected(
                     RejectionReason.WOULD_LOSE_DATA, "the evidence includes no replica that is eligible to lead");
         }
+        // The image keeps few recoveries, so each takes over the gap of the earlier ones.
+        long skipTo = Math.max(command.skipTo(), partition.skipTo());
         Recovery recovery =
-                new Recovery(edit.index(), winner.id(), command.forced(), command.reason(), command.evidence());
+                new Recovery(edit.index(), winner.id(), command.forced(), command.reason(), command.evidence(), skipTo);
         Partition recovered = partition.withRecovery(winner.id(), holdersAfter(winner), recovery, edit.index());
         edit.put(Reassignments.finish(edit, recovered));
         return CommandReply.done();
     }
 
     private @Nullable CommandReply refusal() {
+        if (command.skipTo() != 0 && edit.counters().featureLevel() < FeatureLevel.WIDE_GAPS) {
+            return FinaliseFeaturesHandler.notFinalised("a gap after a recovery", FeatureLevel.WIDE_GAPS);
+        }
         if (partition.leader() != null || partition.holders().stream().anyMatch(edit::electable)) {
             return CommandReply.rejected(RejectionReason.RECOVERY_NOT_NEEDED, "the partition needs no recovery");
         }

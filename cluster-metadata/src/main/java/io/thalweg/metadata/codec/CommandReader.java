@@ -213,7 +213,8 @@ final class CommandReader {
                 ModelReader.evidence(message.getEvidenceList()),
                 message.getForced(),
                 message.getReason(),
-                message.getChosen() == 0 ? null : new BrokerId(message.getChosen()));
+                message.getChosen() == 0 ? null : new BrokerId(message.getChosen()),
+                message.getSkipTo());
     }
 
     private static Command setBrokerRates(SetBrokerRates message) {

@@ -228,7 +228,8 @@ final class CommandWriter implements Command.Handler<io.thalweg.proto.v1.Command
                 .setLeaderEpoch(command.leaderEpoch().value())
                 .setVersion(command.version())
                 .setForced(command.forced())
-                .setReason(command.reason());
+                .setReason(command.reason())
+                .setSkipTo(command.skipTo());
         command.evidence().forEach(evidence -> recover.addEvidence(ModelWriter.write(evidence)));
         if (command.chosen() != null) {
             recover.setChosen(command.chosen().value());

@@ -339,6 +339,7 @@ public sealed interface Command {
      * @param forced by an operator: without evidence of every holder, and whatever the topic's durability
      * @param chosen the broker that shall lead, even if its log is damaged; the evidence must include it. Null for the
      *     undamaged replica with the longest log of the newest epoch
+     * @param skipTo the end of the gap that new records follow, or 0
      */
     record RecoverLeader(
             PartitionUid partition,
@@ -347,7 +348,8 @@ public sealed interface Command {
             List<RecoveryEvidence> evidence,
             boolean forced,
             String reason,
-            @Nullable BrokerId chosen)
+            @Nullable BrokerId chosen,
+            long skipTo)
             implements Command {
         /** Copies the collections. */
         public RecoverLeader {

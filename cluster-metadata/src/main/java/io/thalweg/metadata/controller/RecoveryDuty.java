@@ -114,7 +114,7 @@ public final class RecoveryDuty {
         boolean forced = partition.awaitsRecovery() && isConclusive(partition, found);
         String reason = forced ? "quorum recovery" : "";
         Command command = new Command.RecoverLeader(
-                partition.uid(), partition.leaderEpoch(), partition.version(), found, forced, reason, null);
+                partition.uid(), partition.leaderEpoch(), partition.version(), found, forced, reason, null, 0);
         if (CommandApply.apply(image, command, image.index() + 1).reply().accepted()) {
             due.recoveries.add(command);
         }

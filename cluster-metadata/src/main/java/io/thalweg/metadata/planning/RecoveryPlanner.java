@@ -59,7 +59,8 @@ public final class RecoveryPlanner {
                         request.evidence(),
                         true,
                         request.reason(),
-                        request.chosen()),
+                        request.chosen(),
+                        request.skipOffsets() ? SkippedOffsets.end(image, partition, request.evidence()) : 0),
                 missing);
     }
 

@@ -12,9 +12,10 @@ import org.jspecify.annotations.Nullable;
  * @param chosen whose replica shall lead, null for the one with most
  * @param force go without the evidence that is missing
  * @param reason why, for the record
+ * @param skipOffsets whether new records should follow a gap
  */
 public record RecoveryRequest(
-        List<RecoveryEvidence> evidence, @Nullable BrokerId chosen, boolean force, String reason) {
+        List<RecoveryEvidence> evidence, @Nullable BrokerId chosen, boolean force, String reason, boolean skipOffsets) {
 
     /** Copies the evidence. */
     public RecoveryRequest {

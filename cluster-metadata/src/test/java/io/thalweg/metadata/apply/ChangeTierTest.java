@@ -144,7 +144,14 @@ final class ChangeTierTest {
         var evidence = List.of(new RecoveryEvidence(cluster.identity(2), 5, 0, winnersEnd, 0, false));
 
         cluster.accept(new Command.RecoverLeader(
-                partition.uid(), leaderless.leaderEpoch(), leaderless.version(), evidence, true, "disks lost", null));
+                partition.uid(),
+                leaderless.leaderEpoch(),
+                leaderless.version(),
+                evidence,
+                true,
+                "disks lost",
+                null,
+                0));
 
         assertThat(cluster.now(partition).trimmedTo()).isEqualTo(expected);
         assertThat(cluster.now(partition).tier()).isEqualTo(root.unchanged());

@@ -293,7 +293,8 @@ public final class RandomCommands {
                 evidence,
                 random.nextBoolean(),
                 "test",
-                random.nextInt(4) == 0 ? partition.replicas().get(0) : null);
+                random.nextInt(4) == 0 ? partition.replicas().get(0) : null,
+                0);
     }
 
     private long version(Partition partition) {

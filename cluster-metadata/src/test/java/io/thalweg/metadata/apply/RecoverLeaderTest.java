@@ -42,19 +42,26 @@ final class RecoverLeaderTest {
     private Command.RecoverLeader recovery(Partition of, @Nullable BrokerId chosen, RecoveryEvidence... evidence) {
         Partition current = cluster.now(of);
         return new Command.RecoverLeader(
-                current.uid(), current.leaderEpoch(), current.version(), List.of(evidence), true, "disks lost", chosen);
+                current.uid(),
+                current.leaderEpoch(),
+                current.version(),
+                List.of(evidence),
+                true,
+                "disks lost",
+                chosen,
+                0);
     }
 
     private Command.RecoverLeader unforced(Partition of, RecoveryEvidence... evidence) {
         Partition current = cluster.now(of);
         return new Command.RecoverLeader(
-                current.uid(), current.leaderEpoch(), current.version(), List.of(evidence), false, "", null);
+                current.uid(), current.leaderEpoch(), current.version(), List.of(evidence), false, "", null, 0);
     }
 
     private Command.RecoverLeader recover(boolean forced, String reason, RecoveryEvidence... evidence) {
         Partition current = cluster.now(partition);
         return new Command.RecoverLeader(
-                current.uid(), current.leaderEpoch(), current.version(), List.of(evidence), forced, reason, null);
+                current.uid(), current.leaderEpoch(), current.version(), List.of(evidence), forced, reason, null, 0);
     }
 
     @Test
@@ -121,7 +128,8 @@ final class RecoverLeaderTest {
                 List.of(evidence(1, 5, 100), evidence(2, 5, 100)),
                 false,
                 "",
-                null);
+                null,
+                0);
 
         assertThat(cluster.reject(recovery)).isEqualTo(RejectionReason.WOULD_LOSE_DATA);
     }
@@ -185,7 +193,7 @@ final class RecoverLeaderTest {
         assertThat(cluster.reject(recover(true, "because", evidence(3, 5, 100))))
                 .isEqualTo(RejectionReason.INVALID_REQUEST);
         Command.RecoverLeader stale = new Command.RecoverLeader(
-                partition.uid(), partition.leaderEpoch(), partition.version(), List.of(), true, "because", null);
+                partition.uid(), partition.leaderEpoch(), partition.version(), List.of(), true, "because", null, 0);
         assertThat(cluster.reject(stale)).isEqualTo(RejectionReason.STALE_VERSION);
     }
 }

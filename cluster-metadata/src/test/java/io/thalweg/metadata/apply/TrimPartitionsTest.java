@@ -85,7 +85,8 @@ final class TrimPartitionsTest {
                 List.of(new RecoveryEvidence(cluster.identity(2), 5, 0, winnersEnd, 0, false)),
                 true,
                 "disks lost",
-                null));
+                null,
+                0));
 
         assertThat(cluster.now(partition).trimmedTo()).isEqualTo(trimmedTo);
     }

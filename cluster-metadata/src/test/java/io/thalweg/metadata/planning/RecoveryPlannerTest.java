@@ -4,14 +4,20 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.apply.ClusterFixture;
 import io.thalweg.metadata.apply.TierFixture;
+import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
+import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TierRoot;
+import io.thalweg.metadata.model.TopicNames;
 import java.util.List;
+import java.util.UUID;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
@@ -38,7 +44,7 @@ final class RecoveryPlannerTest {
     }
 
     private RecoveryPlan plan(@Nullable BrokerId chosen, boolean force, RecoveryEvidence... evidence) {
-        RecoveryRequest request = new RecoveryRequest(List.of(evidence), chosen, force, "disks lost");
+        RecoveryRequest request = new RecoveryRequest(List.of(evidence), chosen, force, "disks lost", true);
         return RecoveryPlanner.plan(cluster.image(), cluster.now(partition), request);
     }
 
@@ -50,6 +56,44 @@ final class RecoveryPlannerTest {
     private static CommandReply.Rejected refused(RecoveryPlan plan) {
         assertThat(plan).isInstanceOf(RecoveryPlan.Refused.class);
         return ((RecoveryPlan.Refused) plan).rejection();
+    }
+
+    private void setLevel(int level) {
+        var edit = new ImageEdit(cluster.image(), cluster.image().index());
+        edit.counters(edit.counters().withFeatureLevel(level));
+        cluster.restartFrom(edit.restored());
+    }
+
+    private Command.RecoverLeader withGap() {
+        return planned(plan(null, true, evidence(1, 5, 10, 10))).command();
+    }
+
+    @Test
+    void shouldSkipOffsetsOnlyFromTheLevelOfWideGaps() {
+        loseOneAndMissOne();
+        setLevel(FeatureLevel.WIDE_GAPS);
+        Command.RecoverLeader skipping = withGap();
+        assertThat(skipping.skipTo()).isGreaterThan(10 + LostNumbers.MIN_OFFSETS);
+
+        setLevel(FeatureLevel.WIDE_GAPS - 1);
+        assertThat(withGap().skipTo()).isZero();
+        assertThat(cluster.apply(skipping).accepted()).isFalse();
+
+        setLevel(FeatureLevel.WIDE_GAPS);
+        cluster.accept(skipping);
+        assertThat(cluster.now(partition).skipTo()).isEqualTo(skipping.skipTo());
+    }
+
+    @Test
+    void shouldLeaveNoGapInAStandbyUntilItIsPromoted() {
+        loseOneAndMissOne();
+        setLevel(FeatureLevel.WIDE_GAPS);
+        Partition staged = cluster.createTopic(TopicNames.MIRROR_PREFIX + "staged." + new UUID(1, 2), 1, 3);
+        assertThat(withGap().skipTo()).isZero();
+
+        cluster.createTopic(TopicNames.MIRROR_FENCE, 1, 3);
+        assertThat(withGap().skipTo()).isPositive();
+        assertThat(SkippedOffsets.end(cluster.image(), staged, List.of())).isZero();
     }
 
     @Test

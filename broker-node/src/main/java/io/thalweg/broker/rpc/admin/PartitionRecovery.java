@@ -112,7 +112,11 @@ final class PartitionRecovery {
             ClusterImage image, Partition partition, RecoverPartitionRequest request, PartitionReplicas described) {
         BrokerId chosen = request.getBrokerId() == 0 ? null : new BrokerId(request.getBrokerId());
         RecoveryRequest wanted = new RecoveryRequest(
-                evidence(image, partition, described), chosen, request.getForce(), request.getReason());
+                evidence(image, partition, described),
+                chosen,
+                request.getForce(),
+                request.getReason(),
+                request.getSkipOffsets());
         return RecoveryPlanner.plan(image, partition, wanted)
                 .fold(
                         plan -> recover(partition, request, described, plan),
@@ -127,7 +131,8 @@ final class PartitionRecovery {
         RecoverPartitionResponse.Builder response = RecoverPartitionResponse.newBuilder()
                 .setEvidence(described)
                 .setLeader(plan.leader().value())
-                .addAllLosses(plan.losses());
+                .addAllLosses(plan.losses())
+                .setSkipTo(plan.command().skipTo());
         if (request.getDryRun()) {
             return CompletableFuture.completedFuture(response.build());
         }

@@ -241,7 +241,7 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
 
         var outcome = metadata.changes.propose(
                 new Command.RecoverLeader(
-                        partition.uid(), partition.leaderEpoch(), partition.version(), evidence, true, "lost", null),
+                        partition.uid(), partition.leaderEpoch(), partition.version(), evidence, true, "lost", null, 0),
                 true);
         metadata.catchUp();
 

@@ -99,7 +99,7 @@ record LevelChange(String name, String before, String after, String note) {
                                     "true",
                                     "Kafka's Java consumers verify large batches themselves. Set it to false if they disable check.crcs."),
                             new LevelChange(
-                                    "offsets after server recover",
+                                    "offsets after server recover and partition recover",
                                     "reused",
                                     "skipped",
                                     "New records follow a gap. --reuse-offsets leaves none."),

@@ -58,6 +58,11 @@ final class PartitionRecover implements Callable<Integer> {
     @Option(names = "--force", description = "continue without replicas that do not report their state")
     private boolean force;
 
+    @Option(
+            names = "--reuse-offsets",
+            description = "leave no gap, so that new records can get the offsets of lost ones")
+    private boolean reuseOffsets;
+
     @Option(names = "--dry-run", description = "show what would happen without changing anything")
     private boolean dryRun;
 
@@ -78,18 +83,19 @@ final class PartitionRecover implements Callable<Integer> {
                 PartitionRecovery.of(topic, partition, reason).leader(broker).forced(force);
         try (var client = cluster.connect("partition-recover")) {
             var admin = client.admin();
-            RecoveryOutcome plan = cluster.await(admin.planRecovery(wanted));
+            RecoveryOutcome.WithGap planned = cluster.await(admin.recover(wanted, !reuseOffsets, true));
+            RecoveryOutcome plan = planned.outcome();
             if (!output.json()) {
-                terminal.print(text(topic, plan));
+                terminal.print(text(topic, plan) + offsets(planned.skipTo(), reuseOffsets));
             }
             if (dryRun) {
-                print(plan, false);
+                print(planned, false);
                 return 0;
             }
             confirm(plan);
-            RecoveryOutcome done = cluster.await(admin.recoverPartition(
-                    wanted.leader(plan.leader()).at(plan.evidence().version())));
-            print(done, true);
+            PartitionRecovery confirmed =
+                    wanted.leader(plan.leader()).at(plan.evidence().version());
+            print(cluster.await(admin.recover(confirmed, planned.skipTo() > 0, false)), true);
         }
         return 0;
     }
@@ -102,23 +108,35 @@ final class PartitionRecover implements Callable<Integer> {
         }
     }
 
-    private void print(RecoveryOutcome outcome, boolean recovered) {
+    private void print(RecoveryOutcome.WithGap result, boolean recovered) {
+        RecoveryOutcome outcome = result.outcome();
         output.print(
                 terminal,
-                () -> json(topic, outcome, recovered),
+                () -> json(topic, result, recovered),
                 () -> recovered
                         ? "recovered: broker %d leads %s partition %d\n".formatted(outcome.leader(), topic, partition)
                         : "nothing was done (--dry-run)\n");
     }
 
-    static Object json(String topic, RecoveryOutcome outcome, boolean recovered) {
+    static Object json(String topic, RecoveryOutcome.WithGap result, boolean recovered) {
+        RecoveryOutcome outcome = result.outcome();
         return Json.object(
                 "topic", topic,
                 "partition", outcome.evidence().partition(),
                 "recovered", recovered,
                 "leader", outcome.leader(),
                 "losses", outcome.losses(),
-                "evidence", ReplicaView.json(outcome.evidence()).get("replicas"));
+                "evidence", ReplicaView.json(outcome.evidence()).get("replicas"),
+                "offsets", result.skipTo() > 0 ? "skipped" : "reused");
+    }
+
+    static String offsets(long skipTo, boolean chosen) {
+        if (skipTo > 0) {
+            return "offsets are skipped: new records follow a gap that ends at " + skipTo
+                    + ", so none gets the offset of a lost record (--reuse-offsets leaves no gap)\n";
+        }
+        return "offsets are reused: new records can get the offsets of lost ones"
+                + (chosen ? "\n" : " (there is no gap below feature level 6, in a standby, or in an internal topic)\n");
     }
 
     static String text(String topic, RecoveryOutcome plan) {

@@ -273,9 +273,22 @@ public interface Admin {
     /**
      * Forces the election of a leader for a partition that has no eligible replica. <b>Acknowledged records may be
      * lost.</b> Fails with {@code RECOVERY_NOT_NEEDED} if the partition has a leader. Unless forced, it fails with
-     * {@code WOULD_LOSE_DATA} if a replica has not reported its state.
+     * {@code WOULD_LOSE_DATA} if a replica has not reported its state. New records can get the offsets of lost ones;
+     * {@link #recover} prevents that.
      */
     CompletableFuture<RecoveryOutcome> recoverPartition(PartitionRecovery recovery);
+
+    /**
+     * As {@link #recoverPartition}, with a choice of offsets.
+     *
+     * @param gap whether new records should follow a gap, so that none gets the offset of a lost record. There is no
+     *     gap below feature level 6, in a standby, or in an internal topic; the result says which applies
+     * @param dryRun whether to report the result without changing anything
+     */
+    default CompletableFuture<RecoveryOutcome.WithGap> recover(
+            PartitionRecovery recovery, boolean gap, boolean dryRun) {
+        return CompletableFuture.failedFuture(new UnsupportedOperationException("recover"));
+    }
 
     /** Performs a dry run of {@link #reassign}. Fails for the same reasons. */
     CompletableFuture<ReassignmentOutcome> planReassignment(TopicPartition partition, List<Integer> replicas);

@@ -267,10 +267,10 @@ final class GrpcAdminCalls implements AdminCalls {
     }
 
     @Override
-    public CompletableFuture<Indexed<RecoveryOutcome>> recoverPartition(
-            BrokerAddress broker, PartitionRecovery recovery, boolean dryRun) {
-        RecoverPartitionRequest request = RecoveryMapping.toRequest(recovery, dryRun);
-        return UnaryCall.<RecoverPartitionResponse, Indexed<RecoveryOutcome>>start(
+    public CompletableFuture<Indexed<RecoveryOutcome.WithGap>> recoverPartition(
+            BrokerAddress broker, PartitionRecovery recovery, boolean gap, boolean dryRun) {
+        RecoverPartitionRequest request = RecoveryMapping.toRequest(recovery, gap, dryRun);
+        return UnaryCall.<RecoverPartitionResponse, Indexed<RecoveryOutcome.WithGap>>start(
                 answer -> stub(broker).recoverPartition(request, answer),
                 recovered -> new Indexed<>(RecoveryMapping.toOutcome(recovered), recovered.getMetadataIndex()));
     }

@@ -17,7 +17,7 @@ import java.util.List;
 final class RecoveryMapping {
     private RecoveryMapping() {}
 
-    static RecoverPartitionRequest toRequest(PartitionRecovery recovery, boolean dryRun) {
+    static RecoverPartitionRequest toRequest(PartitionRecovery recovery, boolean gap, boolean dryRun) {
         return RecoverPartitionRequest.newBuilder()
                 .setTopic(recovery.topic())
                 .setPartition(recovery.partition())
@@ -25,6 +25,7 @@ final class RecoveryMapping {
                 .setBrokerId(recovery.broker())
                 .setForce(recovery.forced())
                 .setExpectedVersion(recovery.version())
+                .setSkipOffsets(gap)
                 .setDryRun(dryRun)
                 .build();
     }
@@ -35,8 +36,10 @@ final class RecoveryMapping {
                 .toList();
     }
 
-    static RecoveryOutcome toOutcome(RecoverPartitionResponse response) {
-        return new RecoveryOutcome(toReplicas(response.getEvidence()), response.getLeader(), response.getLossesList());
+    static RecoveryOutcome.WithGap toOutcome(RecoverPartitionResponse response) {
+        return new RecoveryOutcome.WithGap(
+                new RecoveryOutcome(toReplicas(response.getEvidence()), response.getLeader(), response.getLossesList()),
+                response.getSkipTo());
     }
 
     private static PartitionReplicas toReplicas(io.thalweg.proto.v1.PartitionReplicas partition) {

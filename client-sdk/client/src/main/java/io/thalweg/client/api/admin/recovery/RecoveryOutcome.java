@@ -13,4 +13,12 @@ public record RecoveryOutcome(PartitionReplicas evidence, int leader, List<Strin
     public RecoveryOutcome {
         losses = List.copyOf(losses);
     }
+
+    /**
+     * An outcome, with the gap that the recovery leaves.
+     *
+     * @param outcome the outcome
+     * @param skipTo the lowest offset of a new record, or 0 if the recovery leaves no gap
+     */
+    public record WithGap(RecoveryOutcome outcome, long skipTo) {}
 }

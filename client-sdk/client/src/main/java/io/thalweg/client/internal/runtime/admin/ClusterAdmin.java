@@ -339,18 +339,19 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<RecoveryOutcome> planRecovery(PartitionRecovery recovery) {
-        return recover(recovery, true);
+        return recover(recovery, false, true).thenApply(RecoveryOutcome.WithGap::outcome);
     }
 
     @Override
     public CompletableFuture<RecoveryOutcome> recoverPartition(PartitionRecovery recovery) {
-        return recover(recovery, false);
+        return recover(recovery, false, false).thenApply(RecoveryOutcome.WithGap::outcome);
     }
 
-    private CompletableFuture<RecoveryOutcome> recover(PartitionRecovery recovery, boolean dryRun) {
+    @Override
+    public CompletableFuture<RecoveryOutcome.WithGap> recover(PartitionRecovery recovery, boolean gap, boolean dryRun) {
         Objects.requireNonNull(recovery, "the recovery must not be null");
-        Function<BrokerAddress, CompletableFuture<AdminCalls.Indexed<RecoveryOutcome>>> call =
-                broker -> core.network().admin().recoverPartition(broker, recovery, dryRun);
+        Function<BrokerAddress, CompletableFuture<AdminCalls.Indexed<RecoveryOutcome.WithGap>>> call =
+                broker -> core.network().admin().recoverPartition(broker, recovery, gap, dryRun);
         return handOver(
                 recovery.version() == 0 ? core.changeOnAny(call) : core.changeOnAny(ErrorReason.STALE_VERSION, call));
     }

@@ -64,8 +64,8 @@ public interface AdminCalls {
     CompletableFuture<List<PartitionReplicas>> describeReplicas(
             BrokerAddress broker, String topic, List<Integer> partitions);
 
-    CompletableFuture<Indexed<RecoveryOutcome>> recoverPartition(
-            BrokerAddress broker, PartitionRecovery recovery, boolean dryRun);
+    CompletableFuture<Indexed<RecoveryOutcome.WithGap>> recoverPartition(
+            BrokerAddress broker, PartitionRecovery recovery, boolean gap, boolean dryRun);
 
     CompletableFuture<Integer> drain(BrokerAddress broker, int brokerId, boolean drain);
 
