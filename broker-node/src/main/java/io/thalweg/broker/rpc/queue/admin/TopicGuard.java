@@ -8,6 +8,7 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
+import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.TierSource;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.DescribeTopicResponse;
@@ -164,11 +165,22 @@ record TopicGuard(
                 reader.figures().forEach((partition, figures) -> {
                     if (lowersSize && figures.backlog() > 0) {
                         risks.addAll(QueueConditions.sizeRisks(after, backlogBytes(topic, partition, figures)));
+                        if (mayHideBacklog(topic, partition, after)) {
+                            risks.addAll(QueueConditions.sizeRisks(after, OptionalLong.empty()));
+                        }
                     }
                 });
                 return named(reader.group(), risks);
             });
         });
+    }
+
+    /** A gap of skipped offsets makes the backlog after it seem small, so only a limit above the whole log is safe. */
+    private static boolean mayHideBacklog(DescribeTopicResponse topic, int partition, Topic after) {
+        return topic.getPositionsList().stream()
+                .anyMatch(log -> log.getPartition() == partition
+                        && log.getLogEnd() - log.getLogStart() >= LostNumbers.MIN_OFFSETS
+                        && log.getSizeBytes() > after.config().retentionBytes());
     }
 
     /** The estimated size from the first unfinished record on. */

@@ -108,6 +108,15 @@ final class QueueConditionsTest {
     }
 
     @Test
+    void shouldWarnOfASizeLimitIfAGapPrecedesTheBacklog() {
+        log.setLogEnd(2_000_000_100);
+        leader = CompletableFuture.completedFuture(new ShareFigures(2_000_000_000, 100, 0, 0, 0, 0, 0, 0, false));
+
+        assertThat(result("retention.bytes", "100MiB")).isEqualTo(Result.WARNED);
+        assertThat(result("retention.bytes", "2GiB")).isEqualTo(Result.PASSED);
+    }
+
+    @Test
     void shouldCompareALowerSizeLimitWithTheBacklog() {
         assertThat(result("retention.bytes", "300MiB")).isEqualTo(Result.PASSED);
         assertThat(result("retention.bytes", "150MiB")).isEqualTo(Result.WARNED);
