@@ -384,6 +384,13 @@ groups:
         annotations:
           summary: "The mirror {{ $labels.instance }} leaves topics out of its cuts."
           runbook: docs/operations/alerts.md#thalwegmirrortopicbehind
+      - alert: ThalwegMirrorKeepsMore
+        expr: max by (job, instance) (max_over_time(thalweg_mirror_topics_keeping_more[1m])) > 0
+        for: 15m
+        labels: {severity: warning}
+        annotations:
+          summary: "The mirror {{ $labels.instance }} has not copied a lower retention."
+          runbook: docs/operations/alerts.md#thalwegmirrorkeepsmore
       - alert: ThalwegMirrorAccessStale
         expr: max by (job, instance) (thalweg_mirror_access_age_seconds) > 60
         for: 5m

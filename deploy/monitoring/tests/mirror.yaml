@@ -82,3 +82,18 @@ tests:
             exp_annotations:
               summary: The mirror m leaves topics out of its cuts.
               runbook: docs/operations/alerts.md#thalwegmirrortopicbehind
+  - interval: 1m
+    input_series:
+      - series: thalweg_mirror_topics_keeping_more{job="thalweg", instance="healthy", component="mirror"}
+        values: 0x20
+      - series: thalweg_mirror_topics_keeping_more{job="thalweg", instance="m", component="mirror"}
+        values: 1x20
+    alert_rule_test:
+      - {alertname: ThalwegMirrorKeepsMore, eval_time: 14m, exp_alerts: []}
+      - alertname: ThalwegMirrorKeepsMore
+        eval_time: 15m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg, instance: m}
+            exp_annotations:
+              summary: The mirror m has not copied a lower retention.
+              runbook: docs/operations/alerts.md#thalwegmirrorkeepsmore

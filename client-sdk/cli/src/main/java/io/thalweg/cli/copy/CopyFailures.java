@@ -15,7 +15,7 @@ public final class CopyFailures {
             + " give it another name with --prefix (docs/operations/move.md#topics-that-stay-behind)";
 
     private static final String AFTER_ROLLBACK = "if the source has gone back to an older state, the target is newer:"
-            + " use it with `thalweg cluster promote`; to continue with the other topics, skip this one with --exclude";
+            + " use it with `thalweg cluster promote`; otherwise, skip this topic with --exclude";
 
     private static final Map<String, String> IN_SOURCE = Map.of("cluster", "source");
 

@@ -16,6 +16,7 @@ import java.util.concurrent.atomic.AtomicInteger;
 import java.util.concurrent.atomic.AtomicReference;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
+import java.util.function.Predicate;
 
 /**
  * What a restore or a mirror has not copied, and what follows from that. A run that ends prints the entries together
@@ -34,7 +35,9 @@ public final class CopyReport implements AutoCloseable {
     /** The error reason of each topic that is set aside. */
     private final Map<String, String> incomplete = new ConcurrentSkipListMap<>();
 
-    private final AtomicReference<Throwable> rollback = new AtomicReference<>();
+    /** Those of them whose source has lost copied records. */
+    private final Map<String, RuntimeException> rollbacks = new ConcurrentSkipListMap<>();
+
     private final AtomicReference<Throwable> firstFailure = new AtomicReference<>();
 
     public CopyReport(Consumer<String> notes, boolean continuous) {
@@ -76,19 +79,19 @@ public final class CopyReport implements AutoCloseable {
             throw failure;
         }
         if (CopyFailures.isRollback(failure)) {
-            rollback.compareAndSet(null, failure);
+            rollbacks.putIfAbsent(topic, failure);
         }
         if (!continuous) {
             incomplete.put(topic, reasonOf(failure));
             fail("topic " + topic + " is incomplete, and the progress of its groups and queues is not copied", failure);
             return;
         }
-        requireSameHistory();
         if (failure instanceof ThalwegException rejection) {
             rethrowOutage(rejection);
         }
         if (incomplete.putIfAbsent(topic, reasonOf(failure)) == null) {
-            notes.accept("topic " + topic + " stays at its last cut, and the other topics continue: "
+            notes.accept("topic " + topic + " stays at its last cut"
+                    + (CopyFailures.isRollback(failure) ? ": " : ", and the other topics continue: ")
                     + reasonOf(failure) + ": " + failure.getMessage()
                     + (failure instanceof CommandFailure own ? "; " + own.remedy() : ""));
         }
@@ -101,9 +104,13 @@ public final class CopyReport implements AutoCloseable {
         return failure instanceof CommandFailure own ? own.reason() : ErrorReason.INTERNAL.name();
     }
 
-    /** Fails if the source has lost copied records of any topic. Its cuts may then be older than the target's. */
-    public void requireSameHistory() {
-        Workers.rethrow(rollback.get());
+    /** Fails if the source has lost copied records of a chosen topic. */
+    public void requireSameHistory(Predicate<String> chosen) {
+        rollbacks.forEach((topic, failure) -> {
+            if (chosen.test(topic)) {
+                throw failure;
+            }
+        });
     }
 
     /** Whether {@link #setAside} has given up on this topic. */
@@ -119,6 +126,7 @@ public final class CopyReport implements AutoCloseable {
     /** Lets a continuous mirror try a topic again. */
     public void retry(String topic) {
         incomplete.remove(topic);
+        rollbacks.remove(topic);
     }
 
     /** Copies groups or queues, and continues past those that the target rejects. */

@@ -39,6 +39,20 @@ public record ReaderPositions(
         return new ReaderPositions(otherGroups, otherQueues, settings);
     }
 
+    /** Whether a group or queue of the earlier positions has been deleted or reset in these. */
+    public boolean takesBack(ReaderPositions earlier) {
+        return earlier.groups.entrySet().stream()
+                        .anyMatch(group -> group.getValue().entrySet().stream().anyMatch(old -> {
+                            CommittedOffset next = groups.getOrDefault(group.getKey(), Map.of())
+                                    .get(old.getKey());
+                            return next == null || TargetGroups.isBefore(next, old.getValue());
+                        }))
+                || earlier.queues.entrySet().stream()
+                        .anyMatch(queue -> queue.getValue().startOffsets().keySet().stream()
+                                .anyMatch(partition -> TargetQueues.wasReset(
+                                        queue.getValue(), queues.get(queue.getKey()), partition)));
+    }
+
     public ReaderPositions withSettings(GroupSettings value) {
         return new ReaderPositions(groups, queues, value);
     }

@@ -11,6 +11,7 @@ import io.thalweg.client.api.copy.OffsetRun;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.listener.FinishedOffsets;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
@@ -103,7 +104,7 @@ public final class TargetGroups {
     /**
      * Follows the resets and deletions between two cuts, and returns the groups that they concern. A mirror calls this
      * before it stores the later cut. A position above the stored cut is thus always the target's own progress, also
-     * after a restart, and is kept.
+     * after a restart. A group that has such a position is left alone in all partitions.
      *
      * @param delete deletes a group unless it has offsets in other partitions than these, and returns whether it did
      */
@@ -111,44 +112,50 @@ public final class TargetGroups {
             Map<String, Map<TopicPartition, CommittedOffset>> before,
             Map<String, Map<TopicPartition, CommittedOffset>> after,
             BiPredicate<String, Set<TopicPartition>> delete) {
-        Map<String, Map<TopicPartition, CommittedOffset>> lowered = new TreeMap<>();
+        Map<String, Set<TopicPartition>> lowered = new TreeMap<>();
         before.forEach((group, positions) -> positions.forEach((partition, old) -> {
             CommittedOffset next = after.getOrDefault(group, Map.of()).get(partition);
             if (logs.containsKey(partition) && (next == null || isBefore(next, old))) {
-                lowered.computeIfAbsent(group, unused -> new HashMap<>()).put(partition, old);
+                lowered.computeIfAbsent(group, unused -> new HashSet<>()).add(partition);
             }
         }));
         report.tryEach(
                 target.kind(),
                 lowered,
-                (group, old) -> rewind(group, old, after.getOrDefault(group, Map.of()), delete));
+                (group, partitions) -> rewind(
+                        group,
+                        partitions,
+                        requireNonNull(before.get(group)),
+                        after.getOrDefault(group, Map.of()),
+                        delete));
         return lowered.keySet();
     }
 
-    private static boolean isBefore(CommittedOffset next, CommittedOffset old) {
+    static boolean isBefore(CommittedOffset next, CommittedOffset old) {
         return next.offset() < old.offset() || endOf(next) < endOf(old);
     }
 
     private void rewind(
             String group,
+            Set<TopicPartition> lowered,
             Map<TopicPartition, CommittedOffset> before,
             Map<TopicPartition, CommittedOffset> after,
             BiPredicate<String, Set<TopicPartition>> delete) {
         Map<String, UUID> ids = new HashMap<>();
-        before.keySet()
+        before.keySet().stream()
+                .filter(logs::containsKey)
                 .forEach(partition ->
                         ids.put(partition.topic(), log(partition).name().topicId()));
         Map<TopicPartition, CommittedOffset> present = new HashMap<>(target.get(group, ids));
-        present.keySet().retainAll(before.keySet());
+        if (present.entrySet().stream().anyMatch(now -> hasReadOn(now.getKey(), now.getValue(), before))) {
+            report.note(ahead(target.kind(), group));
+            present.clear();
+        }
+        present.keySet().retainAll(lowered);
         Map<TopicPartition, CommittedOffset> wanted = new HashMap<>();
         present.forEach((partition, now) -> {
             TargetLog log = log(partition);
             CommittedOffset next = after.get(partition);
-            if (now.offset()
-                    > log.translate(requireNonNull(before.get(partition)).offset())) {
-                report.note(ahead(target.kind(), group));
-                return;
-            }
             // One offset cannot be deleted. From the start of the log, the group skips nothing.
             CommittedOffset lower =
                     next == null ? CommittedOffset.of(log.logStart()) : translate(group, partition, next, log);
@@ -158,9 +165,13 @@ public final class TargetGroups {
         if (!wanted.isEmpty() && !(after.isEmpty() && delete.test(group, wanted.keySet()))) {
             target.set(group, wanted, ids);
         }
-        before.keySet()
-                .forEach(
-                        partition -> placed.remove(new Key(group, log(partition).name())));
+        lowered.forEach(partition -> placed.remove(new Key(group, log(partition).name())));
+    }
+
+    private boolean hasReadOn(TopicPartition partition, CommittedOffset now, Map<TopicPartition, CommittedOffset> cut) {
+        TargetLog log = logs.get(partition);
+        CommittedOffset copied = cut.get(partition);
+        return log != null && copied != null && now.offset() > log.translate(copied.offset());
     }
 
     private TargetLog log(TopicPartition partition) {

@@ -130,6 +130,30 @@ public final class TargetLog {
         }
     }
 
+    /** Whether a producer has written to the log after the copy. Reads none of the copied records. */
+    public boolean hasOwnRecords() {
+        ListedOffset ends = logs.ends(name);
+        long at = state.targetEnd();
+        if (at < ends.offset()) {
+            at = Math.max(
+                    at,
+                    logs.lastCopied(name)
+                            .map(last -> last.offset() + last.count())
+                            .orElse(at));
+        }
+        while (at < ends.offset()) {
+            List<StoredBatch> batches = readKept(at);
+            if (batches.stream().anyMatch(batch -> !batch.control() && batch.sourceOffset() < state.recordsEnd())) {
+                return true;
+            }
+            at = batches.isEmpty()
+                    ? ends.offset()
+                    : batches.get(batches.size() - 1).nextOffset();
+        }
+        // A copy writes no transactions.
+        return ends.offset() < ends.highWatermark();
+    }
+
     public long logStart() {
         return logs.ends(name).logStart();
     }

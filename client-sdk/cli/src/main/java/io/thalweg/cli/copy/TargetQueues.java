@@ -113,7 +113,7 @@ public final class TargetQueues {
         return lowered.keySet();
     }
 
-    private static boolean wasReset(QueueCopy old, @Nullable QueueCopy next, TopicPartition partition) {
+    static boolean wasReset(QueueCopy old, @Nullable QueueCopy next, TopicPartition partition) {
         if (next == null
                 || next.startOffsets().getOrDefault(partition, -1L)
                         < old.startOffsets().getOrDefault(partition, 0L)) {
@@ -126,16 +126,17 @@ public final class TargetQueues {
 
     private void rewind(String name, Set<TopicPartition> partitions, QueueCopy old, @Nullable QueueCopy next) {
         Map<TopicPartition, Long> present = startOffsets(name);
+        if (present.entrySet().stream().anyMatch(now -> hasReadOn(now.getKey(), now.getValue(), old))) {
+            report.note(TargetGroups.ahead("queue", name));
+            progress.remove(name);
+            return;
+        }
         Map<TopicPartition, Long> wanted = new HashMap<>();
         for (TopicPartition partition : partitions) {
             TargetLog log = requireNonNull(logs.get(partition));
             Long now = present.get(partition);
-            QueueState copied = old.states()
-                    .getOrDefault(partition, QueueState.at(old.startOffsets().getOrDefault(partition, 0L)));
             Long start = next == null ? null : next.startOffsets().get(partition);
-            if (now != null && now > Math.max(log.logStart(), log.translate(copied.readPosition()))) {
-                report.note(TargetGroups.ahead("queue", name));
-            } else if (now != null) {
+            if (now != null) {
                 wanted.put(partition, Math.min(now, start == null ? log.logStart() : log.translate(start)));
             }
         }
@@ -155,7 +156,18 @@ public final class TargetQueues {
         progress.remove(name);
     }
 
-    private Map<TopicPartition, Long> startOffsets(String name) {
+    private boolean hasReadOn(TopicPartition partition, long now, QueueCopy cut) {
+        TargetLog log = logs.get(partition);
+        Long start = cut.startOffsets().get(partition);
+        if (log == null || start == null) {
+            return false;
+        }
+        QueueState copied = cut.states().getOrDefault(partition, QueueState.at(start));
+        return now > log.translate(copied.readPosition()) && now > log.logStart();
+    }
+
+    /** Empty if the target has no such queue. */
+    public Map<TopicPartition, Long> startOffsets(String name) {
         try {
             return Workers.await(admin.queues().describeStored(name)).startOffsets();
         } catch (ThalwegException e) {

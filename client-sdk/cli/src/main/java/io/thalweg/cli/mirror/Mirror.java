@@ -245,6 +245,7 @@ final class Mirror implements CopySource {
                 (partition, lane) -> lag.merge(partition.topic(), lane.log().lag(), Long::sum));
         tally.lag(lag);
         tally.behind(report.incomplete(), offline.omitted());
+        tally.withheld(withheld);
         if (thorough) {
             tally.noteRecords();
         }

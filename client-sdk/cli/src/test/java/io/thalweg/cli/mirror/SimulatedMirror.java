@@ -79,8 +79,7 @@ final class SimulatedMirror implements CopySource, CopyTarget {
         groups = new TargetGroups(world.reader, copies, TargetGroups.History.CONFIRMED, report);
         rewinds = new Rewinds((before, after) -> groups.takeBack(
                 SimulatedReader.of(before), SimulatedReader.of(after), (group, partitions) -> world.reader.delete()));
-        ledger = new CutLedger(
-                world.register(), world.target, copies, topic -> true, report::isIncomplete, world.random.nextLong());
+        ledger = new CutLedger(world.register(), world.target, copies, topic -> true, report, world.random.nextLong());
         pipeline = new CopyPipeline(mode, this, this, new RetryNotes(note -> {}, () -> 0), world::now);
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.cli.copy.Checkpoint;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.LogCut;
@@ -178,7 +179,7 @@ final class StagingTest {
                 target,
                 copies,
                 List.of(topics)::contains,
-                topic -> false,
+                new CopyReport(note -> {}, true),
                 ++cuts);
         Cut cut = ledger.begin(() -> Optional.of(Cut.request(1, cuts))).orElseThrow();
         assertThat(ledger.commit(cut.with(positions, null).reached(logs), before -> {}))

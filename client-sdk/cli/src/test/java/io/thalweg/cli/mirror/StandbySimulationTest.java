@@ -95,6 +95,36 @@ final class StandbySimulationTest {
     }
 
     @Test
+    void shouldGoOnWithoutATopicThatHasLostRecordsUnlessAGroupHasGoneBackToo() {
+        afterFirstCut(world -> {
+            world.faults = false;
+            world.source.reading = true;
+            world.run(3_000);
+            world.source.reading = false;
+            world.run(3_000);
+            world.mirrors.clear();
+            world.target.delayed.clear();
+            StoredCut last = cutOf(world, "debits");
+            world.rolledBack = readerInCut(world) > 0 && world.random.nextBoolean();
+            world.source.readerOffset = world.rolledBack ? 0 : Math.max(world.source.readerOffset, readerInCut(world));
+            world.unchecked.add(SCRATCH);
+            world.source.rollBack(SCRATCH, 0);
+            world.start(CopyMode.CONTINUOUS);
+
+            if (world.rolledBack) {
+                world.run(10_000);
+                assertThat(cuts(world)).containsExactly(last);
+            } else {
+                requireProgress(world);
+                restart(world);
+                requireProgress(world);
+                assertThat(cutOf(world, "scratch").timeMillis()).isEqualTo(last.timeMillis());
+                assertThat(world.mirrors.get(0).behind()).containsExactly("scratch");
+            }
+        });
+    }
+
+    @Test
     void shouldGoOnWithoutADeletedTrimmedOrOfflineTopic() {
         afterFirstCut(world -> {
             int mishap = world.random.nextInt(3);

@@ -277,6 +277,17 @@ public final class KafkaCluster implements AutoCloseable {
         return awaitGroups(responses, shareGroups);
     }
 
+    /**
+     * Asks the group's coordinator, and fails while it is unavailable. The list of groups silently lacks those without
+     * a coordinator, and those that the user may not describe.
+     */
+    boolean isDeleted(String group) {
+        Groups found = awaitGroups(
+                Map.of(group, admin.listConsumerGroupOffsets(group).partitionsToOffsetAndMetadata()), List.of());
+        return found.forbidden().isEmpty()
+                && found.positions().values().stream().allMatch(Map::isEmpty);
+    }
+
     static Groups awaitGroups(
             Map<String, KafkaFuture<Map<org.apache.kafka.common.TopicPartition, OffsetAndMetadata>>> responses,
             List<String> shareGroups) {

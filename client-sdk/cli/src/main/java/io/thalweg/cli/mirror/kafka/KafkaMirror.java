@@ -111,8 +111,11 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
     /** The groups that exist although a cut may lack them, because they cannot be read. */
     private final Set<String> listedGroups = new HashSet<>();
 
+    /** The groups whose offsets the present cut has read. */
+    private Set<String> readGroups = Set.of();
+
     /** The topics for which the present cut has read the positions. */
-    private Set<String> positioned = Set.of();
+    private final Set<String> positioned = new HashSet<>();
 
     private @Nullable MirrorStatus best;
     private @Nullable MirrorStatus printed;
@@ -144,7 +147,8 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
         topics = new MirroredTopics(source, target, settings, rules.topics(), logRules, report, terminal::note);
         trims = new TrimFollower(writer.admin(), rules.target(), rules.followsDeletions(), report);
         if (rules.target().withGroups()) {
-            standby.followDeletionsOf(group -> !listedGroups.contains(group));
+            standby.followDeletionsOf(
+                    group -> readGroups.contains(group) || (!listedGroups.contains(group) && source.isDeleted(group)));
         }
         kafkaGroups = new KafkaGroups(report::note);
         kafkaQueues = new KafkaQueues(source, rules.topics().named().isEmpty(), report);
@@ -194,7 +198,8 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
             found = found.withSettings(source.consumerSettings(found.groups().keySet(), report));
         }
         readers = found;
-        positioned = Set.copyOf(topics.topics().keySet());
+        positioned.clear();
+        positioned.addAll(topics.topics().keySet());
         // The positions may cover records in a new topic.
         refreshTopics(false);
         goal.clear();
@@ -356,6 +361,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
                     new HashMap<>(TopicShape.ids(topics.topics().values()));
             kept.entrySet().retainAll(before.entrySet());
             readers = readers.only(kept::containsKey);
+            positioned.retainAll(kept.keySet());
             goal.keySet().removeIf(partition -> !kept.containsKey(partition.topic()));
             latest.keySet().removeIf(partition -> !kept.containsKey(partition.topic()));
         }
@@ -369,6 +375,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
         });
         tally.lag(lag);
         tally.behind(report.incomplete(), offline.omitted());
+        tally.withheld(topics.withheld());
         MirrorStatus status = status(latest, readers.groups());
         if (rounds++ % ROUNDS_PER_REPORT == 0 && !status.equals(printed)) {
             printed = status;
@@ -406,6 +413,7 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
             return ReaderPositions.NONE;
         }
         KafkaCluster.Groups all = source.groups(false);
+        readGroups = all.positions().keySet();
         listedGroups.clear();
         listedGroups.addAll(all.forbidden());
         listedGroups.addAll(all.shareGroups());

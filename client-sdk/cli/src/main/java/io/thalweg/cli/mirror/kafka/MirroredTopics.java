@@ -30,6 +30,9 @@ final class MirroredTopics {
     private final Map<TopicPartition, KafkaLog> logs = new HashMap<>();
     private final CopyReport report;
 
+    /** The topics whose copies have kept an earlier retention, which the operator may change there. */
+    private final Set<String> withheld = new HashSet<>();
+
     MirroredTopics(
             KafkaCluster source,
             TargetCluster target,
@@ -53,6 +56,10 @@ final class MirroredTopics {
 
     Map<TopicPartition, KafkaLog> logs() {
         return Collections.unmodifiableMap(logs);
+    }
+
+    Set<String> withheld() {
+        return Collections.unmodifiableSet(withheld);
     }
 
     /** Fails if a topic that the options name does not exist, unless it was deleted after it was copied. */
@@ -85,12 +92,19 @@ final class MirroredTopics {
             int partitions = Math.max(outline.partitions(), known == null ? 0 : known.partitions());
             var topic =
                     new TopicShape(name, outline.id(), partitions, outline.replicas(), settings.choose(name, kafka));
-            if (!topic.equals(known)) {
+            if (!topic.equals(known) || withheld.contains(name)) {
                 changed.add(topic);
             }
         });
         List<TopicShape> copies = changed.stream().map(settings::keepingRecords).toList();
         settings.report();
+        for (int index = 0; index < changed.size(); index++) {
+            TopicShape topic = changed.get(index);
+            withheld.remove(topic.name());
+            if (!topic.equals(copies.get(index))) {
+                withheld.add(topic.name());
+            }
+        }
         if (!changed.isEmpty()) {
             target.prepareOthers(copies, report);
             for (TopicShape topic : changed) {
@@ -146,6 +160,7 @@ final class MirroredTopics {
     }
 
     private void forget(String name) {
+        withheld.remove(name);
         TopicShape known = topics.remove(name);
         if (known != null) {
             known.logs().forEach(log -> logs.remove(log.partition()));

@@ -3,6 +3,7 @@ package io.thalweg.cli.mirror.staging;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.StoredQueues;
@@ -18,6 +19,7 @@ import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RejectedException;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
@@ -26,6 +28,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.UUID;
+import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Consumer;
 
 /** The operations of a promotion on a running cluster. */
@@ -58,10 +61,30 @@ record ClusterStandby(ThalwegClient client, CopyReport report, boolean force) im
 
     @Override
     public void place(ReaderPositions positions, Map<TopicPartition, TargetLog> logs) {
-        new TargetGroups(client.copying(), logs, TargetGroups.History.CONFIRMED, report)
-                .placeExactly(positions.groups());
-        new TargetQueues(client, logs, true, report).placeExactly(positions.queues());
+        Set<String> moved = ConcurrentHashMap.newKeySet();
+        Workers.each(logs.entrySet(), log -> {
+            if (hasOwnRecords(log.getValue())) {
+                moved.add(log.getKey().topic());
+            }
+        });
+        var groups = new TargetGroups(client.copying(), logs, TargetGroups.History.CONFIRMED, report);
+        var queues = new TargetQueues(client, logs, true, report);
+        ReaderPositions ofStandby = positions.only(topic -> !moved.contains(topic));
+        groups.placeExactly(ofStandby.groups());
+        queues.placeExactly(ofStandby.queues());
+        // Applications have moved to these topics, so the progress there is newer than the cut.
+        groups.place(positions.only(moved::contains).groups());
+        queues.place(QueueCopy.select(positions.queues(), moved::contains, false));
         requireComplete();
+    }
+
+    private static boolean hasOwnRecords(TargetLog log) {
+        try {
+            return log.hasOwnRecords();
+        } catch (ThalwegException e) {
+            // An unavailable partition must not prevent a failover.
+            return false;
+        }
     }
 
     private void requireComplete() {

@@ -3,6 +3,7 @@ package io.thalweg.cli.mirror.staging;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.cli.copy.CopyFailures;
+import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.QueueCopy;
@@ -40,7 +41,7 @@ public final class CutLedger {
     private final Predicate<String> selected;
     private final long runId;
 
-    private final Predicate<String> isAside;
+    private final CopyReport report;
 
     /** The stored cuts when the present cut was requested. */
     private List<StoredCut> before = List.of();
@@ -57,7 +58,7 @@ public final class CutLedger {
     /**
      * @param logs by the partition of the source
      * @param selected whether the mirror would copy a topic of this name, if the source had one
-     * @param isAside whether the source has a topic of this name that the mirror has given up on
+     * @param report has the topics of the source that the mirror has given up on
      * @param runId a random number
      */
     public CutLedger(
@@ -65,9 +66,9 @@ public final class CutLedger {
             HiddenTopics topics,
             Map<TopicPartition, TargetLog> logs,
             Predicate<String> selected,
-            Predicate<String> isAside,
+            CopyReport report,
             long runId) {
-        this.isAside = isAside;
+        this.report = report;
         this.register = register;
         this.topics = topics;
         this.logs = logs;
@@ -135,6 +136,9 @@ public final class CutLedger {
         if (decided != null && contents.size() < decided.logs().size()) {
             return false;
         }
+        if (cut.logs().isEmpty()) {
+            report.requireSameHistory(topic -> true);
+        }
         if (isEmptied(cut)) {
             return true;
         }
@@ -143,8 +147,13 @@ public final class CutLedger {
                 .filter(earlier -> !earlier.logs().isEmpty())
                 .toList();
         if (decided != null) {
-            replaced.forEach(earlier -> earlier.logs().forEach(log -> requireContained(log, decided)));
+            replaced.forEach(earlier ->
+                    earlier.logs().forEach(log -> report.tryTopic(log.topic(), () -> requireContained(log, decided))));
         }
+        if (contents.stream().anyMatch(log -> report.isIncomplete(log.topic()))) {
+            return false;
+        }
+        before.forEach(earlier -> requireConfinedLoss(earlier, cut, stable.keySet()));
         replaced.forEach(earlier -> replacing.accept(earlier.positions()));
         var stored = new StoredCut(
                 idOf(cut),
@@ -160,6 +169,20 @@ public final class CutLedger {
                         && other.logs().stream()
                                 .filter(log -> selected.test(log.topic()))
                                 .allMatch(log -> log.content().end() <= stable.getOrDefault(log.name(), -1L)));
+    }
+
+    /**
+     * A topic that has lost copied records stays behind only if that costs the earlier cut nothing. Otherwise the
+     * source may have gone back as a whole, or the loss concerns transactions of other topics.
+     */
+    private void requireConfinedLoss(StoredCut earlier, Cut cut, Set<LogName> advancing) {
+        StoredCut replaced = earlier.only(log -> advancing.contains(log.name()));
+        StoredCut rest = earlier.only(log -> !advancing.contains(log.name()));
+        Set<String> behind = rest.topics();
+        if (!replaced.logs().isEmpty()) {
+            report.requireSameHistory(topic ->
+                    behind.contains(topic) && (cut.positions().takesBack(replaced.positions()) || hasStaging(rest)));
+        }
     }
 
     /** A log ends below an earlier cut only if the source has gone back to an older state. */
@@ -195,6 +218,14 @@ public final class CutLedger {
 
     Set<String> storedTopics() {
         return register.known().cuts().stream()
+                .flatMap(cut -> cut.topics().stream())
+                .collect(Collectors.toSet());
+    }
+
+    /** Returns the topics of all mirrors, except those whose move is complete. */
+    Set<String> followedTopics() {
+        return register.known().cuts().stream()
+                .filter(cut -> cut.state() != StoredCut.State.APPLIED)
                 .flatMap(cut -> cut.topics().stream())
                 .collect(Collectors.toSet());
     }
@@ -286,7 +317,8 @@ public final class CutLedger {
                 cuts.add(other.only(log -> !names.contains(log.topic()) && !selected.test(log.topic())));
                 if (other.state() != StoredCut.State.ANNOUNCED) {
                     StoredCut rest = other.only(log -> !names.contains(log.topic()) && selected.test(log.topic()));
-                    Predicate<StoredCut.Log> inSource = log -> isCopied(log.topic()) || isAside.test(log.topic());
+                    Predicate<StoredCut.Log> inSource =
+                            log -> isCopied(log.topic()) || report.isIncomplete(log.topic());
                     cuts.add(leaveBehind(rest.only(inSource), false));
                     cuts.add(leaveBehind(rest.only(inSource.negate()), true));
                 }
@@ -300,12 +332,14 @@ public final class CutLedger {
     }
 
     private StoredCut leaveBehind(StoredCut rest, boolean deleted) {
-        return rest.leftBehind(
-                deleted,
-                rest.logs().stream()
-                        .map(log -> StagedLog.topicOf(log.name().topicId()))
-                        .distinct()
-                        .anyMatch(staging -> topics.find(staging, 0).isPresent()));
+        return rest.leftBehind(deleted, hasStaging(rest));
+    }
+
+    private boolean hasStaging(StoredCut cut) {
+        return cut.logs().stream()
+                .map(log -> StagedLog.topicOf(log.name().topicId()))
+                .distinct()
+                .anyMatch(staging -> topics.find(staging, 0).isPresent());
     }
 
     private static boolean has(StandbyState state, StoredCut cut) {

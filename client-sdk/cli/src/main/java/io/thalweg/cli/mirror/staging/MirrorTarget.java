@@ -1,5 +1,7 @@
 package io.thalweg.cli.mirror.staging;
 
+import static java.util.Objects.requireNonNull;
+
 import io.thalweg.cli.copy.CopyFailures;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.CopyTarget;
@@ -15,6 +17,7 @@ import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.mirror.standby.MirrorFence;
 import io.thalweg.cli.terminal.CommandFailure;
+import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RejectedException;
@@ -30,6 +33,7 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -72,7 +76,7 @@ public final class MirrorTarget implements CopyTarget {
                         hidden,
                         cluster.logs(),
                         choice::has,
-                        report::isIncomplete,
+                        report,
                         UUID.randomUUID().getLeastSignificantBits())
                 : null;
         if (ledger != null) {
@@ -124,8 +128,9 @@ public final class MirrorTarget implements CopyTarget {
 
     @Override
     public boolean commit(Cut cut) {
-        report.requireSameHistory();
-        if (ledger != null && !ledger.commit(cut, before -> rewinds.follow(before, cut))) {
+        if (ledger == null) {
+            report.requireSameHistory(topic -> true);
+        } else if (!ledger.commit(cut, before -> rewinds.follow(before, cut))) {
             return false;
         }
         if (isEmptied(cut)) {
@@ -143,18 +148,47 @@ public final class MirrorTarget implements CopyTarget {
 
     private Set<String> takeBack(ReaderPositions before, ReaderPositions after) {
         var known = new TreeMap<>(before.groups());
-        known.keySet().removeIf(group -> !after.groups().containsKey(group) && !visibleGroups.test(group));
+        known.keySet()
+                .removeIf(group -> !after.groups().containsKey(group) && !followsDeletion(group, this::offsetsOf));
         Set<String> names = new HashSet<>(groups.takeBack(known, after.groups(), this::deleteGroup));
-        names.addAll(queues.takeBack(before.queues(), after.queues(), visibleGroups));
+        names.addAll(queues.takeBack(
+                before.queues(),
+                after.queues(),
+                queue ->
+                        followsDeletion(queue, name -> queues.startOffsets(name).keySet())));
         return names;
     }
 
-    /** The group may have offsets in the topics of another mirror, or of the target itself. */
-    private boolean deleteGroup(String group, Set<TopicPartition> partitions) {
+    /** A group or queue lives in the target if it reads a topic of the target itself, or one whose move is complete. */
+    private boolean followsDeletion(String name, Function<String, Set<TopicPartition>> partitions) {
+        if (!visibleGroups.test(name)) {
+            return false;
+        }
+        Set<String> mirrored = requireNonNull(ledger).followedTopics();
+        try {
+            if (partitions.apply(name).stream()
+                    .allMatch(each -> cluster.logs().containsKey(each) || mirrored.contains(each.topic()))) {
+                return true;
+            }
+        } catch (RejectedException e) {
+            // The rewind reports the cause.
+            return true;
+        }
+        report.note(Words.printable(name) + " was deleted in the source, but keeps its progress in the target, because"
+                + " it also reads topics there that no mirror follows");
+        return false;
+    }
+
+    private Set<TopicPartition> offsetsOf(String group) {
         Map<String, UUID> all = new HashMap<>();
         client.copying().topics().forEach(topic -> all.put(topic.name(), topic.topicId()));
+        return client.copying().positions(group, all).keySet();
+    }
+
+    /** The group may have offsets in the topics of another mirror. */
+    private boolean deleteGroup(String group, Set<TopicPartition> partitions) {
         try {
-            if (!partitions.containsAll(client.copying().positions(group, all).keySet())) {
+            if (!partitions.containsAll(offsetsOf(group))) {
                 return false;
             }
             ClusterHiddenTopics.tolerate(client.admin().deleteGroup(group), ErrorReason.GROUP_NOT_FOUND);

@@ -10,6 +10,7 @@ import io.thalweg.client.api.RejectedException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.TopicDescription;
+import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
@@ -23,10 +24,22 @@ import org.jspecify.annotations.Nullable;
  */
 public final class RetentionGuard {
     private static final String POLICY = "cleanup.policy";
+    private static final String MIN_LAG_MS = "min.compaction.lag.ms";
+    private static final String MAX_LAG_MS = "max.compaction.lag.ms";
     private static final String UNLIMITED = "-1";
     private static final List<String> LIMITS = List.of("retention.ms", "retention.bytes");
-    private static final Map<String, String> DEFAULTS =
-            Map.of(POLICY, "delete", "retention.ms", "604800000", "retention.bytes", UNLIMITED);
+    private static final List<String> COMPACTION_LIMITS = List.of(MIN_LAG_MS, "delete.retention.ms");
+    private static final Map<String, String> DEFAULTS = Map.of(
+            POLICY,
+            "delete",
+            "retention.ms",
+            "604800000",
+            "retention.bytes",
+            UNLIMITED,
+            MIN_LAG_MS,
+            "0",
+            "delete.retention.ms",
+            "86400000");
 
     private final Admin target;
     private final TargetOptions options;
@@ -56,9 +69,13 @@ public final class RetentionGuard {
         Map<String, String> config = new HashMap<>(topic.config());
         lower.forEach((name, value) -> {
             config.compute(name, (unused, wanted) -> copy.config().get(name));
-            remarks.accept(name + "=" + value + " is not copied, because it could empty the copy; set it in the"
+            remarks.accept(name + "=" + value + " is not copied, because the copy would keep less; set it in the"
                     + " target, or add --follow-deletions");
         });
+        // The maximum must not be below the minimum.
+        if (lower.containsKey(MIN_LAG_MS)) {
+            config.compute(MAX_LAG_MS, (name, wanted) -> copy.config().get(name));
+        }
         // The source now keeps each key for ever, so a copy that is not compacted must not expire.
         if (lower.containsKey(POLICY) && !deletes(topic.config()) && deletes(config)) {
             LIMITS.forEach(name -> config.put(name, UNLIMITED));
@@ -74,7 +91,11 @@ public final class RetentionGuard {
                         && !value(present, POLICY).contains(way))) {
             lower.put(POLICY, value(wanted, POLICY));
         }
-        for (String name : deletes(wanted) ? LIMITS : List.<String>of()) {
+        List<String> limits = new ArrayList<>(deletes(wanted) ? LIMITS : List.of());
+        if (compacts(wanted) && compacts(present)) {
+            limits.addAll(COMPACTION_LIMITS);
+        }
+        for (String name : limits) {
             // Without its sign, -1 is the highest limit.
             if (Long.compareUnsigned(Long.parseLong(value(wanted, name)), Long.parseLong(value(present, name))) < 0) {
                 lower.put(name, value(wanted, name));
@@ -85,6 +106,10 @@ public final class RetentionGuard {
 
     private static boolean deletes(Map<String, String> config) {
         return value(config, POLICY).contains("delete");
+    }
+
+    private static boolean compacts(Map<String, String> config) {
+        return value(config, POLICY).contains("compact");
     }
 
     private static String value(Map<String, String> config, String name) {

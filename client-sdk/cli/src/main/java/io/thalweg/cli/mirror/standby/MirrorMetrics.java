@@ -25,6 +25,7 @@ public final class MirrorMetrics implements AutoCloseable {
     private volatile long accessMillis = NEVER;
     private volatile @Nullable Map<String, Long> lag;
     private volatile Map<String, String> behind = Map.of();
+    private volatile int withheld;
     private volatile @Nullable RetryNotes retries;
     private volatile @Nullable HttpEndpoints port;
 
@@ -56,6 +57,11 @@ public final class MirrorMetrics implements AutoCloseable {
     /** Sets the topics that the cuts leave out, each with its reason. */
     void behind(Map<String, String> reasons) {
         behind = new TreeMap<>(reasons);
+    }
+
+    /** Sets the number of copies that have kept a higher retention than their source. */
+    void withheld(int topics) {
+        withheld = topics;
     }
 
     /** Adds to the number of copied records. */
@@ -96,6 +102,11 @@ public final class MirrorMetrics implements AutoCloseable {
                         named.put("{topic=\"" + topic.getKey() + "\",reason=\"" + topic.getValue() + "\"}", 1));
         add(page, "topics_behind", "Topics of the source that the cuts leave out", Map.of("", reasons.size()));
         add(page, "topic_behind", "1 for a topic that the cuts leave out", named);
+        add(
+                page,
+                "topics_keeping_more",
+                "Copies that have kept a higher retention than the source",
+                Map.of("", withheld));
         RetryNotes outages = retries;
         if (outages != null) {
             Map<String, Integer> failing = new TreeMap<>();

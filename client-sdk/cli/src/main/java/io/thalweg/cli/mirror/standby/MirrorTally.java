@@ -68,6 +68,10 @@ public final class MirrorTally implements AutoCloseable {
         metrics.behind(reasons);
     }
 
+    public void withheld(Set<String> topics) {
+        metrics.withheld(topics.size());
+    }
+
     public void completed(Cut cut) {
         metrics.cutCompleted(cut.requestedMillis());
         if (progress == null && !hasCut) {
