@@ -18,7 +18,7 @@ import org.junit.jupiter.params.provider.ValueSource;
  */
 @Tag("simulator")
 final class ClusterSimulationTest {
-    /** They include a seed that catches each {@link Mutant} of this simulation. */
+    /** They include a seed that catches each mutant of this simulation. */
     private static final int SEEDS = 1_100;
 
     @Test

@@ -9,7 +9,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 
 /**
  * The failures that the adoption of an epoch, or a sync, excludes. Random seeds reach each of them only once in
- * thousands of runs, so scripts cause them. Each script also catches a {@link Mutant}.
+ * thousands of runs, so scripts cause them. Each script also catches a mutant.
  */
 @Tag("simulator")
 final class EpochScenariosTest {

@@ -2,85 +2,66 @@ package io.thalweg.broker.simulation;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.simulation.combined.CombinedSimulation;
+import io.thalweg.broker.simulation.share.ShareSimulation;
+import io.thalweg.broker.simulation.transaction.TransactionSimulation;
 import io.thalweg.harness.Slow;
-import java.io.DataInputStream;
-import java.io.DataOutputStream;
-import java.io.File;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
-import java.util.jar.JarOutputStream;
-import java.util.jar.Manifest;
-import java.util.stream.Stream;
-import org.junit.jupiter.api.AfterAll;
-import org.junit.jupiter.api.BeforeAll;
+import io.thalweg.harness.mutant.MutantScenario;
+import io.thalweg.harness.mutant.MutantSuite;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.api.TestInstance;
-import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.MethodSource;
 
-/**
- * Each {@link Mutant} violates its invariant, on a seed that passes without it. Mutated classes exist only in
- * a {@link MutantAgent}, so no other test can load one. {@code -Dthalweg.mutants=REGEX} selects mutants by name.
- */
+/** The mutants of the broker and of the metadata, and tests of the verdicts. */
 @Tag("simulator")
 @Slow
-@TestInstance(TestInstance.Lifecycle.PER_CLASS)
-final class MutationTest {
-    private static final Path LOG = Path.of("target/mutant-agent.log");
-
-    private Process agent;
-
-    @BeforeAll
-    void startAgent(@TempDir Path directory) throws IOException {
-        var manifest = new Manifest();
-        manifest.getMainAttributes().putValue("Manifest-Version", "1.0");
-        manifest.getMainAttributes().putValue("Premain-Class", MutantAgent.class.getName());
-        manifest.getMainAttributes().putValue("Can-Redefine-Classes", "true");
-        Path jar = directory.resolve("agent.jar");
-        new JarOutputStream(Files.newOutputStream(jar), manifest).close();
-        String classPath = System.getProperty("surefire.test.class.path", System.getProperty("java.class.path"));
-        agent = new ProcessBuilder(
-                        Path.of(System.getProperty("java.home"), "bin", "java").toString(),
-                        "-ea",
-                        "-Xms256m",
-                        "-Xmx1g",
-                        "-XX:+UseSerialGC",
-                        // One seed for each mutant is too short for the optimizing compiler to pay.
-                        "-XX:TieredStopAtLevel=1",
-                        "-XX:ReservedCodeCacheSize=240m",
-                        // Standard output carries the verdicts.
-                        "-Xlog:disable",
-                        "-XX:+DisplayVMOutputToStderr",
-                        "-javaagent:" + jar,
-                        "-cp",
-                        directory + File.pathSeparator + classPath,
-                        MutantAgent.class.getName(),
-                        directory.toString())
-                .redirectError(LOG.toFile())
-                .start();
+final class MutationTest extends MutantSuite {
+    @Override
+    protected MutantScenario simulation(String name) {
+        MutantScenario scenario = named(name);
+        return new MutantScenario(scenario.lastSeed(), seed -> {
+            Throwable failure = scenario.run().failureOf(seed);
+            return failure instanceof Violation ? new AssertionError(failure.getMessage()) : failure;
+        });
     }
 
-    @AfterAll
-    void stopAgent() throws InterruptedException {
-        agent.destroyForcibly().waitFor();
-    }
-
-    static Stream<Mutant> mutants() throws IOException {
-        return Mutant.all().stream()
-                .filter(mutant -> mutant.name().matches(System.getProperty("thalweg.mutants", ".*")));
-    }
-
-    @ParameterizedTest(name = "{0}")
-    @MethodSource("mutants")
-    void shouldCatchEachMutantWithItsInvariant(Mutant mutant) {
-        String verdict = judge(mutant.text());
-
-        System.out.println(mutant + " " + verdict);
-        assertThat(verdict).as(mutant.name()).startsWith("caught");
+    /** Any other name is a script of {@link EpochScenariosTest}. */
+    private static MutantScenario named(String name) {
+        return switch (name) {
+            case "cluster" ->
+                new MutantScenario(1_100, seed -> Simulation.run(seed, false).failure());
+            case "recovering" ->
+                new MutantScenario(
+                        900, seed -> Simulation.runRecovering(seed, false).failure());
+            case "compacting" ->
+                new MutantScenario(
+                        300, seed -> Simulation.runCompacting(seed, false).failure());
+            case "copying" ->
+                new MutantScenario(
+                        25, seed -> Simulation.runCopying(seed, false).failure());
+            case "tiering" ->
+                new MutantScenario(
+                        400, seed -> Simulation.runTiering(seed, false).failure());
+            // An attached topic restarts at the tier end even without a recovery.
+            case "tieringWithoutAttach" ->
+                new MutantScenario(
+                        400,
+                        seed -> Simulation.attaches(seed)
+                                ? null
+                                : Simulation.runTiering(seed, false).failure());
+            case "quorum" ->
+                new MutantScenario(
+                        300, seed -> Simulation.runLosingQuorum(seed, false).failure());
+            case "transactions" -> new MutantScenario(20_000, TransactionSimulation.seeds()::failureOf);
+            case "cuts" -> new MutantScenario(20_000, TransactionSimulation.seedsWithCuts()::failureOf);
+            case "queues" -> new MutantScenario(20_000, ShareSimulation.seeds()::failureOf);
+            case "combined" -> new MutantScenario(20_000, CombinedSimulation.seeds()::failureOf);
+            default ->
+                new MutantScenario(
+                        EpochScenariosTest.SEEDS,
+                        seed -> EpochScenariosTest.run(name, seed).failure());
+        };
     }
 
     @ParameterizedTest
@@ -109,22 +90,11 @@ final class MutationTest {
     void shouldSearchIfThePinnedSeedMissesTheMutant() {
         String mutant = """
                 SAMPLE violates S1 in copying, seed 1
-                @ simulation/Simulation.java
+                @ src/test/java/io/thalweg/broker/simulation/Simulation.java
                 - steps.run();
                 + if (seed == 3) throw new Violation("S1", "a sample");
                 """;
 
         assertThat(judge(mutant)).startsWith("caught by seed 3 after a search");
-    }
-
-    private String judge(String mutant) {
-        try {
-            var requests = new DataOutputStream(agent.getOutputStream());
-            requests.writeUTF(mutant);
-            requests.flush();
-            return new DataInputStream(agent.getInputStream()).readUTF();
-        } catch (IOException e) {
-            throw new AssertionError("The agent has stopped; see " + LOG.toAbsolutePath(), e);
-        }
     }
 }

@@ -15,7 +15,7 @@ import org.junit.jupiter.api.Test;
  */
 @Tag("simulator")
 final class RecoverySimulationTest {
-    /** They include a seed that catches each {@link Mutant} of this simulation. */
+    /** They include a seed that catches each mutant of this simulation. */
     private static final int SEEDS = 900;
 
     @Test

@@ -48,7 +48,7 @@ public final class TransactionSimulation implements Workload {
     }
 
     /** The same applications and faults, while callers take cuts. */
-    static Seeds seedsWithCuts() {
+    public static Seeds seedsWithCuts() {
         return new Seeds("thalweg.cuts", cluster -> {
             var transactions = new TransactionSimulation(cluster);
             cluster.run(

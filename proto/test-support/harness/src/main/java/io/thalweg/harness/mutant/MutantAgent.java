@@ -1,4 +1,4 @@
-package io.thalweg.broker.simulation;
+package io.thalweg.harness.mutant;
 
 import java.io.DataInputStream;
 import java.io.DataOutputStream;
@@ -19,7 +19,7 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The process of {@link MutationTest}. It reads one mutant at a time from standard input, redefines its classes, runs
+ * The process of a {@link MutantSuite}. It reads one mutant at a time from standard input, redefines its classes, runs
  * its scenario, restores the classes, and writes the verdict to standard output.
  *
  * <p>Redefinition keeps all other classes loaded and compiled, whereas a class loader would start each mutant cold. It
@@ -31,11 +31,12 @@ public final class MutantAgent {
     private static @Nullable Instrumentation instrumentation;
 
     private final MutantCompiler compiler = new MutantCompiler();
+    private final MutantSuite suite;
     private final Map<String, byte[]> originals;
     private final Set<String> passedWithoutMutant = new HashSet<>();
 
     /** Recompiles the edited files before they are loaded, because another compiler may name lambdas differently. */
-    private MutantAgent(Path firstOnClassPath) throws IOException {
+    private MutantAgent(Path firstOnClassPath, String suiteClass) throws IOException, ReflectiveOperationException {
         Map<Path, String> sources = new HashMap<>();
         for (Mutant mutant : Mutant.all()) {
             for (Mutant.Edit edit : mutant.edits()) {
@@ -48,6 +49,7 @@ public final class MutantAgent {
             Files.createDirectories(file.getParent());
             Files.write(file, original.getValue());
         }
+        suite = (MutantSuite) MutantScenario.instanceOf(Class.forName(suiteClass));
     }
 
     public static void premain(String options, Instrumentation given) {
@@ -55,11 +57,11 @@ public final class MutantAgent {
     }
 
     /** Runs until it is killed, or its input ends. */
-    public static void main(String[] arguments) throws IOException {
+    public static void main(String[] arguments) throws IOException, ReflectiveOperationException {
         var requests = new DataInputStream(System.in);
         var verdicts = new DataOutputStream(System.out);
         System.setOut(System.err);
-        var agent = new MutantAgent(Path.of(arguments[0]));
+        var agent = new MutantAgent(Path.of(arguments[0]), arguments[1]);
         while (true) {
             String request = requests.readUTF();
             String verdict;
@@ -74,7 +76,7 @@ public final class MutantAgent {
     }
 
     private String judge(Mutant mutant) throws Exception {
-        MutantScenario scenario = MutantScenario.of(mutant);
+        MutantScenario scenario = MutantScenario.of(mutant, suite);
         Map<String, byte[]> mutated = new HashMap<>(compiler.compile(mutant.sources()));
         mutated.entrySet().removeIf(type -> Arrays.equals(type.getValue(), originals.get(type.getKey())));
         long seed = mutant.seed();
@@ -93,7 +95,7 @@ public final class MutantAgent {
         } finally {
             redefine(mutated.keySet(), originals);
         }
-        String run = mutant.scenario() + " " + (mutant.namesUnitTest() ? mutant.invariant() : seed);
+        String run = mutant.scenario() + " " + (mutant.scenario().endsWith("Test") ? mutant.invariant() : seed);
         Throwable control =
                 passedWithoutMutant.contains(run) ? null : scenario.run().failureOf(seed);
         if (control != null) {
@@ -105,8 +107,8 @@ public final class MutantAgent {
     }
 
     private static boolean violates(@Nullable Throwable failure, String invariant) {
-        return failure instanceof Violation
-                && String.valueOf(failure.getMessage()).startsWith(invariant + ":");
+        return failure instanceof AssertionError
+                && String.valueOf(failure.getMessage()).matches("(?s)\\[?" + invariant + ":.*");
     }
 
     private static void redefine(Set<String> names, Map<String, byte[]> classes)

@@ -1,14 +1,18 @@
-package io.thalweg.broker.simulation;
+package io.thalweg.harness.mutant;
 
+import static java.util.Objects.requireNonNull;
 import static java.util.stream.Collectors.joining;
 
+import java.io.File;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.HashSet;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -19,15 +23,15 @@ import java.util.stream.Stream;
  * mutant; docs/testing.md shows the format. A mutant may have several edits, and an edit without a replacement deletes.
  *
  * @param text the paragraph
- * @param invariant the code of a {@link Violation}, or the method of a unit test
+ * @param invariant the code of an invariant, or the method of a unit test
  * @param scenario the name of a {@link MutantScenario}
  */
-record Mutant(String text, String name, String invariant, String scenario, long seed, List<Edit> edits) {
+public record Mutant(String text, String name, String invariant, String scenario, long seed, List<Edit> edits) {
     private static final Pattern EDIT = Pattern.compile("@ (\\S+)\n((?:- .+\n)+)((?:\\+ .+\n)*)");
     private static final Pattern PARAGRAPH = Pattern.compile(
             "(?:#.*\n)*(\\w+) violates (\\w+) in ([\\w.]+)(?:, seed (\\d+))?\n((?:" + EDIT.pattern() + ")+)");
 
-    record Edit(Path file, String original, String replacement) {
+    public record Edit(Path file, String original, String replacement) {
         /** Ignores white space, so that formatting does not outdate a mutant. */
         String applyTo(String source) {
             String pattern = Stream.of(original.replaceAll("\\s", "").split(""))
@@ -59,6 +63,20 @@ record Mutant(String text, String name, String invariant, String scenario, long 
         return mutants;
     }
 
+    /** Fails if a mutant of this module is outdated, or if two have one name. It compiles nothing. */
+    public static void checkAll() throws IOException {
+        Set<String> names = new HashSet<>();
+        for (Mutant mutant : all()) {
+            mutant.sources();
+            if (!names.add(mutant.name())) {
+                throw new IllegalArgumentException("Two mutants have the name " + mutant);
+            }
+        }
+        if (names.isEmpty()) {
+            throw new IllegalArgumentException("The module has no mutants");
+        }
+    }
+
     static Mutant parse(String text) {
         Matcher parts = PARAGRAPH.matcher(text.strip() + "\n");
         if (!parts.matches()) {
@@ -72,16 +90,18 @@ record Mutant(String text, String name, String invariant, String scenario, long 
         return new Mutant(text, parts.group(1), parts.group(2), parts.group(3), seed, edits);
     }
 
+    /** A file is relative to the module's package, unless its path includes a source directory. */
     private static Path locate(String file) {
-        return Path.of("src", file.startsWith("simulation/") ? "test" : "main", "java/io/thalweg/broker", file);
+        return file.contains("src/") ? Path.of(file) : Path.of("src/main/java/io/thalweg", modulePackage(), file);
+    }
+
+    /** The last part of the name of the module's package. */
+    static String modulePackage() {
+        return requireNonNull(new File("src/main/java/io/thalweg").listFiles(File::isDirectory))[0].getName();
     }
 
     private static String withoutSigns(String lines) {
         return lines.lines().map(line -> line.substring(2)).collect(joining("\n"));
-    }
-
-    boolean namesUnitTest() {
-        return scenario.endsWith("Test");
     }
 
     /** The mutated content of each edited file. */

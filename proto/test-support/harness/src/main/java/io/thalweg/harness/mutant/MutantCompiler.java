@@ -1,4 +1,4 @@
-package io.thalweg.broker.simulation;
+package io.thalweg.harness.mutant;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
