@@ -5,6 +5,7 @@ import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.CutScan;
 import io.thalweg.cli.copy.LogCut;
 import io.thalweg.cli.copy.SourceCluster;
+import io.thalweg.cli.copy.TombstoneRule;
 import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.cli.terminal.CommandFailure;
@@ -32,9 +33,8 @@ import org.jspecify.annotations.Nullable;
 /**
  * Stores what one log has beyond an earlier backup of it. Each further cut of the same run continues at the end.
  *
- * <p>A key returns in a restore if its value is stored, and its tombstone expires before it is read. That takes a
- * cleaning during the backup, and leaves a hole that is read {@code delete.retention.ms} or more after the value. The
- * log is then read again from its start.
+ * <p>If the log is cleaned during the backup, and a hole is read after the window of the {@link TombstoneRule}, the log
+ * is read again from its start.
  */
 final class LogBackup implements CopyLane {
     static final int SEGMENT_BYTES = 8 << 20;
@@ -68,7 +68,7 @@ final class LogBackup implements CopyLane {
     private int cuts;
     private int outdatedCuts;
     private int restarts;
-    private long deleteRetentionMillis = Long.MAX_VALUE;
+    private long deleteRetentionMillis = -1;
     private LongSupplier wallMillis = () -> 0;
 
     /** The time and the high watermark before the first read. A later cleaning uses offsets above that. */
@@ -178,7 +178,7 @@ final class LogBackup implements CopyLane {
 
     private void requireAheadOfTombstones() {
         String cause =
-                "the backup of " + name + " took longer than delete.retention.ms, and may have missed tombstones";
+                "the backup of " + name + " took about delete.retention.ms or longer, and may have missed tombstones";
         if (rereads++ == MAX_REREADS) {
             throw new CommandFailure(
                     ExitCode.FAILED,
@@ -257,7 +257,8 @@ final class LogBackup implements CopyLane {
         beganMillis = hasRecords ? beganMillis : wallMillis.getAsLong();
         SourceRead read = SourceCluster.readSameHistory(source, name, next, lastEpoch, maxBytes);
         // One read sees one state of the log.
-        boolean late = hasRecords && wallMillis.getAsLong() - beganMillis >= deleteRetentionMillis;
+        boolean late =
+                hasRecords && TombstoneRule.mayHaveExpired(beganMillis, wallMillis.getAsLong(), deleteRetentionMillis);
         if (read.batches().isEmpty()
                 && SourceCluster.acknowledged(source, name, notes).logEnd() < scan.end()) {
             scan.abandon();

@@ -23,7 +23,7 @@ record LossReport(boolean skipLost, Consumer<String> notes) implements Losses {
         report(
                 "TOMBSTONES_EXPIRED",
                 "the source may have removed tombstones of " + log + " before they were copied: the copy was last"
-                        + " current at " + synced + ", longer ago than delete.retention.ms, so the target may keep"
+                        + " current at " + synced + ", about delete.retention.ms or longer ago, so the target may keep"
                         + " deleted keys",
                 "raise delete.retention.ms, and add --skip-lost to keep such keys; for an exact copy, see"
                         + " docs/operations/move.md#topics-that-stay-behind");

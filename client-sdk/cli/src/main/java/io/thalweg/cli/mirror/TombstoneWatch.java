@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror;
 
 import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TombstoneRule;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
@@ -12,17 +13,13 @@ import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
 
 /**
- * Notices when the source may have removed a tombstone before the mirror copied it.
- *
- * <p>A tombstone stays for {@code delete.retention.ms} after the cleaning that removed its value. So nothing is missed
- * until that long after the <i>sync time</i>: the start of the copy, or the last time for which the mirror has copied
- * everything that the source had. Later, any record that compaction has removed may have been a tombstone. For one
- * thread at a time.
+ * Notices when the source may have removed a tombstone before the mirror copied it, by the {@link TombstoneRule}. For
+ * one thread at a time.
  */
 final class TombstoneWatch {
     private static final long NONE = -1;
     private static final long MAX_MARK_INTERVAL_MILLIS = 10_000;
-    private static final int MARKS_PER_RETENTION = 8;
+    private static final int MARKS_PER_WINDOW = 4;
 
     /** Long, because a leader without a lease makes the client ask other brokers, which may hang. */
     private static final long MAX_RETRY_INTERVAL_MILLIS = 600_000;
@@ -62,7 +59,7 @@ final class TombstoneWatch {
         if (isEmpty()) {
             target.syncedAt(now);
         }
-        long interval = Math.min(maxIntervalMillis, retentionMillis / MARKS_PER_RETENTION);
+        long interval = Math.min(maxIntervalMillis, TombstoneRule.windowMillis(retentionMillis) / MARKS_PER_WINDOW);
         if (mark == NONE && Math.abs(now - markMillis) >= interval) {
             try {
                 mark = source.ends(name).highWatermark();
@@ -84,7 +81,7 @@ final class TombstoneWatch {
     /** Whether a tombstone may be missing before or in these batches, which were read from an offset. */
     boolean mayHaveMissed(List<StoredBatch> batches, long offset, long retentionMillis) {
         Checkpoint reached = target.checkpoint();
-        if (isEmpty() || wallMillis.getAsLong() - syncedMillis() < retentionMillis) {
+        if (isEmpty() || !TombstoneRule.mayHaveExpired(syncedMillis(), wallMillis.getAsLong(), retentionMillis)) {
             return false;
         }
         long expected = Math.max(offset, reached.done());

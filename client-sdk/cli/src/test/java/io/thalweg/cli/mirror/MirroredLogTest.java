@@ -360,8 +360,8 @@ final class MirroredLogTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"999, 0", "1000, 1"})
-    void shouldReportRemovedRecordsOnlyAfterTheDeleteRetention(long awayMillis, int reports) {
+    @CsvSource({"499, 0", "500, 1"})
+    void shouldReportRemovedRecordsOnlyAfterTheTombstoneWindow(long awayMillis, int reports) {
         settings = COMPACTED;
         source.produce(1);
         Checkpoint saved = start().finish();
@@ -418,7 +418,7 @@ final class MirroredLogTest {
         source.produce(1);
         Checkpoint saved = start().finish();
         for (int run = 0; run < 5; run++) {
-            now += 900;
+            now += 450;
             source.produce(1);
             source.produce(1);
             source.compactAway(saved.done());

@@ -7,6 +7,7 @@ import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.Piece;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.TombstoneRule;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.client.api.copy.ClusterCut;
@@ -56,7 +57,7 @@ final class TailCopy {
     private long deleteRetentionMillis;
     private long requestedMillis;
 
-    /** No cleaning before this time has reached a tombstone that the copy needs and lacks. */
+    /** The sync time of the {@link TombstoneRule}. */
     private long syncedMillis = NEVER;
 
     private boolean reliesOnRetention;
@@ -299,7 +300,8 @@ final class TailCopy {
             replacingEnd = 0;
             syncedMillis = requestedMillis;
         } else if (isFromLaterCleaning(content)) {
-            if (syncedMillis == NEVER || monotonicMillis.getAsLong() - syncedMillis >= deleteRetentionMillis / 2) {
+            if (syncedMillis == NEVER
+                    || TombstoneRule.mayHaveExpired(syncedMillis, monotonicMillis.getAsLong(), deleteRetentionMillis)) {
                 truncate(0);
                 return StepResult.ADVANCED;
             }

@@ -4,6 +4,7 @@ import io.thalweg.cli.copy.Checkpoint;
 import io.thalweg.cli.copy.CopyFailures;
 import io.thalweg.cli.copy.Losses;
 import io.thalweg.cli.copy.TargetLog;
+import io.thalweg.cli.copy.TombstoneRule;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.mirror.kafka.KafkaCluster.Bounds;
 import io.thalweg.cli.mirror.kafka.KafkaReader.Chunk;
@@ -30,9 +31,9 @@ import org.apache.kafka.clients.consumer.ConsumerRecord;
  * writes them, the mirror confirms that the topic still has its id. Before Kafka 2.8, topics have no id, and only the
  * comparison above detects a recreated topic.
  *
- * <p><b>Missed tombstones.</b> The sync time of {@code TombstoneWatch} applies, but a hole may also be a transaction
- * marker. When the mirror finds a hole after {@code delete.retention.ms}, it counts Kafka's records in the copied
- * range. If Kafka still has all of them, no key of the copy was deleted, and the sync time restarts.
+ * <p><b>Missed tombstones.</b> The {@link TombstoneRule} applies, but a hole may also be a transaction marker. When the
+ * mirror finds a hole after the window, it counts Kafka's records in the copied range. If Kafka still has all of them,
+ * no key of the copy was deleted, and the sync time restarts.
  */
 final class KafkaLog {
 
@@ -187,15 +188,9 @@ final class KafkaLog {
         }
     }
 
-    /**
-     * Kafka keeps a tombstone for {@code delete.retention.ms} after it has removed the key's value. Until that long
-     * after the sync time, a hole is therefore no missed tombstone. Later, a hole is harmless only if Kafka still has
-     * every record of the copy.
-     */
     private void checkTombstones(Chunk chunk) {
         Checkpoint reached = target.checkpoint();
         long now = rules.wallMillis().getAsLong();
-        long retention = topic.deleteRetentionMillis();
         if (reached.recordsEnd() == 0) {
             target.syncedAt(now);
             return;
@@ -204,7 +199,8 @@ final class KafkaLog {
         long records = chunk.records().stream()
                 .filter(record -> record.offset() >= from)
                 .count();
-        if (records >= chunk.next() - from || retention < 0 || now - reached.syncedMillis() < retention) {
+        if (records >= chunk.next() - from
+                || !TombstoneRule.mayHaveExpired(reached.syncedMillis(), now, topic.deleteRetentionMillis())) {
             return;
         }
         long start = target.logStart();
