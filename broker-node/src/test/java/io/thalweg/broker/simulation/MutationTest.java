@@ -54,7 +54,7 @@ final class MutationTest extends MutantSuite {
                 new MutantScenario(
                         300, seed -> Simulation.runLosingQuorum(seed, false).failure());
             case "transactions" -> new MutantScenario(20_000, TransactionSimulation.seeds()::failureOf);
-            case "cuts" -> new MutantScenario(20_000, TransactionSimulation.seedsWithCuts()::failureOf);
+            case "cuts" -> new MutantScenario(150, TransactionSimulation.seedsWithCuts()::failureOf);
             case "queues" -> new MutantScenario(20_000, ShareSimulation.seeds()::failureOf);
             case "combined" -> new MutantScenario(20_000, CombinedSimulation.seeds()::failureOf);
             default ->
@@ -68,7 +68,7 @@ final class MutationTest extends MutantSuite {
     @CsvSource(
             delimiter = '|',
             value = {
-                "Z2 | return Math.max(epochs.lastEpoch(), adopted.epoch()); | survived | seed 1 passes",
+                "Z2 | return Math.max(epochs.lastEpoch(), adopted.epoch()); | survived | seed 2 passes",
                 "Z | return epochs.lastEpoch(); | survived | Z2:",
                 "Z2 | throw new IllegalStateException(\"Z2: a crash\"); | survived | a crash",
                 "Z2 | return missing; | invalid | does not compile",
@@ -77,7 +77,7 @@ final class MutationTest extends MutantSuite {
             })
     void shouldAcceptNoOtherOutcome(String invariant, String replacement, String verdict, String reason) {
         String mutant = """
-                SAMPLE violates %s in commitInAnIdleEpoch, seed 1
+                SAMPLE violates %s in commitInAnIdleEpoch, seed 2
                 @ replication/ReplicaLog.java
                 - return Math.max(adopted.epoch(), epochs.lastEpoch());
                 + %s

@@ -48,7 +48,9 @@ final class AttachMarksSimulationTest {
             original.log.trim(RECORDS + 30);
         }
         original.settle(Duration.ofDays(random.nextInt(9)));
-        assertThat(original.segments()).as("only the attached segments stay").hasSize(8);
+        assertThat(original.segments())
+                .as("D3: exactly the attached segments stay")
+                .hasSize(8);
         assertThat(original.sweeper.lastError()).contains("Topic restored", "attached/" + TieredProcess.TIER);
         long failures = original.sweeper.failures();
         original.settle(Duration.ZERO);

@@ -30,33 +30,38 @@ final class LostOffsetsSimulationTest {
     void shouldContinueAboveEveryOffsetOfTheLostSource() {
         int promoted = 0;
         for (long seed = 0; seed < SEEDS; seed++) {
-            var world = new MirrorSimulation(seed);
-            world.faults = true;
-            world.start(CopyMode.CONTINUOUS);
-            world.run(2_000 + world.random.nextInt(4_000));
-            world.mirrors.clear();
-            // The source goes on, and issues more offsets than the smallest gap covers.
-            world.run(1_000);
-            world.producing = false;
-            LogName busy = SimulatedSource.LOGS.get(0);
-            world.source.partition(busy).end += LostNumbers.MIN_OFFSETS;
-            world.faults = false;
-            if (!world.register().known().cuts().isEmpty()) {
-                world.faults = true;
-                promote(world);
-                requireNewOffsets(world, seed);
-                promoted++;
-            }
+            promoted += promotesAfterALoss(seed) ? 1 : 0;
         }
         assertThat(promoted).isGreaterThan(SEEDS / 2);
         assertThat(interruptedGaps).isPositive();
+    }
+
+    private boolean promotesAfterALoss(long seed) {
+        var world = new MirrorSimulation(seed);
+        world.faults = true;
+        world.start(CopyMode.CONTINUOUS);
+        world.run(2_000 + world.random.nextInt(4_000));
+        world.mirrors.clear();
+        // The source goes on, and issues more offsets than the smallest gap covers.
+        world.run(1_000);
+        world.producing = false;
+        LogName busy = SimulatedSource.LOGS.get(0);
+        world.source.partition(busy).end += LostNumbers.MIN_OFFSETS;
+        world.faults = false;
+        if (world.register().known().cuts().isEmpty()) {
+            return false;
+        }
+        world.faults = true;
+        promote(world);
+        requireNewOffsets(world, seed);
+        return true;
     }
 
     private static void requireNewOffsets(MirrorSimulation world, long seed) {
         for (LogName log : SimulatedSource.LOGS) {
             require(
                     world.target.partition(log).end >= world.source.partition(log).end,
-                    "seed " + seed + ": the target would issue an offset of the source again");
+                    "D1: the target would issue an offset of the source again, with seed " + seed);
         }
     }
 

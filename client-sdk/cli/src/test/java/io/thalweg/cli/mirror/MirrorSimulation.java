@@ -177,7 +177,7 @@ final class MirrorSimulation implements Promotion.Standby {
                 require(write.offset() == batch.offset(), "a record is shifted or duplicated");
                 require(
                         write.change().plain || write.change().commit <= placed,
-                        "the target has a transaction without its offsets");
+                        "C2: the target has a transaction without its offsets");
             }
         }
     }
@@ -198,7 +198,7 @@ final class MirrorSimulation implements Promotion.Standby {
                                         && present.stream()
                                                 .anyMatch(later ->
                                                         later.key() == write.key() && later.offset() > write.offset())),
-                        "the target calls a commit done, and lacks its output");
+                        "C2: the target calls a commit done, and lacks its output");
             }
         }
     }

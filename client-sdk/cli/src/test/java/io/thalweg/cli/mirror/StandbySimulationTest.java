@@ -8,7 +8,9 @@ import io.thalweg.client.api.copy.LogName;
 import java.util.List;
 import java.util.Set;
 import java.util.function.Consumer;
-import org.junit.jupiter.api.Test;
+import java.util.stream.LongStream;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.MethodSource;
 
 /** The mishaps of a source, amid the faults of {@link MirrorSimulation}. Takes the properties of its test. */
 final class StandbySimulationTest {
@@ -16,15 +18,22 @@ final class StandbySimulationTest {
     private static final long FIRST_SEED = Long.getLong("copy.seed", 0);
     private static final LogName SCRATCH = SimulatedSource.SCRATCH;
 
-    @Test
-    void shouldNeverHaveAGroupAheadOfTheStoredCut() {
-        afterFirstCut(world -> {
+    static LongStream seeds() {
+        return LongStream.range(FIRST_SEED, FIRST_SEED + SEEDS);
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldNeverHaveAGroupAheadOfTheStoredCut(long seed) {
+        afterFirstCut(seed, world -> {
             world.overlapping = false;
             world.source.reading = true;
             for (int round = 0; round < 150; round++) {
                 world.run(100);
                 long stored = readerInCut(world);
-                assertThat(world.reader.offset).isLessThanOrEqualTo(stored);
+                assertThat(world.reader.offset)
+                        .as("D2: no group is ahead of the cut")
+                        .isLessThanOrEqualTo(stored);
                 if (world.random.nextInt(30) == 0) {
                     restart(world);
                 }
@@ -36,9 +45,10 @@ final class StandbySimulationTest {
         });
     }
 
-    @Test
-    void shouldPromoteToExactlyThePositionsOfTheCut() {
-        afterFirstCut(world -> {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldPromoteToExactlyThePositionsOfTheCut(long seed) {
+        afterFirstCut(seed, world -> {
             world.source.reading = true;
             world.run(world.random.nextInt(8_000));
             world.mirrors.clear();
@@ -47,14 +57,17 @@ final class StandbySimulationTest {
                 // Someone has read on in the standby.
                 world.reader.offset = stored + 1;
                 world.promote();
-                assertThat(world.reader.offset).isEqualTo(stored);
+                assertThat(world.reader.offset)
+                        .as("D2: a promotion sets the cut's position")
+                        .isEqualTo(stored);
             }
         });
     }
 
-    @Test
-    void shouldKeepTheLastCutOfASourceThatComesBackEmpty() {
-        afterFirstCut(world -> {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepTheLastCutOfASourceThatComesBackEmpty(long seed) {
+        afterFirstCut(seed, world -> {
             world.run(world.random.nextInt(5_000));
             world.source.present.clear();
             long lostMillis = world.now();
@@ -62,7 +75,7 @@ final class StandbySimulationTest {
             restart(world);
             world.run(5_000);
 
-            assertThat(cuts(world)).singleElement().satisfies(cut -> {
+            assertThat(cuts(world)).as("D3: the last cut stays").singleElement().satisfies(cut -> {
                 assertThat(cut.topics()).hasSize(4);
                 assertThat(cut.timeMillis()).isLessThanOrEqualTo(lostMillis);
             });
@@ -70,9 +83,10 @@ final class StandbySimulationTest {
         });
     }
 
-    @Test
-    void shouldKeepTheLastCutOfASourceThatGoesBack() {
-        afterFirstCut(world -> {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepTheLastCutOfASourceThatGoesBack(long seed) {
+        afterFirstCut(seed, world -> {
             world.run(5_000);
             requireProgress(world);
             world.run(5_000);
@@ -90,13 +104,14 @@ final class StandbySimulationTest {
             world.start(CopyMode.CONTINUOUS);
             world.run(10_000);
 
-            assertThat(cuts(world)).containsExactly(last);
+            assertThat(cuts(world)).as("D3: the last cut stays").containsExactly(last);
         });
     }
 
-    @Test
-    void shouldGoOnWithoutATopicThatHasLostRecordsUnlessAGroupHasGoneBackToo() {
-        afterFirstCut(world -> {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldGoOnWithoutATopicThatHasLostRecordsUnlessAGroupHasGoneBackToo(long seed) {
+        afterFirstCut(seed, world -> {
             world.faults = false;
             world.source.reading = true;
             world.run(3_000);
@@ -124,9 +139,10 @@ final class StandbySimulationTest {
         });
     }
 
-    @Test
-    void shouldGoOnWithoutADeletedTrimmedOrOfflineTopic() {
-        afterFirstCut(world -> {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldGoOnWithoutADeletedTrimmedOrOfflineTopic(long seed) {
+        afterFirstCut(seed, world -> {
             int mishap = world.random.nextInt(3);
             switch (mishap) {
                 case 0 -> world.source.present.remove(SCRATCH);
@@ -153,22 +169,24 @@ final class StandbySimulationTest {
         });
     }
 
-    @Test
-    void shouldKeepTransactionsWholeWhileOneOfTheirTopicsIsOffline() {
-        afterFirstCut(world -> {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepTransactionsWholeWhileOneOfTheirTopicsIsOffline(long seed) {
+        afterFirstCut(seed, world -> {
             world.faults = false;
             world.run(5_000);
             world.source.offline.add(SimulatedSource.DEBITS);
             world.run(30_000);
 
-            assertThat(cuts(world)).hasSize(1);
+            assertThat(cuts(world)).as("D4: transactions stay in one cut").hasSize(1);
             world.promote();
         });
     }
 
-    @Test
-    void shouldNotCallTransactionsWholeWithoutOneOfTheirTopics() {
-        afterFirstCut(world -> {
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldNotCallTransactionsWholeWithoutOneOfTheirTopics(long seed) {
+        afterFirstCut(seed, world -> {
             world.faults = false;
             world.run(5_000);
             world.unchecked.add(SimulatedLogs.name("credits", 0));
@@ -177,7 +195,9 @@ final class StandbySimulationTest {
             world.source.endTransactions();
             world.run(5_000);
 
-            assertThat(cutOf(world, "credits").whole()).isFalse();
+            assertThat(cutOf(world, "credits").whole())
+                    .as("D5: the cut admits partial transactions")
+                    .isFalse();
         });
     }
 
@@ -198,7 +218,7 @@ final class StandbySimulationTest {
                 second++) {
             world.run(1_000);
         }
-        assertThat(world.placed()).isGreaterThan(commits);
+        assertThat(world.placed()).as("D4: the other topics go on").isGreaterThan(commits);
     }
 
     private static void restart(MirrorSimulation world) {
@@ -225,21 +245,15 @@ final class StandbySimulationTest {
         return cuts;
     }
 
-    private static void afterFirstCut(Consumer<MirrorSimulation> story) {
-        for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
-            var world = new MirrorSimulation(seed);
-            try {
-                world.source.present.add(SCRATCH);
-                world.source.writeScratch();
-                world.start(CopyMode.CONTINUOUS);
-                while (world.placed() < 0 && world.now() < 60_000) {
-                    world.run(500);
-                }
-                world.faults = true;
-                story.accept(world);
-            } catch (RuntimeException | AssertionError e) {
-                throw new AssertionError("-Dcopy.seed=" + seed + ": " + e.getMessage(), e);
-            }
+    private static void afterFirstCut(long seed, Consumer<MirrorSimulation> story) {
+        var world = new MirrorSimulation(seed);
+        world.source.present.add(SCRATCH);
+        world.source.writeScratch();
+        world.start(CopyMode.CONTINUOUS);
+        while (world.placed() < 0 && world.now() < 60_000) {
+            world.run(500);
         }
+        world.faults = true;
+        story.accept(world);
     }
 }

@@ -7,6 +7,7 @@ import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.cli.backup.BlockRun;
 import io.thalweg.cli.backup.CutCoverage;
 import io.thalweg.cli.backup.CutId;
+import io.thalweg.cli.backup.HoldOracle;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.client.api.ThalwegException;
@@ -166,7 +167,7 @@ final class BackupSimulation {
         } catch (TierFailure | ThalwegException e) {
             assertThat(e.getMessage()).containsAnyOf("simulated", "before the backup has read them");
             assertThat(String.valueOf(e.getMessage()).contains("without a leader") && cluster.allowsPartialCuts())
-                    .as("an offline partition has stopped the backup")
+                    .as("D4: an offline partition has stopped the backup")
                     .isFalse();
         } catch (Killed e) {
             writer = cluster.writer();
@@ -267,7 +268,9 @@ final class BackupSimulation {
         CutCoverage.Retained retained = cut.coverage().retained();
         if (retained != null) {
             long sequence = retained.cut().sequence();
-            assertThat(newest.keptFrom()).isLessThanOrEqualTo(sequence);
+            assertThat(newest.keptFrom())
+                    .as("D3: the last cut before a loss stays")
+                    .isLessThanOrEqualTo(sequence);
             assertThat(commit.imageIndex()).isLessThanOrEqualTo(retained.cut().imageIndex());
             if (cluster.cuts.listFrom(0).stream().allMatch(id -> id.keptFrom() <= sequence)) {
                 assertThat(ids).extracting(CutId::sequence).contains(sequence);
@@ -297,7 +300,9 @@ final class BackupSimulation {
                 .toList();
         assertThat(transactional).noneMatch(log -> log.partition().topic().equals(PLAIN));
         if (frozen != null) {
-            assertThat(coverage.behind().keySet()).containsAll(transactional);
+            assertThat(coverage.behind().keySet())
+                    .as("D4: transactions stay whole")
+                    .containsAll(transactional);
             seen.add("held transactions");
         } else {
             assertThat(transactional).noneMatch(coverage.behind()::containsKey);
@@ -331,6 +336,10 @@ final class BackupSimulation {
         Expected source = requireNonNull(expected.get(id.time().toEpochMilli()));
         assertThat(cut.tails().keySet()).isEqualTo(source.rows().keySet());
         checkCoverage(cut, source);
+        assertThat(cut.catalog().image().topics())
+                .as("D5: no topic that is called excluded is in the cut")
+                .noneMatch(topic -> !topic.config().backedUp()
+                        && cut.manifest().topicNames().contains(topic.name()));
         if (cut.catalog().image().index() > id.imageIndex()) {
             seen.add("skipped upload");
         }
@@ -350,10 +359,19 @@ final class BackupSimulation {
                     .isEqualTo(
                             requireNonNull(state.cut().logs().get(log.name())).end());
             if (log.name().partition().topic().equals("table")) {
-                assertThat(table(restored)).isEqualTo(table(rows));
+                assertThat(table(restored))
+                        .as("D7: each key has its last value")
+                        .isEqualTo(table(rows));
                 rows = rows.stream().filter(Set.copyOf(restored)::contains).toList();
             }
             assertThat(restored).isEqualTo(rows);
+            if (id.sequence() % 4 == 0) {
+                HoldOracle.check(
+                        cluster.cuts,
+                        cut,
+                        log,
+                        restored.stream().mapToLong(ModelLog.Row::appendMillis).min());
+            }
             if (!log.excluded().isEmpty()) {
                 assertThat(log.excluded().firstKey()).isGreaterThanOrEqualTo(log.start());
                 seen.add("exclusion");

@@ -12,15 +12,24 @@ final class BackupSimulationTest {
     private static final int SEEDS = Integer.getInteger("backup.seeds", 24);
     private static final long FIRST_SEED = Long.getLong("backup.seed", 0);
 
+    /** Mutants run one seed. */
+    void withBlocks(long seed) throws InterruptedException {
+        simulate(seed, new TreeSet<>(), true);
+    }
+
+    private static void simulate(long seed, Set<String> seen, boolean blocks) throws InterruptedException {
+        var simulation = new BackupSimulation(seed, seen, blocks);
+        simulation.runWithFaults(50);
+        simulation.checkRecovery();
+    }
+
     @ParameterizedTest
     @ValueSource(booleans = {false, true})
     void shouldKeepEveryListedCutRestorableAndLeaveNoGarbage(boolean blocks) throws InterruptedException {
         Set<String> seen = new TreeSet<>();
         for (long seed = FIRST_SEED; seed < FIRST_SEED + SEEDS; seed++) {
             try {
-                var simulation = new BackupSimulation(seed, seen, blocks);
-                simulation.runWithFaults(50);
-                simulation.checkRecovery();
+                simulate(seed, seen, blocks);
             } catch (AssertionError | RuntimeException e) {
                 throw new AssertionError("-Dbackup.seed=" + seed + ": " + e, e);
             }

@@ -45,6 +45,11 @@ final class ModelLog {
             return new Row(batch.baseOffset(), batch.baseCreateTimeMillis(), batch.maxCreateTimeMillis());
         }
 
+        /** Never 0, which means that a batch has no time. */
+        long appendMillis() {
+            return offset + 1;
+        }
+
         /** The timestamps of the header hold the key and the value. */
         ByteBuffer bytes(int offsets) {
             return ByteBuffer.allocate(BATCH_BYTES)
@@ -52,6 +57,7 @@ final class ModelLog {
                     .putShort(1, (short) (value == 0 ? 1 << 5 : 0))
                     .putInt(4, BATCH_BYTES)
                     .putLong(8, offset)
+                    .putLong(24, appendMillis())
                     .putInt(36, offsets)
                     .putInt(40, offsets - 1)
                     .putLong(44, key)
