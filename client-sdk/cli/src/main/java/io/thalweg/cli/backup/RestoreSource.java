@@ -28,6 +28,7 @@ import java.util.function.Consumer;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
+import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /** What a restore reads from a store: a cut of the continuous backup, or a backup, a tier or both. Thread-safe. */
@@ -284,17 +285,15 @@ public final class RestoreSource {
         if (first != null) {
             return first.times().minAppendMillis();
         }
-        TreeMap<Long, Supplier<byte[]>> objects = new TreeMap<>();
-        log.segments().forEach(segment -> objects.put(segment.from(), () -> backups.read(log, segment)));
+        TreeMap<Long, List<Supplier<byte[]>>> objects = new TreeMap<>();
+        log.segments().forEach(segment -> objects.put(segment.from(), List.of(() -> backups.read(log, segment))));
         if (cut != null) {
             StoredCuts cuts = requireNonNull(tier).cuts();
-            cut.pieces(log.name()).forEach(piece -> objects.put(piece.from(), () -> cuts.read(piece)));
-            cut.runs(log.name())
-                    .forEach(run -> objects.put(
-                            run.from(),
-                            () -> cuts.blocks().read(run, run.first().number()).batches()));
+            cut.pieces(log.name()).forEach(piece -> objects.put(piece.from(), List.of(() -> cuts.read(piece))));
+            cut.runs(log.name()).forEach(run -> objects.put(run.from(), blocks(cuts, run)));
         }
-        for (Supplier<byte[]> object : objects.values()) {
+        for (Supplier<byte[]> object :
+                objects.values().stream().flatMap(List::stream).toList()) {
             for (RecordBatch batch : RecordBatches.of(ByteBuffer.wrap(unlessDamaged(object)))) {
                 if (!batch.isControl() && batch.nextOffset() > log.start()) {
                     return batch.appendTimeMillis();
@@ -302,6 +301,13 @@ public final class RestoreSource {
             }
         }
         return Long.MAX_VALUE;
+    }
+
+    private static List<Supplier<byte[]>> blocks(StoredCuts cuts, BlockRun run) {
+        return IntStream.range(run.first().number(), run.end().number())
+                .<Supplier<byte[]>>mapToObj(
+                        number -> () -> cuts.blocks().read(run, number).batches())
+                .toList();
     }
 
     /** The restore reports the damage when it gets there. */
