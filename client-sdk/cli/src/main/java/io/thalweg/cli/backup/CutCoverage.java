@@ -35,7 +35,7 @@ public record CutCoverage(
     /**
      * The last cut before the cluster lost records. It does not expire while later cuts name it.
      *
-     * @param enabledMillis when the backup was enabled; enabling it anew releases the cut
+     * @param enabledMillis when the backup was enabled; enabling it again releases the cut
      * @param topics those of which the cut may have records that later cuts lack
      */
     public record Retained(CutId cut, Instant until, long enabledMillis, List<String> topics) {}
