@@ -40,7 +40,8 @@ public final class RetentionHold {
     public static Map<String, String> release(Map<String, String> described) {
         Map<String, String> settings = new TreeMap<>();
         for (String name : List.of(TopicConfig.RETENTION_MS, TopicConfig.RETENTION_BYTES)) {
-            long limit = Long.parseLong(described.getOrDefault(name, "-1"));
+            String value = described.getOrDefault(name, "");
+            long limit = value.matches("[0-9]{1,18}") ? Long.parseLong(value) : -1;
             if (isHeld(limit)) {
                 settings.put(name, Long.toString(limit - OFFSET));
             }
