@@ -87,7 +87,7 @@ public final class CopyFailures {
                 "OFFSET_TAKEN",
                 log + " has used offset " + offset + ", which a copied record needs; below feature level 3, each"
                         + " leader uses an offset, including the first",
-                "to keep exact offsets, raise the target to feature level 3, delete the topic and restore again;"
+                "to keep exact offsets, raise the target to feature level 3 and restore again with --prefix;"
                         + " or continue with --allow-shift");
     }
 
