@@ -23,7 +23,7 @@ import org.slf4j.LoggerFactory;
  */
 @Tag("simulator")
 final class TierSimulationTest {
-    private static final int SEEDS = 60;
+    private static final int SEEDS = 70;
 
     private final Logger logger = (Logger) LoggerFactory.getLogger("io.thalweg.broker.runtime");
 
