@@ -130,9 +130,10 @@ final class TierOracle {
             }
             loseSomeNewSegments(old.tier(), partition);
             TierSegment first = root.first();
-            simulation
-                    .rare()
-                    .seen(Kind.TIER_EMPTIED, root.isEmpty() && !old.tier().isEmpty());
+            if (root.isEmpty() && !old.tier().isEmpty()) {
+                simulation.rare().seen(Kind.TIER_EMPTIED, true);
+                simulation.oracle().committed(partition.uid()).tierEmptied(root.endOffset());
+            }
             simulation
                     .rare()
                     .seen(
