@@ -319,7 +319,10 @@ test("a member is removed from its group", async () => {
   await user.submit(`Remove member ${removed}`, {}, "Remove");
 
   await user.sees("is no longer in removal");
-  assert.ok(!(await memberIds()).includes(removed), "the member is still in the group");
+  // A group that has not committed yet does not exist until its consumer has joined again.
+  await soon(async () => {
+    assert.ok(!(await memberIds()).includes(removed), "the member is still in the group");
+  });
   member.kill();
 });
 
