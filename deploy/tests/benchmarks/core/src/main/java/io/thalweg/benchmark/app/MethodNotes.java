@@ -46,7 +46,8 @@ final class MethodNotes {
             notes.add(
                     "In a virtual machine, the first access to free memory can be slow, which penalizes Kafka's"
                             + " writes to the page cache. The harness therefore touches up to 8 GiB before each saturated write"
-                            + " with batches. This covers the short tests, but not the first minute or the middle of the 20 GB.");
+                            + " with uncompressed batches. This covers the short tests, but not the first minute. While the"
+                            + " host takes that memory back, the virtual disk can stall, which penalizes Thalweg's syncs.");
         }
         if (!site.lasting()) {
             notes.add("This was a quick run with a fraction of the data"

@@ -214,7 +214,7 @@ final class Runner {
         Scenario scenario = step.scenario();
         fleet.awaitIdle(Duration.ofSeconds(Math.min(MAX_WAIT_SECONDS, timing.warmUp())));
         Map<Metric, Double> figures = new EnumMap<>(Metric.class);
-        if (scenario.section().fillsPageCache() && timing.warmsUpMemory()) {
+        if (scenario.fillsPageCache() && timing.warmsUpMemory()) {
             fleet.awaitDiskSpace();
             figures.put(Metric.MEMORY_WARM_UP, FreeMemory.touch());
         }

@@ -8,6 +8,9 @@ import java.nio.file.Path;
 /**
  * Warms up the machine's free memory. In a virtual machine, the first access to a page can take ten times as long as
  * later ones. That would penalize the system that writes more through the page cache.
+ *
+ * <p>The warm-up has a price: for some seconds after the release, the virtual disk can stall for hundreds of
+ * milliseconds at a time, which dominates the tail latency of a system that syncs.
  */
 public final class FreeMemory {
     private static final long MIN_MEGABYTES = 64;

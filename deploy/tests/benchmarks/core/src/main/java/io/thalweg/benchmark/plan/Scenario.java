@@ -2,6 +2,7 @@ package io.thalweg.benchmark.plan;
 
 import io.thalweg.benchmark.cluster.SystemUnderTest;
 import io.thalweg.benchmark.cluster.TieredSystem;
+import io.thalweg.benchmark.driver.Codec;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.TopicSpec;
@@ -38,6 +39,11 @@ public record Scenario(
         TopicSpec named =
                 new TopicSpec(topicName, topic.partitions(), topic.replicas(), chosen, topic.retentionBytes());
         return system.adapt(new Workload(kind, named, producer, records, span));
+    }
+
+    /** Whether it writes gigabytes during the measurement. Compressed records take a fraction of that. */
+    public boolean fillsPageCache() {
+        return section.fillsPageCache() && producer.codec() == Codec.NONE;
     }
 
     boolean runsOn(SystemUnderTest system) {

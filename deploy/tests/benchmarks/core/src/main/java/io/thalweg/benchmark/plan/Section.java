@@ -139,7 +139,7 @@ public enum Section {
     }
 
     /** Whether its scenarios write gigabytes during the measurement. */
-    public boolean fillsPageCache() {
+    boolean fillsPageCache() {
         return switch (this) {
             case PRODUCE, PRODUCE_LARGE, PARTITIONS, RETENTION, DAY, SUSTAINED, START, TIER_TRANSFER -> true;
             default -> false;

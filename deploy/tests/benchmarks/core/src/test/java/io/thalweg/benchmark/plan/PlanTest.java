@@ -56,6 +56,14 @@ final class PlanTest {
     }
 
     @Test
+    void shouldWarmUpTheMemoryOnlyForLargeUncompressedWrites() {
+        assertThat(catalogue.named(List.of("single-100b", "large-1kb-12p", "large-1kb-12p-zstd")))
+                .filteredOn(Scenario::fillsPageCache)
+                .extracting(Scenario::name)
+                .containsExactly("large-1kb-12p");
+    }
+
+    @Test
     void shouldReverseTheSystemsInEverySecondTry() {
         assertThat(Plan.of(catalogue, List.of("latency-1000"), List.of(thalweg, kafka), 3))
                 .extracting(step -> step.system().title() + " " + step.attempt())
