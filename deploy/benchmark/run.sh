@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Compares Thalweg with Apache Kafka and NATS JetStream on this machine: throughput, latency, CPU time, memory and failover.
 # Starts three brokers of each system, warms them up until they are steady, lets the systems take turns, and prints tables.
-#   run.sh --published --report docs/performance.md    the figures of that page; takes about 4 hours on an idle machine
+#   run.sh --published --report docs/performance.md    the figures of that page; takes 2.5 hours on an idle machine
 #   run.sh --quick --scenarios produce,latency         a rough comparison; takes minutes
 #   run.sh --scenarios latency,large-1kb-* --tries 5   selected scenarios; --list prints their names, and all take hours
 #   run.sh --systems thalweg,nats --scenarios produce  against NATS JetStream; needs nats-server on the PATH
@@ -14,7 +14,7 @@
 #   run.sh --systems http,unary --scenarios single-100b-20x            the REST port against the unary gRPC call
 #   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
 #   run.sh compare ../old '. NAME=VALUE'               compares two builds or settings of Thalweg in alternating pairs
-#   run.sh cloud --report docs/performance.md          cloud volumes and distant links; needs root, takes 20 minutes
+#   run.sh cloud --report docs/performance.md          cloud volumes and distant links; needs root, takes 35 minutes
 #   run.sh regression                                  compares this build with the latest release; takes ten minutes
 #   run.sh --micro [PATTERN] [JMH OPTIONS]             microbenchmarks
 # To resume a stopped run, repeat it with --results FILE. To only report its figures, also add --no-run.

@@ -43,11 +43,10 @@ final class MethodNotes {
                                 + " collector and of RocksDB in at least " + timing.rest()
                                 + " s after the last write.");
         if (timing.warmsUpMemory()) {
-            notes.add(
-                    "In a virtual machine, the first access to free memory can be slow, which penalizes Kafka's"
-                            + " writes to the page cache. The harness therefore touches up to 8 GiB before each saturated write"
-                            + " with uncompressed batches. This covers the short tests, but not the first minute. While the"
-                            + " host takes that memory back, the virtual disk can stall, which penalizes Thalweg's syncs.");
+            notes.add("In a virtual machine, the first access to free memory can be slow, which penalizes Kafka's"
+                    + " writes to the page cache. The harness therefore touches up to 8 GiB before each saturated"
+                    + " write with uncompressed batches. This covers the short tests, but not the first minute. While"
+                    + " the host takes that memory back, the virtual disk can stall, which penalizes Thalweg's syncs.");
         }
         if (!site.lasting()) {
             notes.add("This was a quick run with a fraction of the data"

@@ -2,8 +2,6 @@ package io.thalweg.benchmark.plan;
 
 import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
-import io.thalweg.benchmark.cluster.SecuredKafkaSystem;
-import io.thalweg.benchmark.cluster.SecuredSystem;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
 import io.thalweg.benchmark.cluster.ThalwegSystem;
 import java.util.ArrayList;
@@ -45,34 +43,17 @@ public final class Plan {
         List<SystemUnderTest> withPort = List.of(thalweg, kafka, port);
         // A first minute replaces the clusters, and begins their warm-up for the next steps.
         plan.add(pair, 1, 1, "first-minute");
-        plan.add(pair, 1, tries, "single-100b", "single-100b-5min", "single-100b-20x", "single-100b-fsync");
+        plan.add(pair, 1, tries, "single-100b-5min", "single-100b-20x", "single-100b-fsync");
         plan.add(pair, 2, Math.min(2, tries), "first-minute");
         plan.add(pair, 1, tries, "latency-1000", "produce-1kb-12p");
         plan.add(withPort, 1, tries, "large-1kb-12p", "consume-hot-1kb");
-        plan.add(
-                pair,
-                1,
-                tries,
-                "large-1kb-12p-zstd",
-                "large-1kb-12p-os",
-                "consume-cold-1000p",
-                "keys-1kb-1000p",
-                "day");
-        plan.add(
-                List.of(new SecuredSystem(), new SecuredKafkaSystem(kafka)),
-                1,
-                tries,
-                "large-1kb-12p",
-                "consume-hot-1kb");
-        plan.add(pair, 1, 1, "stored", "scale");
-        List<String> scales =
-                catalogue.named(List.of("scale")).stream().map(Scenario::name).toList();
+        plan.add(pair, 1, tries, "large-1kb-12p-zstd", "large-1kb-12p-os", "consume-cold-1000p", "keys-1kb-1000p");
+        plan.add(pair, 1, 1, "stored", "scale-10000p");
         plan.add(pair, 1, tries, "idle");
-        plan.add(pair, 2, tries, scales.get(0), "stored");
+        plan.add(pair, 2, tries, "scale-10000p", "stored");
         plan.add(pair, 3, tries, "first-minute");
         plan.add(List.of(port, kafka), 1, tries, "transactions-32", "transactions-1");
         plan.add(pair, 1, tries, "queue-8");
-        scales.stream().skip(1).forEach(name -> plan.add(pair, 2, tries, name));
         return plan.steps;
     }
 

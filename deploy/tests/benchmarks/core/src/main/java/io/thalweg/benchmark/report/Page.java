@@ -20,14 +20,15 @@ public final class Page {
             write to disk, and Kafka does not.""";
     private static final String SINGLE = """
             *Single writes* come from 200 producers in one JVM, with their own connections. Each writes to the
-            partitions in turn, and waits for each acknowledgement.""";
+            partitions in turn, and waits for each acknowledgement. A try lasts five minutes, except with 20
+            producers and with fsync in Kafka (`flush.messages=1`).""";
     private static final String AT_REST = """
             *Bytes at rest* are the growth of the data directories after a million records, each in its own batch,
             in 24 partitions. They include indexes and journals, but not preallocated zeros. *Disk bytes* are all
             bytes written to the device.""";
     private static final String LARGE = """
-            The writes with zstd, without fsync (`durability=os`) and of 20 GB use 256 KB batches. During the 20
-            GB, retention keeps 200 MB per partition.""";
+            The writes with zstd and without fsync (`durability=os`) use 256 KB batches. The writes with keys use
+            16 KB batches, which rarely fill among 1,000 partitions.""";
     private static final String START = """
             The *first minute* begins when new brokers have created their first topic. The client is also new, and
             uses 16 KB batches.""";
@@ -44,7 +45,7 @@ public final class Page {
             timeouts of each system. *Restart* lasts from the start of that broker until all replicas are in sync.""";
     private static final String DATA = """
             The [data file](%1$s/results.tsv) has every try and the full method, and there is a
-            [summary](%1$s/figures.tsv). This command repeats the run in about four hours:""";
+            [summary](%1$s/figures.tsv). This command repeats the run in about two and a half hours:""";
     private static final String METHOD = """
             The systems take turns with equal heaps and limits. Producers are idempotent, and wait for all in-sync
             replicas. Most measurements last only seconds, after a warm-up. CPU time is the sum of the brokers and
@@ -55,16 +56,19 @@ public final class Page {
             The waiting cluster keeps running. Thalweg's takes more CPU time than Kafka's, which favors Thalweg.""";
     private static final String KERNEL_BIAS = """
             CPU time excludes the kernel's writes of the page cache. A virtual machine's first access to memory is
-            slow, which penalizes Kafka in the first minute and in the middle of the 20 GB.""";
+            slow, which penalizes Kafka in the first minute.""";
+    private static final String DISK_BIAS = """
+            The harness therefore touches and releases 8 GiB before each write with uncompressed batches. While the
+            host takes released memory back, the virtual disk stalls for up to 0.3 s at a time, which penalizes
+            Thalweg's syncs.""";
     private static final String DEFAULTS_BIAS = """
             Kafka's failover includes its session timeout of 9 s, whereas Thalweg notices the closed port. Kafka's
             memory includes a larger young generation, and a cleaner buffer of 128 MiB.""";
     private static final String SETUP_BIAS = """
-            Thalweg's size at rest is measured after its garbage collection. With TLS, only Thalweg's brokers use
-            BoringSSL and check ACLs.""";
+            Thalweg's size at rest is measured after its garbage collection.""";
     private static final String WARM_UP_BIAS = """
             Some figures may understate a system, because it was not steady after its warm-up. The data file
-            lists these cases (%d).""";
+            names them.""";
     private static final String KAFKA_CLIENT = """
             Kafka's Java client ran against the [Kafka port](kafka.md) and against Kafka, with the method of the
             [benchmarks](#benchmarks).""";
@@ -75,11 +79,6 @@ public final class Page {
             Workers acknowledge a backlog of 100-byte records in three partitions, as a [queue](queues.md) without
             order, and do no other work. Thalweg's workers belong to one listener, and each of Kafka's is a share
             consumer. The method is that of the [benchmarks](#benchmarks).""";
-    private static final String TLS = """
-            With three replicas, TLS encrypts or decrypts a written byte six times, and a read byte twice. Reads
-            with TLS cannot use `sendfile`. ACLs cost one lookup per batch. The JDK's TLS is slow until it is
-            JIT-compiled; [BoringSSL](client-security.md#tls) needs no warm-up. In this table, both systems use
-            mutual TLS on every connection. The [benchmarks](#benchmarks) have the same workloads in plaintext.""";
     private static final String README = """
             These figures compare Thalweg with Apache Kafka. Each system ran three brokers with three replicas on the
             same machine. With its defaults, Thalweg syncs a record to disk before it acknowledges it, whereas Kafka
@@ -113,7 +112,6 @@ public final class Page {
         PageSection.write(file, section("## Kafka's client", KAFKA_CLIENT, PageTable.KAFKA_CLIENT));
         PageSection.write(file, section("## Transactions", TRANSACTIONS, PageTable.TRANSACTIONS));
         PageSection.write(file, section("## Queues", QUEUES, PageTable.QUEUES));
-        PageSection.write(file, section("## The cost of security", TLS, PageTable.TLS));
     }
 
     static String dataDirectory(Path page) {
@@ -151,9 +149,9 @@ public final class Page {
     }
 
     private List<String> biases() {
-        List<String> biases = new ArrayList<>(List.of(IDLE_BIAS, KERNEL_BIAS, DEFAULTS_BIAS, SETUP_BIAS));
+        List<String> biases = new ArrayList<>(List.of(IDLE_BIAS, KERNEL_BIAS, DISK_BIAS, DEFAULTS_BIAS, SETUP_BIAS));
         if (results.has(Note.WARM_UP)) {
-            biases.add(WARM_UP_BIAS.formatted(results.notes(Note.WARM_UP).size()));
+            biases.add(WARM_UP_BIAS);
         }
         biases.addAll(results.notes(Note.PROBLEM));
         return biases;

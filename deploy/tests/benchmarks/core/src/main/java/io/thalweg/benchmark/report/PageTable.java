@@ -3,26 +3,28 @@ package io.thalweg.benchmark.report;
 import io.thalweg.benchmark.load.Metric;
 import java.util.List;
 import java.util.Optional;
-import java.util.stream.Stream;
 
 /** A table of the performance page or the README. It omits the rows that the run did not reach. */
 record PageTable(List<Row> rows) {
-    private static final String SINGLE = "single-100b";
-    private static final String LONG_SINGLE = "single-100b-5min";
+    private static final String SINGLE = "single-100b-5min";
+    private static final String FEW = "single-100b-20x";
     private static final String SMALL = "produce-1kb-12p";
     private static final String LARGE = "large-1kb-12p";
     private static final String HOT = "consume-hot-1kb";
     private static final String COLD = "consume-cold-1000p";
+    private static final String MANY = "scale-10000p";
     private static final Metric RATE = Metric.RECORDS_PER_SECOND;
     private static final Metric COST = Metric.CPU_SECONDS_PER_GIGABYTE;
     private static final Metric EFFICIENCY = Metric.RECORDS_PER_CPU_SECOND;
 
     private static final Row SINGLE_COST =
             new Row("Single 100-byte writes, records per CPU second", SINGLE, EFFICIENCY);
+    private static final Row SINGLE_DISK =
+            new Row("Single 100-byte writes, disk bytes per byte and replica", SINGLE, Metric.DISK_BYTES);
+    private static final Row KEYED = new Row("Writes with keys to 1,000 partitions, records/s", "keys-1kb-1000p", RATE);
     private static final Row SMALL_RATE = new Row("Writes with 16 KB batches, records/s", SMALL, RATE);
     private static final Row LARGE_RATE = new Row("Writes with 256 KB batches, records/s", LARGE, RATE);
     private static final Row LARGE_COST = new Row("Writes with 256 KB batches, CPU seconds per GB", LARGE, COST);
-    private static final Row SUSTAINED = new Row("Writes, the last GB of 20, records/s", "day-20gb", Metric.LAST_PART);
     private static final Row ZSTD = new Row("Writes with zstd, records/s", LARGE + "-zstd", RATE);
     private static final Row ZSTD_P99 = new Row("Writes with zstd, p99 latency in ms", LARGE + "-zstd", Metric.ACK_P99);
     private static final Row UNSYNCED = new Row("Writes without fsync, records/s", LARGE + "-os", RATE);
@@ -40,49 +42,48 @@ record PageTable(List<Row> rows) {
             new Row("Broker memory after single writes, MB", SINGLE, Metric.BROKER_MEGABYTES);
     private static final Row AT_REST =
             new Row("Single 100-byte records, bytes at rest per replica", "stored-100b", Metric.STORED_BYTES);
+    private static final Row MANY_IDLE =
+            new Row("10,000 partitions, idle CPU ms per second", MANY, Metric.BROKER_CPU_MILLIS);
+    private static final Row MANY_FAILOVER = new Row("10,000 partitions, failover in s", MANY, Metric.FAILOVER);
 
-    static final PageTable README = of(SINGLE_COST, SMALL_RATE, SUSTAINED, PACED_P50, HOT_COST, AT_REST);
+    static final PageTable README =
+            of(SINGLE_COST, SINGLE_DISK, SMALL_RATE, LARGE_RATE, PACED_P50, HOT_COST, MANY_FAILOVER);
 
     static final PageTable CHART = of(
             SINGLE_COST,
+            SINGLE_DISK,
             SMALL_RATE,
+            KEYED,
             LARGE_RATE,
-            SUSTAINED,
             ZSTD,
             ZSTD_P99,
             UNSYNCED,
             START,
-            LARGE_RATE.withTls(),
             PACED_P50,
             PACED_P99,
             HOT_COST,
             HOT_COST.onPort(),
-            HOT_RATE.withTls(),
             COLD_TIME,
             SINGLE_MEMORY,
             MEMORY,
             AT_REST,
-            new Row("10,000 partitions, idle CPU ms per second", "scale-10000p", Metric.BROKER_CPU_MILLIS),
-            new Row("10,000 partitions, failover in s", "scale-10000p", Metric.FAILOVER));
+            MANY_IDLE,
+            MANY_FAILOVER);
 
     static final PageTable WRITES = of(
             new Row("Single 100-byte writes, records/s", SINGLE, RATE),
             SINGLE_COST,
             new Row("Single 100-byte writes, p99 latency in ms", SINGLE, Metric.ACK_P99),
-            new Row("Single 100-byte writes, disk bytes per byte and replica", SINGLE, Metric.DISK_BYTES),
-            new Row("Single writes for five minutes, records/s", LONG_SINGLE, RATE),
-            new Row("Single writes for five minutes, records per CPU second", LONG_SINGLE, EFFICIENCY),
-            new Row("Single writes for five minutes, disk bytes per byte and replica", LONG_SINGLE, Metric.DISK_BYTES),
-            new Row("Single writes for five minutes, broker memory in MB", LONG_SINGLE, Metric.BROKER_MEGABYTES),
-            new Row("Single writes of 20 producers, records/s", "single-100b-20x", RATE),
-            new Row("Single writes of 20 producers, records per CPU second", "single-100b-20x", EFFICIENCY),
+            SINGLE_DISK,
+            new Row("Single writes of 20 producers, records/s", FEW, RATE),
+            new Row("Single writes of 20 producers, records per CPU second", FEW, EFFICIENCY),
             new Row("Single writes with fsync in Kafka too, records/s", "single-100b-fsync", RATE),
             AT_REST,
             PACED_P50,
             PACED_P99,
             SMALL_RATE,
             new Row("Writes with 16 KB batches, CPU seconds per GB", SMALL, COST),
-            new Row("Writes with keys to 1,000 partitions, records/s", "keys-1kb-1000p", RATE),
+            KEYED,
             LARGE_RATE,
             LARGE_COST,
             new Row("Writes with 256 KB batches, p99 latency in ms", LARGE, Metric.ACK_P99),
@@ -92,9 +93,6 @@ record PageTable(List<Row> rows) {
             new Row("Writes with zstd, disk bytes per byte and replica", LARGE + "-zstd", Metric.DISK_BYTES),
             UNSYNCED,
             new Row("Writes without fsync, p99 latency in ms", LARGE + "-os", Metric.ACK_P99),
-            new Row("Writes, the first GB of 20, records/s", "day-20gb", Metric.FIRST_PART),
-            SUSTAINED,
-            new Row("Writes, the slowest GB of 20, records/s", "day-20gb", Metric.SLOWEST_PART),
             START,
             new Row("Writes in the first minute, p99 latency in ms", "first-minute", Metric.ACK_P99));
 
@@ -107,10 +105,12 @@ record PageTable(List<Row> rows) {
             new Row("Broker memory with 1,000 partitions, MB", COLD, Metric.BROKER_MEGABYTES),
             new Row("An empty cluster, idle CPU ms per second", "idle", Metric.BROKER_CPU_MILLIS));
 
-    static final PageTable SCALE = new PageTable(
-            Stream.of("10,000", "50,000").flatMap(PageTable::scale).toList());
-
-    static final PageTable TLS = of(LARGE_RATE.withTls(), LARGE_COST.withTls(), HOT_RATE.withTls(), HOT_COST.withTls());
+    static final PageTable SCALE = of(
+            MANY_IDLE,
+            new Row("10,000 partitions, live heap in MB", MANY, Metric.HEAP_MEGABYTES),
+            new Row("10,000 partitions, broker memory in MB", MANY, Metric.BROKER_MEGABYTES),
+            MANY_FAILOVER,
+            new Row("10,000 partitions, restart in s", MANY, Metric.REJOIN));
 
     static final PageTable KAFKA_CLIENT =
             of(LARGE_RATE.onPort(), LARGE_COST.onPort(), HOT_RATE.onPort(), HOT_COST.onPort());
@@ -127,10 +127,6 @@ record PageTable(List<Row> rows) {
     record Row(String title, String scenario, Metric metric, String ours, String theirs) {
         Row(String title, String scenario, Metric metric) {
             this(title, scenario, metric, "Thalweg", "Kafka");
-        }
-
-        Row withTls() {
-            return new Row(title + " (TLS)", scenario, metric, ours + " with TLS", theirs + " with TLS");
         }
 
         Row onPort() {
@@ -155,16 +151,6 @@ record PageTable(List<Row> rows) {
 
     private static PageTable of(Row... rows) {
         return new PageTable(List.of(rows));
-    }
-
-    private static Stream<Row> scale(String count) {
-        String scenario = "scale-" + count.replace(",", "") + "p";
-        return Stream.of(
-                new Row(count + " partitions, idle CPU ms per second", scenario, Metric.BROKER_CPU_MILLIS),
-                new Row(count + " partitions, live heap in MB", scenario, Metric.HEAP_MEGABYTES),
-                new Row(count + " partitions, broker memory in MB", scenario, Metric.BROKER_MEGABYTES),
-                new Row(count + " partitions, failover in s", scenario, Metric.FAILOVER),
-                new Row(count + " partitions, restart in s", scenario, Metric.REJOIN));
     }
 
     /** Returns the table in Markdown, or a sentence if it has no rows. */

@@ -84,7 +84,7 @@ final class PlanTest {
                         "single-100b-5min on Kafka, try 3",
                         "first-minute on Kafka, try 2",
                         "consume-hot-1kb on Kafka, try 1",
-                        "scale-50000p on Thalweg, try 1",
+                        "stored-100b on Thalweg, try 1",
                         "scale-10000p on Kafka, try 2");
         assertThat(port.brokers()).isSameAs(thalweg.brokers());
     }

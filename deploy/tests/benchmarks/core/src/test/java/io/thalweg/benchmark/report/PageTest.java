@@ -60,9 +60,9 @@ final class PageTest {
 
     @Test
     void shouldReplaceItsSectionsWithTheFiguresThatExist() throws IOException {
-        results.missing("Kafka", "scale-50000p", Results.Gap.NOT_RUN, "too few files");
-        results.missing("Thalweg", "scale-50000p", Results.Gap.FAILED, "a timeout");
-        results.add("Thalweg", 1, "scale-50000p", Map.of(Metric.HEAP_MEGABYTES, 90.0));
+        results.missing("Kafka", "scale-10000p", Results.Gap.NOT_RUN, "too few files");
+        results.missing("Thalweg", "scale-10000p", Results.Gap.FAILED, "a timeout");
+        results.add("Thalweg", 1, "scale-10000p", Map.of(Metric.HEAP_MEGABYTES, 90.0));
         results.add(
                 "Thalweg",
                 1,
@@ -96,14 +96,14 @@ final class PageTest {
     }
 
     @Test
-    void shouldCountUnsteadyWarmUpsAndLeaveDetailsToTheDataFile() throws IOException {
+    void shouldMentionUnsteadyWarmUpsAndLeaveDetailsToTheDataFile() throws IOException {
         assertThat(page()).doesNotContain("not steady");
         results.note(Note.WARM_UP, "First.");
         results.note(Note.WARM_UP, "Second.");
         results.note(Note.METHOD, "Method.");
         results.note(Note.DETAIL, "Detail.");
 
-        assertThat(page()).contains("not steady", "(2)").doesNotContain("First.", "Method.", "Detail.");
+        assertThat(page()).contains("not steady").doesNotContain("First.", "Method.", "Detail.");
         assertThat(directory.resolve("page/results.tsv")).content().contains("First.", "Method.", "Detail.");
     }
 
@@ -117,7 +117,6 @@ final class PageTest {
                 PageTable.WRITES,
                 PageTable.READS,
                 PageTable.SCALE,
-                PageTable.TLS,
                 PageTable.KAFKA_CLIENT,
                 PageTable.TRANSACTIONS,
                 PageTable.QUEUES)) {
