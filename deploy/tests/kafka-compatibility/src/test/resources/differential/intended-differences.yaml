@@ -190,6 +190,7 @@
     and Thalweg's is 1 MiB, which is the largest batch that the Java client sends by default.
   differences:
     - "* | *.configs[backup.enable]: absent -> present"
+    - "* | *.configs[key.index]: absent -> present"
     - "* | *.configs[durability]: absent -> present"
     - "* | *.configs[key.schema.validation]: absent -> present"
     - "* | *.configs[value.schema.validation]: absent -> present"

@@ -81,6 +81,9 @@ final class AlterTopicHandler {
         if (refusal == null) {
             refusal = TopicSettings.tierRefusal(edit.base(), topic, config);
         }
+        if (refusal == null && !command.added().isEmpty()) {
+            refusal = TopicSettings.growthRefusal(topic, config);
+        }
         if (refusal != null) {
             return refusal;
         }

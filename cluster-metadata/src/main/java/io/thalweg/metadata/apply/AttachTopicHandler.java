@@ -49,6 +49,9 @@ final class AttachTopicHandler {
         if (compacts || topic.internal() || TopicNames.isMirrorState(topic.name())) {
             return "a compacted or internal topic cannot have tiered records";
         }
+        if (TopicConfig.parse(topic.config()).fold(TopicConfig::keyIndex, invalid -> false)) {
+            return "a topic with " + TopicConfig.KEY_INDEX + "=true cannot have tiered records";
+        }
         for (TierSource.Log log : change.source().logs()) {
             if (log.index() >= topic.replicas().size()) {
                 return "the topic has no partition " + log.index();

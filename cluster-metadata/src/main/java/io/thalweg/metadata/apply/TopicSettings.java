@@ -92,17 +92,27 @@ public final class TopicSettings {
 
     /** Why the topic's segments in object storage rule out these settings, or null. */
     static @Nullable CommandReply tierRefusal(ClusterImage image, Topic topic, TopicConfig next) {
-        if (!next.cleanupPolicy().compacts()
+        boolean compacts = next.cleanupPolicy().compacts();
+        if (!(compacts || next.keyIndex())
                 || topic.partitions().stream()
                         .map(image::partition)
                         .allMatch(partition ->
                                 partition == null || partition.tier().isEmpty())) {
             return null;
         }
-        String key = TopicConfig.CLEANUP_POLICY;
-        String message = "topic '" + topic.name() + "' cannot be compacted while it has records in object storage; set "
+        String key = compacts ? TopicConfig.CLEANUP_POLICY : TopicConfig.KEY_INDEX;
+        String message = "topic '" + topic.name() + "' cannot be " + (compacts ? "compacted" : "indexed")
+                + " while it has records in object storage; set "
                 + TierConfig.ENABLE + "=false, and trim those records or let them expire";
         return refusal(new InvalidSetting(key, key, message));
+    }
+
+    /** Why these settings rule out further partitions, or null. */
+    static @Nullable CommandReply growthRefusal(Topic topic, TopicConfig next) {
+        String key = TopicConfig.KEY_INDEX;
+        String message = "topic '" + topic.name() + "' cannot get more partitions with " + key + "=true, because"
+                + " lookups would miss the earlier records of moved keys; copy the records to a new topic";
+        return next.keyIndex() ? refusal(new InvalidSetting(key, key, message)) : null;
     }
 
     /** Why a topic with so many replicas and partitions can't have these settings, or null. */

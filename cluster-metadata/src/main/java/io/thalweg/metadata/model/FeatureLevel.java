@@ -160,6 +160,9 @@ public final class FeatureLevel {
     /** The topic setting {@code backup.enable}. */
     public static final int BACKUP_EXCLUSION = 6;
 
+    /** The topic setting {@code key.index}, the directory {@code keys}, and the calls that use them. */
+    public static final int KEY_INDEX = 6;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 6;
 

@@ -34,9 +34,12 @@ public record Topic(
         return internal || TopicNames.isMirrorState(name);
     }
 
-    /** Hidden and compacted topics stay local, because each cleaning rewrites the whole log. */
+    /**
+     * Hidden and compacted topics stay local, because each cleaning rewrites the whole log. So do topics with a key
+     * index, which a new replica builds from the whole log.
+     */
     public boolean supportsTiering() {
-        return !hidden() && !config.cleanupPolicy().compacts();
+        return !hidden() && !config.cleanupPolicy().compacts() && !config.keyIndex();
     }
 
     /** The same topic with other settings and more partitions, at a new version. */

@@ -25,6 +25,7 @@ public record TopicConfig(
         boolean acceptsDeadLetters,
         SchemaValidation schemaValidation,
         boolean backedUp,
+        boolean keyIndex,
         Map<String, String> inert) {
 
     public static final String RETENTION_MS = "retention.ms";
@@ -37,6 +38,7 @@ public record TopicConfig(
     public static final String TIMESTAMP_TYPE = "message.timestamp.type";
     public static final String DEAD_LETTERS = "errors.deadletterqueue.group.enable";
     public static final String BACKUP_ENABLE = "backup.enable";
+    public static final String KEY_INDEX = "key.index";
 
     /** The largest batch of any topic: it must fit the 16 MiB messages of brokers and all clients. */
     public static final int MAX_MESSAGE_BYTES_LIMIT = 16_000_000;
@@ -73,6 +75,7 @@ public record TopicConfig(
                 TopicSetting.DEAD_LETTERS.read(settings),
                 TopicConfigParser.schemaValidation(settings),
                 TopicSetting.BACKUP_ENABLE.read(settings),
+                TopicSetting.KEY_INDEX.read(settings),
                 TopicConfigParser.inert(settings));
     }
 
@@ -156,6 +159,7 @@ public record TopicConfig(
                 acceptsDeadLetters,
                 schemaValidation,
                 backedUp,
+                keyIndex,
                 inert);
     }
 }

@@ -157,6 +157,15 @@ public record TopicSetting<T>(
             TopicConfig::backedUp,
             "false excludes the topic from new backups. It does not stop tiering."));
 
+    static final TopicSetting<Boolean> KEY_INDEX = add(new TopicSetting<>(
+            TopicConfig.KEY_INDEX,
+            TopicConfig.KEY_INDEX,
+            FeatureLevel.KEY_INDEX,
+            SettingSyntax.BOOLEAN,
+            false,
+            TopicConfig::keyIndex,
+            "true allows reads and conditional appends by key. The topic is not tiered, and cannot get partitions."));
+
     private static <T> TopicSetting<T> add(TopicSetting<T> setting) {
         BY_NAME.put(setting.name, setting);
         return setting;

@@ -84,6 +84,13 @@ final class TopicRisks {
         if (asksForTier && config.tier().uploads() && config.cleanupPolicy().compacts()) {
             risks.add(
                     "A compacted topic is not tiered: " + TierConfig.ENABLE + " and local.retention.* have no effect.");
+        } else if (asksForTier && config.tier().uploads() && config.keyIndex()) {
+            risks.add("A topic with a key index is not tiered: " + TierConfig.ENABLE
+                    + " and local.retention.* have no effect.");
+        }
+        if (config.keyIndex() && config.cleanupPolicy().deletes() && config.retentionMillis() >= 0) {
+            risks.add("A key becomes absent when retention deletes its last record. To keep every key, set "
+                    + TopicConfig.RETENTION_MS + "=-1.");
         }
         if (config.declaredMessageBytes() > config.maxMessageBytes()) {
             risks.add("Batches above " + config.maxMessageBytes() + " bytes are rejected although "
@@ -170,6 +177,15 @@ final class TopicRisks {
         }
         if (after.partitions().size() > before.partitions().size()) {
             risks.add("New records of a key may go to a different partition than the earlier records of that key.");
+            if (after.config().cleanupPolicy().compacts()) {
+                risks.add("The old value of each moved key stays in its old partition, where no newer record or"
+                        + " tombstone reaches it: compaction and storage.erase.after never remove it. Write a tombstone"
+                        + " to that partition, or copy the records to a new topic instead.");
+            }
+        }
+        if (after.config().keyIndex() && !before.config().keyIndex()) {
+            risks.add("Lookups wait until the existing records are indexed. From now on, the topic rejects a record"
+                    + " that is not in the murmur2 partition of its key. If it has such records, lookups fail.");
         }
         if (after.config().durability() == Durability.OS && before.config().durability() != Durability.OS) {
             risks.add("With durability os, a power failure of several brokers can lose acknowledged records.");

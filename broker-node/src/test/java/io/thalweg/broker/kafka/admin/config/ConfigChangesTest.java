@@ -120,6 +120,7 @@ final class ConfigChangesTest {
                         "key.schema.validation",
                         "value.schema.validation",
                         "backup.enable",
+                        "key.index",
                         "errors.deadletterqueue.group.enable");
     }
 
