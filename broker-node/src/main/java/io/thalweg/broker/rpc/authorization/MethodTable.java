@@ -43,6 +43,7 @@ final class MethodTable {
             entry("thalweg.v1.FetchService", service -> handled(service, "Fetch", "FetchStream", "ListOffsets")),
             entry("thalweg.v1.CutService", service -> handled(service, "TakeCut", "ListCutOffsets")),
             entry("thalweg.v1.QueueService", service -> handled(service, "Receive", "Acknowledge")),
+            entry("thalweg.v1.KeyService", service -> handled(service, "Latest", "History", "Append")),
             entry(
                     "thalweg.v1.StatisticsService",
                     service -> handled(service, "DescribeStatistics", "DescribeLag", "DescribeTopicUsage")),
