@@ -1,0 +1,86 @@
+package io.thalweg.broker.storage.rocksdb;
+
+import java.util.List;
+import org.rocksdb.BlockBasedTableConfig;
+import org.rocksdb.BloomFilter;
+import org.rocksdb.Cache;
+import org.rocksdb.CompressionType;
+import org.rocksdb.Filter;
+import org.rocksdb.IndexType;
+import org.rocksdb.InfoLogLevel;
+import org.rocksdb.LRUCache;
+import org.rocksdb.Options;
+
+/**
+ * The native options of a {@link RocksKeyStore}. The reasons for them:
+ *
+ * <ul>
+ *   <li>The last level has no Bloom filter. It holds most rows, so its filters would not fit the cache, and reading one
+ *       costs as much as reading the block.
+ *   <li>Filters and block indexes are partitioned and cached, so memory does not grow with the number of keys.
+ *   <li>Files and compactions are small, so that they fit the free space that a nearly full disk reserves.
+ *   <li>Hashes do not compress.
+ * </ul>
+ */
+final class KeyStoreOptions implements AutoCloseable {
+
+    private static final long CACHE_BYTES = 64 << 20;
+    private static final long WRITE_BUFFER_BYTES = 32 << 20;
+    private static final long FILE_BYTES = 16 << 20;
+    private static final long BASE_LEVEL_BYTES = 64 << 20;
+    private static final long MAX_COMPACTION_BYTES = 128 << 20;
+    private static final long BLOCK_BYTES = 16 << 10;
+    private static final long SYNC_STEP_BYTES = 1 << 20;
+    private static final long MAX_LOG_BYTES = 1 << 20;
+    private static final int FILTER_BITS_PER_KEY = 10;
+    private static final int MAX_OPEN_FILES = 256;
+
+    private final Cache cache = new LRUCache(CACHE_BYTES, 2, false, 0.9);
+    private final Filter filter = new BloomFilter(FILTER_BITS_PER_KEY);
+    private final Options options;
+
+    /** @param prefixBytes the start of a key that identifies its generation and hash */
+    KeyStoreOptions(int prefixBytes) {
+        var table = new BlockBasedTableConfig()
+                .setBlockCache(cache)
+                .setBlockSize(BLOCK_BYTES)
+                .setFilterPolicy(filter)
+                .setWholeKeyFiltering(false)
+                .setIndexType(IndexType.kTwoLevelIndexSearch)
+                .setPartitionFilters(true)
+                .setCacheIndexAndFilterBlocks(true)
+                .setCacheIndexAndFilterBlocksWithHighPriority(true)
+                .setPinL0FilterAndIndexBlocksInCache(true);
+        options = new Options()
+                .setCreateIfMissing(true)
+                .useFixedLengthPrefixExtractor(prefixBytes)
+                .setTableFormatConfig(table)
+                .setOptimizeFiltersForHits(true)
+                .setCompressionType(CompressionType.NO_COMPRESSION)
+                .setWriteBufferSize(WRITE_BUFFER_BYTES)
+                .setTargetFileSizeBase(FILE_BYTES)
+                .setMaxBytesForLevelBase(BASE_LEVEL_BYTES)
+                .setMaxCompactionBytes(MAX_COMPACTION_BYTES)
+                .setTtl(0)
+                .setPeriodicCompactionSeconds(0)
+                .setBytesPerSync(SYNC_STEP_BYTES)
+                .setMaxOpenFiles(MAX_OPEN_FILES)
+                .setMaxBgErrorResumeCount(0)
+                .setSkipStatsUpdateOnDbOpen(true)
+                .setMaxManifestFileSize(MAX_LOG_BYTES)
+                .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
+                .setMaxLogFileSize(MAX_LOG_BYTES)
+                .setKeepLogFileNum(2)
+                .setStatsDumpPeriodSec(0)
+                .setStatsPersistPeriodSec(0);
+    }
+
+    Options get() {
+        return options;
+    }
+
+    @Override
+    public void close() {
+        Natives.closeInReverse(List.of(cache, filter, options));
+    }
+}
