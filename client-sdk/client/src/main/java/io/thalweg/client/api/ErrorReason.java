@@ -108,7 +108,11 @@ public enum ErrorReason {
     /** A serde could not get a schema or its id. The record is not at fault, and listeners wait. */
     REGISTRY_UNAVAILABLE(Kind.RETRIABLE, "retry; check the metadata quorum, and that the user may read the subject"),
     /** The thread was interrupted, and still is. The client, producer or consumer remains usable. */
-    INTERRUPTED(Kind.FATAL, "end the task; to continue instead, clear the flag with Thread.interrupted()");
+    INTERRUPTED(Kind.FATAL, "end the task; to continue instead, clear the flag with Thread.interrupted()"),
+
+    KEY_CONFLICT(Kind.REJECTED, "read the key again, then decide whether to append"),
+    KEY_INDEX_BUILDING(Kind.RETRIABLE, "retry later; the health of the cluster shows the progress of the index"),
+    KEY_INDEX_UNUSABLE(Kind.REJECTED, "set key.index=true on the topic, or follow the remedy in the message");
 
     /** The category of a failure. Each category has its own exception class. */
     public enum Kind {

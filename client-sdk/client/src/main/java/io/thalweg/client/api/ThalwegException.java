@@ -80,6 +80,9 @@ public abstract sealed class ThalwegException extends RuntimeException
         if (reason == ErrorReason.UNKNOWN_MEMBER || reason == ErrorReason.FENCED_MEMBER) {
             return new PartitionsLostException(reason, message, details, cause);
         }
+        if (reason == ErrorReason.KEY_CONFLICT) {
+            return new KeyConflictException(message, details, cause);
+        }
         return switch (reason.kind()) {
             case RETRIABLE -> new RetriableException(reason, message, details, cause);
             case REJECTED -> new RejectedException(reason, message, details, cause);

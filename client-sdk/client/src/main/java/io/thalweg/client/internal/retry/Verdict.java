@@ -42,6 +42,7 @@ public enum Verdict {
                     NO_METADATA_QUORUM,
                     STALE_VERSION,
                     TIMED_OUT,
+                    KEY_INDEX_BUILDING,
                     OFFSET_NOT_YET_AVAILABLE -> AGAIN;
             case OUT_OF_ORDER_SEQUENCE -> SEQUENCE;
             default -> GIVE_UP;
