@@ -2,6 +2,7 @@ package io.thalweg.client;
 
 import io.thalweg.client.api.ClientSettings;
 import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.Keys;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.admin.Admin;
@@ -24,6 +25,7 @@ import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.api.serde.Deserializer;
+import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
 import io.thalweg.client.internal.batching.Interrupts;
@@ -40,6 +42,8 @@ import io.thalweg.client.internal.runtime.cluster.Deadline;
 import io.thalweg.client.internal.runtime.cluster.Shared;
 import io.thalweg.client.internal.runtime.cluster.SharedThreads;
 import io.thalweg.client.internal.runtime.consume.PollConsumer;
+import io.thalweg.client.internal.runtime.keys.ClusterKeys;
+import io.thalweg.client.internal.runtime.keys.SerdeKeys;
 import io.thalweg.client.internal.runtime.listen.GroupListener;
 import io.thalweg.client.internal.runtime.listen.GroupListenerBuilder;
 import io.thalweg.client.internal.runtime.listen.ListenerSettings;
@@ -79,6 +83,7 @@ public final class ThalwegClient implements AutoCloseable {
 
     private final ClientCore core;
     private final Admin admin;
+    private final ClusterKeys keys;
     private final GrpcNetwork network;
     private final String name;
     private final AtomicInteger children = new AtomicInteger();
@@ -108,6 +113,7 @@ public final class ThalwegClient implements AutoCloseable {
         network = new GrpcNetwork(settings, tls, credentials, options.useProxy(), clocks, SecureRandom::new);
         core = new ClientCore(settings, options, network, UUID::randomUUID, clocks, THREADS.acquire(), name);
         admin = new ClusterAdmin(core);
+        keys = new ClusterKeys(core);
     }
 
     /**
@@ -255,6 +261,16 @@ public final class ThalwegClient implements AutoCloseable {
         listener.stopped().whenComplete((done, failure) -> listeners.remove(listener));
         listener.start();
         return listener;
+    }
+
+    /**
+     * Returns the reads and conditional appends by key for a topic with {@code key.index=true}. The result is valid
+     * until the client is closed. The key serializer must produce the same bytes as those of the topic's producers.
+     */
+    public <K, V> Keys<K, V> keys(String topic, Serializer<? super K> keySerializer, Serde<V> valueSerde) {
+        requireOpen();
+        return new SerdeKeys<>(
+                keys, topic, keySerializer, valueSerde, core.options().recordClock());
     }
 
     private void requireOpen() {

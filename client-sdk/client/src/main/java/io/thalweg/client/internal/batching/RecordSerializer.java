@@ -2,6 +2,7 @@ package io.thalweg.client.internal.batching;
 
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Header;
+import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.producer.ProducerRecord;
@@ -37,18 +38,22 @@ public final class RecordSerializer<K, V> {
             value = value.clone();
             key = serialize(settings.keySerializer(), record.topic(), record.key(), "key");
         }
-        for (Header header : record.headers()) {
-            if (Objects.isNull(header) || Objects.isNull(header.value())) {
-                throw unserializable(record.topic(), "a header without a value: " + header, null);
-            }
-        }
+        checkHeaders(record.topic(), record.headers());
         long time = record.timestamp() == ProducerRecord.NOW ? clock.millis() : record.timestamp();
         RawRecord raw = new RawRecord(key, value, record.headers(), time);
         return DeadLetter.isRedelivery(record) ? raw.asRedelivery() : raw;
     }
 
+    public static void checkHeaders(String topic, Headers headers) {
+        for (Header header : headers) {
+            if (Objects.isNull(header) || Objects.isNull(header.value())) {
+                throw unserializable(topic, "a header without a value: " + header, null);
+            }
+        }
+    }
+
     /** Serializers belong to the application: whatever they throw, checked or not, is told by the future. */
-    private static <T> byte @Nullable [] serialize(
+    public static <T> byte @Nullable [] serialize(
             Serializer<? super T> serializer, String topic, @Nullable T data, String what) {
         if (data == null) {
             return null;

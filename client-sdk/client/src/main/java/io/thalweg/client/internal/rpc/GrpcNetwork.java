@@ -15,6 +15,7 @@ import io.thalweg.client.internal.runtime.port.CopyCalls;
 import io.thalweg.client.internal.runtime.port.FetchStream;
 import io.thalweg.client.internal.runtime.port.GroupCalls;
 import io.thalweg.client.internal.runtime.port.JoinRequest;
+import io.thalweg.client.internal.runtime.port.KeyCalls;
 import io.thalweg.client.internal.runtime.port.MemberStream;
 import io.thalweg.client.internal.runtime.port.MetadataStream;
 import io.thalweg.client.internal.runtime.port.Network;
@@ -155,6 +156,11 @@ public final class GrpcNetwork implements Network {
     @Override
     public ReadCalls reads() {
         return new GrpcReadCalls(channels, questionMillis);
+    }
+
+    @Override
+    public KeyCalls keys() {
+        return new GrpcKeyCalls(channels, requestMillis);
     }
 
     @Override

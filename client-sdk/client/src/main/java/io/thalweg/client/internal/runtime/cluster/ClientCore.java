@@ -180,6 +180,11 @@ public final class ClientCore {
         return change(new Leader(partition), call);
     }
 
+    /** The route to the leader of a partition, for one call; its topic must be watched. */
+    public RetriedCall.Route leaderOf(TopicPartition partition) {
+        return new Leader(partition);
+    }
+
     /** A question along a route, tried again until the request timeout. */
     public <T> CompletableFuture<T> call(RetriedCall.Route route, Function<BrokerAddress, CompletableFuture<T>> call) {
         return start(route, RetriedCall.Effect.NONE, requestMillis(), call);
@@ -194,7 +199,7 @@ public final class ClientCore {
         return change(route, clocks.nowNanos(), Attempts.numbered(callIds.get(), call));
     }
 
-    /** For a commit, whose attempts are not numbered. Its timeout began at that time, because it waited for others. */
+    /** For a commit or an append, whose attempts are not numbered. Its timeout began at that earlier time. */
     public <T> CompletableFuture<T> change(
             RetriedCall.Route route, long askedNanos, Function<BrokerAddress, CompletableFuture<T>> call) {
         long left = requestMillis() - (clocks.nowNanos() - askedNanos) / 1_000_000;

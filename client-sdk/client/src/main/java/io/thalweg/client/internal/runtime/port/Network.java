@@ -30,6 +30,8 @@ public interface Network extends ProduceConnections {
 
     ReadCalls reads();
 
+    KeyCalls keys();
+
     GroupCalls groups();
 
     TransactionCalls transactions();

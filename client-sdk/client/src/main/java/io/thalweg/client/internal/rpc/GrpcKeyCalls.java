@@ -1,0 +1,133 @@
+package io.thalweg.client.internal.rpc;
+
+import com.google.protobuf.ByteString;
+import com.google.protobuf.UnsafeByteOperations;
+import io.grpc.stub.StreamObserver;
+import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.Expected;
+import io.thalweg.client.api.Header;
+import io.thalweg.client.api.Headers;
+import io.thalweg.client.api.KeyEntry;
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.RecordOrigin;
+import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.runtime.port.KeyCalls;
+import io.thalweg.client.internal.runtime.port.KeyPage;
+import io.thalweg.proto.v1.HistoryRequest;
+import io.thalweg.proto.v1.HistoryResponse;
+import io.thalweg.proto.v1.KeyAppendRequest;
+import io.thalweg.proto.v1.KeyAppendResponse;
+import io.thalweg.proto.v1.KeyRecord;
+import io.thalweg.proto.v1.KeyServiceGrpc;
+import io.thalweg.proto.v1.LatestRequest;
+import io.thalweg.proto.v1.LatestResponse;
+import io.thalweg.proto.v1.RecordHeader;
+import java.util.List;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
+
+/** The calls by key over gRPC. */
+record GrpcKeyCalls(Channels channels, long requestMillis) implements KeyCalls {
+    private static final int FEATURE_LEVEL = 6;
+
+    @Override
+    public CompletableFuture<Optional<ConsumerRecord<byte[], byte[]>>> latest(
+            BrokerAddress broker, String topic, byte[] key) {
+        LatestRequest request =
+                LatestRequest.newBuilder().setTopic(topic).setKey(wrap(key)).build();
+        return UnaryCall.<LatestResponse, Optional<ConsumerRecord<byte[], byte[]>>>start(
+                answer -> stub(broker).latest(request, explained(broker, answer)),
+                found -> found.hasRecord()
+                        ? Optional.of(toRecord(topic, found.getPartition(), key, found.getRecord()))
+                        : Optional.empty());
+    }
+
+    @Override
+    public CompletableFuture<KeyPage> history(
+            BrokerAddress broker, String topic, byte[] key, long fromOffset, @Nullable UUID topicId) {
+        HistoryRequest request = HistoryRequest.newBuilder()
+                .setTopic(topic)
+                .setKey(wrap(key))
+                .setFromOffset(fromOffset)
+                .setTopicId(topicId == null ? ByteString.EMPTY : Ids.toBytes(topicId))
+                .build();
+        return UnaryCall.<HistoryResponse, KeyPage>start(
+                answer -> stub(broker).history(request, explained(broker, answer)),
+                page -> new KeyPage(
+                        page.getRecordsList().stream()
+                                .map(record -> toRecord(topic, page.getPartition(), key, record))
+                                .toList(),
+                        page.hasNextOffset() ? OptionalLong.of(page.getNextOffset()) : OptionalLong.empty(),
+                        Ids.toId(page.getTopicId())));
+    }
+
+    @Override
+    public CompletableFuture<RecordMetadata> append(
+            BrokerAddress broker,
+            String topic,
+            byte[] key,
+            Expected expected,
+            List<KeyEntry<byte[]>> entries,
+            Stamp stamp) {
+        long lastTime = entries.get(entries.size() - 1).timestamp();
+        long baseTime = entries.get(0).timestamp();
+        KeyAppendRequest.Builder request = KeyAppendRequest.newBuilder()
+                .setTopic(topic)
+                .setKey(wrap(key))
+                .setBaseCreateTimeMillis(baseTime)
+                .setProducer(KeyAppendRequest.Producer.newBuilder()
+                        .setId(stamp.producerId())
+                        .setSequence(stamp.sequence())
+                        .setTopicId(Ids.toBytes(stamp.log().topicId()))
+                        .setPartition(stamp.log().partition()));
+        expected.lastOffset().ifPresentOrElse(request::setLastOffset, () -> request.setAbsent(true));
+        for (KeyEntry<byte[]> entry : entries) {
+            var record = request.addRecordsBuilder().setCreateTimeDeltaMillis(entry.timestamp() - baseTime);
+            byte[] value = entry.value();
+            if (value != null) {
+                record.setValue(wrap(value));
+            }
+            for (Header header : entry.headers()) {
+                record.addHeaders(
+                        RecordHeader.newBuilder().setName(header.name()).setValue(wrap(header.value())));
+            }
+        }
+        return UnaryCall.<KeyAppendResponse, RecordMetadata>start(
+                answer -> stub(broker).append(request.build(), explained(broker, answer)),
+                stored -> new RecordMetadata(
+                        new TopicPartition(topic, stored.getPartition()),
+                        stored.getLastOffset(),
+                        stored.getLogAppendTime() ? stored.getAppendTimeMillis() : lastTime));
+    }
+
+    private KeyServiceGrpc.KeyServiceStub stub(BrokerAddress broker) {
+        return KeyServiceGrpc.newStub(channels.to(broker)).withDeadlineAfter(requestMillis, TimeUnit.MILLISECONDS);
+    }
+
+    private static <A> StreamObserver<A> explained(BrokerAddress broker, StreamObserver<A> answer) {
+        return new UnlessUnsupported<>(broker, "reads and appends by key", FEATURE_LEVEL, answer);
+    }
+
+    private static ByteString wrap(byte[] bytes) {
+        return UnsafeByteOperations.unsafeWrap(bytes);
+    }
+
+    private static ConsumerRecord<byte[], byte[]> toRecord(String topic, int partition, byte[] key, KeyRecord record) {
+        return new ConsumerRecord<>(
+                new RecordOrigin(
+                        new TopicPartition(topic, partition), record.getLeaderEpoch(), record.getAppendTimeMillis()),
+                record.getOffset(),
+                record.getTimestampMillis(),
+                key,
+                record.hasValue() ? record.getValue().toByteArray() : null,
+                Headers.of(record.getHeadersList().stream()
+                        .map(header ->
+                                new Header(header.getName(), header.getValue().toByteArray()))
+                        .toList()));
+    }
+}

@@ -1,0 +1,116 @@
+package io.thalweg.client.internal.runtime.keys;
+
+import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.Expected;
+import io.thalweg.client.api.KeyConflictException;
+import io.thalweg.client.api.KeyEntry;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.batching.Interrupts;
+import io.thalweg.client.internal.runtime.cluster.ClientCore;
+import io.thalweg.client.internal.runtime.port.KeyCalls;
+import io.thalweg.client.internal.runtime.port.KeyPage;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ExecutionException;
+import java.util.function.BiFunction;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The calls by key of one client.
+ *
+ * <p>All attempts of an append have the same producer id and sequence, so the leader responds to a repetition with the
+ * first result. The id is reused only after a success, or if every attempt was definitely rejected. Otherwise a delayed
+ * attempt could be stored later, and the id's next append would pass for its duplicate and be lost.
+ */
+public final class ClusterKeys implements RawKeys {
+    private final ClientCore core;
+    private final KeyCalls calls;
+    private final AppendIds ids = new AppendIds();
+
+    public ClusterKeys(ClientCore core) {
+        this.core = core;
+        this.calls = core.network().keys();
+    }
+
+    @Override
+    public Optional<ConsumerRecord<byte[], byte[]>> latest(String topic, byte[] key) {
+        KeyRoute route = KeyRoute.forRead(core, topic, key, null);
+        return read(core.call(route, broker -> calls.latest(broker, topic, key)), "the record of a key");
+    }
+
+    @Override
+    public KeyPage history(String topic, byte[] key, long fromOffset, @Nullable UUID topicId) {
+        KeyRoute route = KeyRoute.forRead(core, topic, key, topicId);
+        return read(
+                core.call(route, broker -> calls.history(broker, topic, key, fromOffset, topicId)),
+                "the history of a key");
+    }
+
+    @Override
+    public RecordMetadata append(String topic, byte[] key, Expected expected, List<KeyEntry<byte[]>> entries) {
+        long startNanos = core.clocks().nowNanos();
+        BiFunction<BrokerAddress, KeyCalls.Stamp, CompletableFuture<RecordMetadata>> attempt =
+                (broker, stamp) -> calls.append(broker, topic, key, expected, entries, stamp);
+        AppendIds.Id idle = ids.take();
+        if (idle != null) {
+            try {
+                return appendAs(idle, KeyRoute.forAppend(core, topic, key), startNanos, entries.size(), attempt);
+            } catch (ThalwegException e) {
+                // With this reason, no attempt was stored: the leader has expired the id.
+                if (e.reason() != ErrorReason.OUT_OF_ORDER_SEQUENCE) {
+                    throw e;
+                }
+            }
+        }
+        AppendIds.Id fresh =
+                new AppendIds.Id(read(core.initProducer(), "a producer id").id());
+        return appendAs(fresh, KeyRoute.forAppend(core, topic, key), startNanos, entries.size(), attempt);
+    }
+
+    private RecordMetadata appendAs(
+            AppendIds.Id id,
+            KeyRoute route,
+            long startNanos,
+            int records,
+            BiFunction<BrokerAddress, KeyCalls.Stamp, CompletableFuture<RecordMetadata>> attempt) {
+        try {
+            RecordMetadata last = core.change(route, startNanos, broker -> attempt.apply(broker, id.next(route.log())))
+                    .get();
+            id.stored(route.log(), records);
+            ids.giveBack(id);
+            return last;
+        } catch (InterruptedException e) {
+            throw Interrupts.whileWaitingFor("the result of a conditional append", true);
+        } catch (ExecutionException e) {
+            ThalwegException failure = ThalwegException.from(e);
+            if (!failure.outcomeUnknown() && failure.reason() != ErrorReason.OUT_OF_ORDER_SEQUENCE) {
+                ids.giveBack(id);
+            }
+            // The leader reports a conflict only if it has not stored an earlier attempt.
+            throw failure.getCause() instanceof KeyConflictException conflict ? conflict : failure;
+        }
+    }
+
+    /** Waits for a call that stores nothing, so the outcome of its failure is always known. */
+    private static <T> T read(CompletableFuture<T> response, String awaited) {
+        try {
+            return response.get();
+        } catch (InterruptedException e) {
+            throw Interrupts.whileWaitingFor(awaited, false);
+        } catch (ExecutionException e) {
+            ThalwegException failure = ThalwegException.from(e);
+            throw failure.outcomeUnknown()
+                    ? ThalwegException.withoutEffect(
+                            failure.reason(),
+                            String.valueOf(failure.getMessage()),
+                            failure.details(),
+                            failure.getCause())
+                    : failure;
+        }
+    }
+}

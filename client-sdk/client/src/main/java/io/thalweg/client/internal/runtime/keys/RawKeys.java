@@ -1,0 +1,22 @@
+package io.thalweg.client.internal.runtime.keys;
+
+import io.thalweg.client.api.Expected;
+import io.thalweg.client.api.KeyEntry;
+import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.runtime.port.KeyPage;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The blocking calls by key, on serialized data, of a cluster or of the fakes. Thread-safe. */
+public interface RawKeys {
+    Optional<ConsumerRecord<byte[], byte[]>> latest(String topic, byte[] key);
+
+    /** Reads one page. The topic id is that of the previous page, or null. */
+    KeyPage history(String topic, byte[] key, long fromOffset, @Nullable UUID topicId);
+
+    /** Appends at least one entry. Each has an explicit timestamp. */
+    RecordMetadata append(String topic, byte[] key, Expected expected, List<KeyEntry<byte[]>> entries);
+}

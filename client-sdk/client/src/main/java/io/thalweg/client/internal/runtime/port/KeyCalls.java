@@ -1,0 +1,36 @@
+package io.thalweg.client.internal.runtime.port;
+
+import io.thalweg.client.api.BrokerAddress;
+import io.thalweg.client.api.Expected;
+import io.thalweg.client.api.KeyEntry;
+import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.producer.RecordMetadata;
+import java.util.List;
+import java.util.Optional;
+import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
+
+/** Single attempts of the calls by key. */
+public interface KeyCalls {
+    /** The partition that a sequence belongs to. A topic that is created again has another id. */
+    record Log(UUID topicId, int partition) {}
+
+    /** Identifies an append, so that the leader recognizes a repetition. */
+    record Stamp(long producerId, Log log, long sequence) {}
+
+    CompletableFuture<Optional<ConsumerRecord<byte[], byte[]>>> latest(BrokerAddress broker, String topic, byte[] key);
+
+    /** Reads one page. The topic id is that of the previous page, or null. */
+    CompletableFuture<KeyPage> history(
+            BrokerAddress broker, String topic, byte[] key, long fromOffset, @Nullable UUID topicId);
+
+    /** Appends entries that have explicit timestamps, and returns the metadata of the last one. */
+    CompletableFuture<RecordMetadata> append(
+            BrokerAddress broker,
+            String topic,
+            byte[] key,
+            Expected expected,
+            List<KeyEntry<byte[]>> entries,
+            Stamp stamp);
+}
