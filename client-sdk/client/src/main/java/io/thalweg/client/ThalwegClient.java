@@ -2,7 +2,6 @@ package io.thalweg.client;
 
 import io.thalweg.client.api.ClientSettings;
 import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.Keys;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.admin.Admin;
@@ -12,6 +11,7 @@ import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.copy.Copying;
+import io.thalweg.client.api.keys.Keys;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.observe.ClientMetrics;

@@ -4,7 +4,7 @@ import java.util.Map;
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
-/** Indicates that a key does not have the {@link Expected} version. Nothing was stored: read the key again. */
+/** Indicates that a key does not have the expected version. Nothing was stored: read the key again. */
 public final class KeyConflictException extends RejectedException {
     public KeyConflictException(String message, Map<String, String> details, @Nullable Throwable cause) {
         super(ErrorReason.KEY_CONFLICT, message, details, cause);

@@ -10,11 +10,13 @@ import io.thalweg.client.internal.batching.RawRecord;
 import java.time.Instant;
 import java.time.InstantSource;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -95,6 +97,42 @@ final class FakeLog implements Position.Handler<Long> {
         return records.tailMap(offset).keySet().stream()
                 .filter(each -> !isHidden(each, isolation))
                 .count();
+    }
+
+    /** Returns copies of a key's records, without those of open and aborted transactions. */
+    synchronized List<ConsumerRecord<byte[], byte[]>> committed(byte[] key, long fromOffset) {
+        return records.tailMap(fromOffset).values().stream()
+                .filter(record -> Arrays.equals(record.key(), key))
+                .filter(record -> !aborted.contains(record.offset()) && !isOpen(record.offset()))
+                .map(FakeLog::copy)
+                .toList();
+    }
+
+    private static ConsumerRecord<byte[], byte[]> copy(ConsumerRecord<byte[], byte[]> record) {
+        RawRecord raw = new RawRecord(record.key(), record.value(), record.headers(), record.timestamp()).owned();
+        return new ConsumerRecord<>(
+                record.origin(), record.offset(), record.timestamp(), raw.key(), raw.value(), record.headers());
+    }
+
+    /** Returns the first offset at which an open transaction has written a key. */
+    synchronized OptionalLong firstOpen(byte[] key, long fromOffset) {
+        return records.tailMap(fromOffset).values().stream()
+                .filter(record -> Arrays.equals(record.key(), key) && isOpen(record.offset()))
+                .mapToLong(ConsumerRecord::offset)
+                .findFirst();
+    }
+
+    private boolean isOpen(long offset) {
+        return open.values().stream().anyMatch(offsets -> offsets.contains(offset));
+    }
+
+    synchronized boolean hasMisplacedKey(int partitions) {
+        return records.values().stream().anyMatch(record -> isMisplaced(record.key(), partitions));
+    }
+
+    /** Whether murmur2 assigns the key to another partition. */
+    boolean isMisplaced(byte @Nullable [] key, int partitions) {
+        return key != null && FakeKeys.partitionOf(partition.topic(), key, partitions) != partition.partition();
     }
 
     private boolean isHidden(long offset, Isolation isolation) {

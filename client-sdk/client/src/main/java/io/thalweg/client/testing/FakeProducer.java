@@ -33,7 +33,7 @@ import org.jspecify.annotations.Nullable;
  */
 public final class FakeProducer<K, V> implements Producer<K, V> {
     /** The default of a topic's {@code max.message.bytes}. */
-    private static final int LARGEST_RECORD = 1 << 20;
+    static final int LARGEST_RECORD = 1 << 20;
 
     private final FakeTopics topics;
     private final ProducerSettings<K, V> settings;
@@ -195,6 +195,7 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
                     ErrorReason.RECORD_TOO_LARGE,
                     "a record of about " + send.raw().maxSize() + " bytes; at most " + largest + " can be sent");
         }
+        topics.checkPlacement(send.log(), send.raw().key());
         topics.checkSchemaId(send.record().topic() + "-key", send.raw().key());
         topics.checkSchemaId(send.record().topic() + "-value", send.raw().value());
         Fault fault = faults.poll();

@@ -6,13 +6,16 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.Isolation;
+import io.thalweg.client.api.keys.Keys;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.producer.ProducerBuilder;
 import io.thalweg.client.api.producer.TransactionalProducer;
 import io.thalweg.client.api.serde.Deserializer;
+import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serializer;
 import io.thalweg.client.internal.batching.Murmur2Partitioner;
+import io.thalweg.client.internal.runtime.keys.SerdeKeys;
 import io.thalweg.client.internal.runtime.listen.GroupListenerBuilder;
 import io.thalweg.client.internal.runtime.listen.ListenerSettings;
 import io.thalweg.client.internal.runtime.listen.QueueRules;
@@ -42,6 +45,7 @@ public final class FakeTopics {
     private final FakeSchemas schemas = new FakeSchemas();
     private final Map<String, List<FakeLog>> topics = new ConcurrentSkipListMap<>();
     private final Set<String> compacted = ConcurrentHashMap.newKeySet();
+    private final Set<String> indexed = ConcurrentHashMap.newKeySet();
     private final Set<String> validatedSubjects = ConcurrentHashMap.newKeySet();
     private final Map<String, FakeGroup> groups = new ConcurrentHashMap<>();
 
@@ -92,6 +96,34 @@ public final class FakeTopics {
     /** Makes an existing topic reject keys without a schema id, as {@code key.schema.validation=id} does. */
     public FakeTopics validateKeys(String topic) {
         return validate(topic, "-key");
+    }
+
+    /** Makes an existing topic serve {@link #keys} and reject misplaced keys, as {@code key.index=true} does. */
+    public FakeTopics indexKeys(String topic) {
+        logs(topic); // Fails if the topic does not exist.
+        indexed.add(topic);
+        return this;
+    }
+
+    /** Returns the reads and conditional appends by key. They fail unless the topic has {@link #indexKeys}. */
+    public <K, V> Keys<K, V> keys(String topic, Serializer<? super K> keys, Serde<V> values) {
+        return new SerdeKeys<>(new FakeKeys(this), topic, keys, values, clock);
+    }
+
+    boolean isIndexed(String topic) {
+        return indexed.contains(topic);
+    }
+
+    void checkPlacement(FakeLog log, byte @Nullable [] key) {
+        String topic = log.partition().topic();
+        if (isIndexed(topic) && log.isMisplaced(key, logs(topic).size())) {
+            throw ThalwegException.of(
+                    ErrorReason.INVALID_REQUEST,
+                    "topic " + topic + " has a key index, and the key does not belong to " + log.partition()
+                            + "; use the default partitioner, murmur2",
+                    Map.of("topic", topic),
+                    null);
+        }
     }
 
     private FakeTopics validate(String topic, String suffix) {

@@ -2,11 +2,11 @@ package io.thalweg.client.internal.runtime.keys;
 
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.Expected;
 import io.thalweg.client.api.KeyConflictException;
-import io.thalweg.client.api.KeyEntry;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.keys.Expected;
+import io.thalweg.client.api.keys.KeyEntry;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;

@@ -1,8 +1,8 @@
 package io.thalweg.client.internal.runtime.keys;
 
-import io.thalweg.client.api.Expected;
-import io.thalweg.client.api.KeyEntry;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.keys.Expected;
+import io.thalweg.client.api.keys.KeyEntry;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.runtime.port.KeyPage;
 import java.util.List;

@@ -1,10 +1,10 @@
 package io.thalweg.client.internal.runtime.keys;
 
-import io.thalweg.client.api.Expected;
-import io.thalweg.client.api.KeyEntry;
-import io.thalweg.client.api.Keys;
 import io.thalweg.client.api.RecordDeserializationException;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.keys.Expected;
+import io.thalweg.client.api.keys.KeyEntry;
+import io.thalweg.client.api.keys.Keys;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serde;

@@ -1,9 +1,9 @@
 package io.thalweg.client.internal.runtime.port;
 
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.Expected;
-import io.thalweg.client.api.KeyEntry;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.keys.Expected;
+import io.thalweg.client.api.keys.KeyEntry;
 import io.thalweg.client.api.producer.RecordMetadata;
 import java.util.List;
 import java.util.Optional;

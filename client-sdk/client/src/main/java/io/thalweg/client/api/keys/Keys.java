@@ -1,5 +1,8 @@
-package io.thalweg.client.api;
+package io.thalweg.client.api.keys;
 
+import io.thalweg.client.api.KeyConflictException;
+import io.thalweg.client.api.RecordDeserializationException;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
 import java.util.List;

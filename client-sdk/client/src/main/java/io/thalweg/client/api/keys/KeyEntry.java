@@ -1,5 +1,6 @@
-package io.thalweg.client.api;
+package io.thalweg.client.api.keys;
 
+import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.producer.ProducerRecord;
 import java.time.Instant;
 import java.util.Objects;

@@ -1,4 +1,4 @@
-package io.thalweg.client.api;
+package io.thalweg.client.api.keys;
 
 import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;

@@ -1,0 +1,5 @@
+/** Reads and conditional appends by key. */
+@NullMarked
+package io.thalweg.client.api.keys;
+
+import org.jspecify.annotations.NullMarked;

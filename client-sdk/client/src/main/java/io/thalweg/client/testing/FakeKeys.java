@@ -1,0 +1,116 @@
+package io.thalweg.client.testing;
+
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.KeyConflictException;
+import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.keys.Expected;
+import io.thalweg.client.api.keys.KeyEntry;
+import io.thalweg.client.api.producer.Partitioner;
+import io.thalweg.client.api.producer.RecordMetadata;
+import io.thalweg.client.internal.batching.RawRecord;
+import io.thalweg.client.internal.runtime.keys.RawKeys;
+import io.thalweg.client.internal.runtime.port.KeyPage;
+import java.util.List;
+import java.util.Map;
+import java.util.Optional;
+import java.util.OptionalLong;
+import java.util.UUID;
+import org.jspecify.annotations.Nullable;
+
+/** The calls by key, as scans of the fake logs. A call fails at once where a broker would wait for a transaction. */
+record FakeKeys(FakeTopics topics) implements RawKeys {
+    static int partitionOf(String topic, byte[] key, int partitions) {
+        return Partitioner.murmur2().partition(topic, key, partitions);
+    }
+
+    @Override
+    public Optional<ConsumerRecord<byte[], byte[]>> latest(String topic, byte[] key) {
+        return last(logOf(topic, key).committed(key, 0)).filter(record -> record.value() != null);
+    }
+
+    @Override
+    public KeyPage history(String topic, byte[] key, long fromOffset, @Nullable UUID topicId) {
+        FakeLog log = logOf(topic, key);
+        synchronized (log) {
+            long open = log.firstOpen(key, fromOffset).orElse(Long.MAX_VALUE);
+            List<ConsumerRecord<byte[], byte[]>> all = log.committed(key, fromOffset);
+            List<ConsumerRecord<byte[], byte[]>> page =
+                    all.stream().filter(record -> record.offset() < open).toList();
+            if (page.isEmpty() && !all.isEmpty()) {
+                throw undecided(log);
+            }
+            return new KeyPage(page, page.size() < all.size() ? OptionalLong.of(open) : OptionalLong.empty(), null);
+        }
+    }
+
+    @Override
+    public RecordMetadata append(String topic, byte[] key, Expected expected, List<KeyEntry<byte[]>> entries) {
+        FakeLog log = logOf(topic, key);
+        List<RawRecord> records = entries.stream()
+                .map(entry -> new RawRecord(key, entry.value(), entry.headers(), entry.timestamp()))
+                .toList();
+        long bytes = records.stream().mapToLong(RawRecord::maxSize).sum();
+        if (bytes > FakeProducer.LARGEST_RECORD) {
+            throw ThalwegException.of(
+                    ErrorReason.RECORD_TOO_LARGE,
+                    "records of about " + bytes + " bytes; at most " + FakeProducer.LARGEST_RECORD + " can be sent");
+        }
+        topics.checkSchemaId(topic + "-key", key);
+        records.forEach(record -> topics.checkSchemaId(topic + "-value", record.value()));
+        synchronized (log) {
+            requireVersion(log, key, expected);
+            for (int index = 0; index < records.size(); index++) {
+                log.append(records.get(index), entries.get(index).headers(), null);
+            }
+            return new RecordMetadata(
+                    log.partition(),
+                    log.end() - 1,
+                    entries.get(entries.size() - 1).timestamp());
+        }
+    }
+
+    private static void requireVersion(FakeLog log, byte[] key, Expected expected) {
+        Optional<ConsumerRecord<byte[], byte[]>> last = last(log.committed(key, 0));
+        long offset = last.map(ConsumerRecord::offset).orElse(-1L);
+        if (log.firstOpen(key, offset + 1).isPresent()) {
+            throw undecided(log);
+        }
+        boolean absent = last.filter(record -> record.value() != null).isEmpty();
+        if (expected.lastOffset().isPresent() ? expected.lastOffset().getAsLong() != offset : !absent) {
+            throw new KeyConflictException(
+                    "expected " + expected + ", but the key " + (absent ? "is absent" : "has last offset " + offset),
+                    absent ? Map.of() : Map.of("lastOffset", Long.toString(offset)),
+                    null);
+        }
+    }
+
+    private static Optional<ConsumerRecord<byte[], byte[]>> last(List<ConsumerRecord<byte[], byte[]>> records) {
+        return records.stream().reduce((earlier, later) -> later);
+    }
+
+    private static ThalwegException undecided(FakeLog log) {
+        return ThalwegException.of(
+                ErrorReason.OFFSET_NOT_YET_AVAILABLE,
+                "an open transaction has written the key in " + log.partition() + "; retry once it has ended");
+    }
+
+    private FakeLog logOf(String topic, byte[] key) {
+        List<FakeLog> logs = topics.logs(topic);
+        if (!topics.isIndexed(topic)) {
+            throw unusable(topic, "disabled", "has no key index; call FakeTopics.indexKeys");
+        }
+        if (logs.stream().anyMatch(log -> log.hasMisplacedKey(logs.size()))) {
+            throw unusable(topic, "misplaced", "has records in another partition than that of their key");
+        }
+        return logs.get(partitionOf(topic, key, logs.size()));
+    }
+
+    private static ThalwegException unusable(String topic, String cause, String problem) {
+        return ThalwegException.of(
+                ErrorReason.KEY_INDEX_UNUSABLE,
+                "topic " + topic + " " + problem,
+                Map.of("topic", topic, "cause", cause),
+                null);
+    }
+}
