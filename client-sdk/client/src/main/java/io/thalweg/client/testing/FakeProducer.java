@@ -9,6 +9,7 @@ import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serializer;
 import io.thalweg.client.internal.batching.CompactedTopicRule;
+import io.thalweg.client.internal.batching.IndexedTopicRule;
 import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.batching.RecordSerializer;
@@ -140,6 +141,9 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     private FakeLog route(ProducerRecord<K, V> record, RawRecord raw) {
         if (topics.isCompacted(record.topic()) && !CompactedTopicRule.accepts(raw)) {
             throw CompactedTopicRule.rejection(record.topic(), raw);
+        }
+        if (topics.isIndexed(record.topic())) {
+            IndexedTopicRule.check(record.topic(), raw);
         }
         if (record.partition() != ProducerRecord.ANY_PARTITION) {
             return topics.log(record.topic(), record.partition());

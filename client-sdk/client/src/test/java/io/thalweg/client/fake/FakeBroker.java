@@ -54,6 +54,7 @@ public final class FakeBroker {
     private final Set<MemberCommand.CommandCase> memberCommands = ConcurrentHashMap.newKeySet();
     private volatile boolean watchesLate;
     private final FakeTokens tokens = new FakeTokens();
+    private final FakeKeyService keys = new FakeKeyService();
     private volatile int throttleMillis;
     private volatile String rack = "";
     private volatile boolean fenced;
@@ -81,6 +82,7 @@ public final class FakeBroker {
                 .addService(new FakeGroupService(cluster, this))
                 .addService(new FakeTransactionService(cluster, this))
                 .addService(new FakeAdminService(cluster))
+                .addService(keys)
                 .addService(cluster.queues().service(id))
                 .addService(cluster.queues().adminService())
                 .intercept(tokens)
@@ -138,6 +140,10 @@ public final class FakeBroker {
     /** The partitions that consumers have opened here, in order. */
     public List<OpenPartition> opens() {
         return opens;
+    }
+
+    public FakeKeyService keys() {
+        return keys;
     }
 
     public FakeTokens tokens() {

@@ -156,7 +156,7 @@ public final class DeadLetter {
     /**
      * The letter's content for the partition that its headers name, marked so that listeners of other groups skip it.
      * Anyone who may write to the dead-letter topic can forge those headers: check {@link #source()} first, or use
-     * {@link #redelivery(ConsumerRecord)}. Producers reject a redelivery to a compacted topic.
+     * {@link #redelivery(ConsumerRecord)}. Producers reject a redelivery to a compacted or indexed topic.
      *
      * @throws IllegalStateException if the letter is a {@linkplain #isReference reference}
      */

@@ -13,9 +13,11 @@ import java.util.UUID;
  * @param id unique for all time
  * @param maxBatchBytes largest batch that the topic takes
  * @param compacted whether its cleanup policy includes compaction
+ * @param indexed whether it has a key index
  * @param partitions the partitions in order
  */
-public record TopicRoute(String name, UUID id, int maxBatchBytes, boolean compacted, List<PartitionRoute> partitions) {
+public record TopicRoute(
+        String name, UUID id, int maxBatchBytes, boolean compacted, boolean indexed, List<PartitionRoute> partitions) {
     /** Limit of topics that do not set {@code max.message.bytes}. */
     public static final int DEFAULT_MAX_BATCH_BYTES = 1 << 20;
 
@@ -24,7 +26,7 @@ public record TopicRoute(String name, UUID id, int maxBatchBytes, boolean compac
     }
 
     TopicRoute withPartitions(List<PartitionRoute> routes) {
-        return new TopicRoute(name, id, maxBatchBytes, compacted, routes);
+        return new TopicRoute(name, id, maxBatchBytes, compacted, indexed, routes);
     }
 
     /** Why nothing can be done with a partition that the topic does not have. */

@@ -70,6 +70,7 @@ final class ClusterMapping {
             limit = (int) Math.min(Long.parseLong(configured), Integer.MAX_VALUE);
         }
         boolean compacted = topic.getConfigOrDefault("cleanup.policy", "").contains("compact");
-        return new TopicRoute(topic.getName(), Ids.toId(topic.getTopicId()), limit, compacted, partitions);
+        boolean indexed = Boolean.parseBoolean(topic.getConfigOrDefault("key.index", ""));
+        return new TopicRoute(topic.getName(), Ids.toId(topic.getTopicId()), limit, compacted, indexed, partitions);
     }
 }

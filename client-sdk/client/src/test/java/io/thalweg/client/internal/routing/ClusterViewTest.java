@@ -17,7 +17,8 @@ final class ClusterViewTest {
     private static final TopicPartition P0 = new TopicPartition("t", 0);
 
     private static ClusterUpdate update(long index, int leader, long epoch) {
-        TopicRoute topic = new TopicRoute("t", ID, 1 << 20, false, List.of(new PartitionRoute(leader, epoch, null)));
+        TopicRoute topic =
+                new TopicRoute("t", ID, 1 << 20, false, false, List.of(new PartitionRoute(leader, epoch, null)));
         return new ClusterUpdate(
                 "c", index, Map.of(1, ONE, 2, TWO), List.of(topic), Set.of(), Set.of(), Set.of(), Set.of(), false);
     }

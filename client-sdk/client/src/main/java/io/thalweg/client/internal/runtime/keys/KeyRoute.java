@@ -80,7 +80,7 @@ final class KeyRoute implements RetriedCall.Route {
     @Override
     public boolean isFinal(BrokerError error) {
         if (error.reason() != ErrorReason.TOPIC_NOT_FOUND) {
-            return leader.isFinal(error);
+            return error.reason() == ErrorReason.OUT_OF_ORDER_SEQUENCE || leader.isFinal(error);
         }
         TopicRoute known = core.watch().view().topic(topic);
         return requiredId != null && known != null && !known.id().equals(requiredId);

@@ -9,6 +9,7 @@ import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.batching.CompactedTopicRule;
 import io.thalweg.client.internal.batching.CompressionRatio;
+import io.thalweg.client.internal.batching.IndexedTopicRule;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.routing.ClusterView;
 import io.thalweg.client.internal.routing.PartitionRoute;
@@ -43,6 +44,7 @@ final class TopicQueue {
     private final CompressionBacklog backlog = new CompressionBacklog();
     private volatile int mostBytes;
     private volatile boolean compacted;
+    private volatile boolean indexed;
     private volatile int sticky;
     private volatile List<PartitionRoute> routes = List.of();
 
@@ -121,6 +123,9 @@ final class TopicQueue {
     private @Nullable PartitionQueue append(Waiting entry, PartitionQueue[] known) {
         if (compacted && !CompactedTopicRule.accepts(entry.record)) {
             throw CompactedTopicRule.rejection(topic, entry.record);
+        }
+        if (indexed) {
+            IndexedTopicRule.check(topic, entry.record);
         }
         int chosen = entry.partition;
         if (chosen == ProducerRecord.ANY_PARTITION) {
@@ -223,6 +228,7 @@ final class TopicQueue {
     List<PartitionQueue> known(TopicRoute route, Refusal refused) {
         mostBytes = Math.min(mostRoom, route.maxBatchBytes());
         compacted = route.compacted();
+        indexed = route.indexed();
         routes = route.partitions();
         List<PartitionQueue> fresh = new ArrayList<>();
         synchronized (lock) {

@@ -14,7 +14,7 @@ import org.junit.jupiter.api.Test;
 final class AwaitedTopicsTest {
     @Test
     void shouldTellOfEachMissingTopicOnceUntilItExists() {
-        TopicRoute orders = new TopicRoute("orders", new UUID(1, 1), 1_000, false, List.of());
+        TopicRoute orders = new TopicRoute("orders", new UUID(1, 1), 1_000, false, false, List.of());
         ClusterView missing = ClusterView.EMPTY.with(new ClusterUpdate(
                 "c", 1, Map.of(), List.of(), Set.of("orders", "other"), Set.of(), Set.of(), Set.of(), false));
         ClusterView there = missing.with(

@@ -92,7 +92,7 @@ final class TopicQueueTest {
                         ? new PartitionRoute(0, 0, null)
                         : new PartitionRoute(1, 0, new BrokerAddress("127.0.0.1", 1)))
                 .toList();
-        return new TopicRoute("orders", new UUID(1, 2), TopicRoute.DEFAULT_MAX_BATCH_BYTES, false, routes);
+        return new TopicRoute("orders", new UUID(1, 2), TopicRoute.DEFAULT_MAX_BATCH_BYTES, false, false, routes);
     }
 
     private static void assertSpreadsABurst(Topic topic) {
