@@ -51,6 +51,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row("security", HASH, MODEL, IMAGE)
                 .row("tier", "record", "producer", "log", "transaction", MODEL, IMAGE, CODEC)
                 .row("compaction", "record", "log", "transaction", "tier", MODEL)
+                .row("keys", "record", "log", "transaction", "compaction", HASH)
                 .row("runtime", ABOVE, MODEL, COMMAND, IMAGE)
                 .shell("storage", "record", "log")
                 .shell("bucket", "tier", MODEL, "io.thalweg.objectstore")

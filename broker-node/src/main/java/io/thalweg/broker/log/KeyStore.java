@@ -1,7 +1,6 @@
 package io.thalweg.broker.log;
 
 import java.util.Map;
-import java.util.function.LongPredicate;
 
 /**
  * The rows of a broker's key indexes. A row says that the record at an offset may have a key with some hash. Rows
@@ -26,12 +25,8 @@ public interface KeyStore extends AutoCloseable {
      */
     void write(long generation, byte[] state, long[] rows);
 
-    /**
-     * Visits the offsets that have a hash, from an offset on, which is included.
-     *
-     * @param visitor says whether to go on; it must not call the store
-     */
-    void scan(long generation, long hash, long fromOffset, boolean descending, LongPredicate visitor);
+    /** The nearest offset with a hash, from an offset on, which is included; -1 if there is none. */
+    long find(long generation, long hash, long fromOffset, boolean descending);
 
     /** Forgets a generation. Its space is freed after the next checkpoint. */
     void drop(long generation);

@@ -97,17 +97,21 @@ public final class BatchBuilder {
      * @throws MalformedBatchException if the bytes are no {@code RecordSet} with a record
      */
     public static RecordBatch ofRecordSet(BatchSeed seed, ByteBuffer recordSet, long baseCreateTimeMillis) {
+        return new BatchBuilder(seed).build(recordSet, baseCreateTimeMillis);
+    }
+
+    /** As {@link #ofRecordSet}, with this builder's producer. The builder must have no codec and no records. */
+    public RecordBatch build(ByteBuffer recordSet, long baseMillis) {
         RecordSetScan scan = RecordSetScan.of(recordSet);
         if (scan.malformed() || scan.records() == 0) {
             throw new MalformedBatchException("not a RecordSet with at least one record");
         }
-        BatchBuilder builder = new BatchBuilder(seed);
-        builder.records = scan.records();
-        builder.baseCreateTimeMillis = baseCreateTimeMillis;
-        builder.maxCreateTimeMillis = baseCreateTimeMillis + scan.maxCreateTimeDelta();
+        records = scan.records();
+        baseCreateTimeMillis = baseMillis;
+        maxCreateTimeMillis = baseMillis + scan.maxCreateTimeDelta();
         byte[] bytes = new byte[recordSet.remaining()];
         recordSet.duplicate().get(bytes);
-        return builder.encode(bytes);
+        return encode(bytes);
     }
 
     BatchBuilder control() {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.share;
 
+import io.thalweg.broker.record.KeyHash;
 import io.thalweg.broker.share.DeferredBlock.Field;
 import java.util.ArrayList;
 import java.util.Comparator;

@@ -1,5 +1,6 @@
 package io.thalweg.broker.share;
 
+import io.thalweg.broker.record.KeyHash;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;

@@ -1,5 +1,6 @@
 package io.thalweg.broker.share;
 
+import io.thalweg.broker.record.KeyHash;
 import io.thalweg.broker.share.UnfinishedRange.State;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;

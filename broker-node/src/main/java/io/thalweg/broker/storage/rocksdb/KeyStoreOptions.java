@@ -1,10 +1,13 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import java.util.List;
+import java.util.Properties;
 import org.rocksdb.BlockBasedTableConfig;
 import org.rocksdb.BloomFilter;
 import org.rocksdb.Cache;
+import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
+import org.rocksdb.DBOptions;
 import org.rocksdb.Filter;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
@@ -20,6 +23,8 @@ import org.rocksdb.Options;
  *   <li>Filters and block indexes are partitioned and cached, so memory does not grow with the number of keys.
  *   <li>Files and compactions are small, so that they fit the free space that a nearly full disk reserves.
  *   <li>Hashes do not compress.
+ *   <li>The manifest has the first and last row of each file that it has ever listed. For erasure, every change
+ *       therefore writes a new one.
  * </ul>
  */
 final class KeyStoreOptions implements AutoCloseable {
@@ -40,7 +45,7 @@ final class KeyStoreOptions implements AutoCloseable {
     private final Options options;
 
     /** @param prefixBytes the start of a key that identifies its generation and hash */
-    KeyStoreOptions(int prefixBytes) {
+    KeyStoreOptions(int prefixBytes, boolean erases) {
         var table = new BlockBasedTableConfig()
                 .setBlockCache(cache)
                 .setBlockSize(BLOCK_BYTES)
@@ -51,7 +56,7 @@ final class KeyStoreOptions implements AutoCloseable {
                 .setCacheIndexAndFilterBlocks(true)
                 .setCacheIndexAndFilterBlocksWithHighPriority(true)
                 .setPinL0FilterAndIndexBlocksInCache(true);
-        options = new Options()
+        options = base(erases)
                 .setCreateIfMissing(true)
                 .useFixedLengthPrefixExtractor(prefixBytes)
                 .setTableFormatConfig(table)
@@ -67,12 +72,22 @@ final class KeyStoreOptions implements AutoCloseable {
                 .setMaxOpenFiles(MAX_OPEN_FILES)
                 .setMaxBgErrorResumeCount(0)
                 .setSkipStatsUpdateOnDbOpen(true)
-                .setMaxManifestFileSize(MAX_LOG_BYTES)
+                .setMaxManifestFileSize(erases ? 1 : MAX_LOG_BYTES)
                 .setInfoLogLevel(InfoLogLevel.WARN_LEVEL)
                 .setMaxLogFileSize(MAX_LOG_BYTES)
                 .setKeepLogFileNum(2)
                 .setStatsDumpPeriodSec(0)
                 .setStatsPersistPeriodSec(0);
+    }
+
+    /** The Java API has no setter for this option. */
+    private static Options base(boolean erases) {
+        var properties = new Properties();
+        properties.setProperty("max_manifest_space_amp_pct", erases ? "0" : "500");
+        try (DBOptions database = DBOptions.getDBOptionsFromProps(properties);
+                var family = new ColumnFamilyOptions()) {
+            return new Options(database, family);
+        }
     }
 
     Options get() {

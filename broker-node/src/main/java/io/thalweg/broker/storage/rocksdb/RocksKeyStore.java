@@ -15,7 +15,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
-import java.util.function.LongPredicate;
 import org.rocksdb.CompactRangeOptions;
 import org.rocksdb.FlushOptions;
 import org.rocksdb.ReadOptions;
@@ -76,7 +75,7 @@ public final class RocksKeyStore implements KeyStore {
      */
     public static RocksKeyStore open(Path directory, boolean erases) {
         NativeLibrary.load();
-        var options = new KeyStoreOptions(PREFIX_BYTES);
+        var options = new KeyStoreOptions(PREFIX_BYTES, erases);
         RocksKeyStore store;
         try {
             store = new RocksKeyStore(options, RocksDB.open(options.get(), directory.toString()), erases);
@@ -159,7 +158,8 @@ public final class RocksKeyStore implements KeyStore {
     }
 
     @Override
-    public void scan(long generation, long hash, long fromOffset, boolean descending, LongPredicate visitor) {
+    public long find(long generation, long hash, long fromOffset, boolean descending) {
+        long[] found = {-1};
         whileOpen(() -> {
             try (RocksIterator rows = database.newIterator(reads)) {
                 byte[] first = key(generation, hash, fromOffset);
@@ -168,16 +168,11 @@ public final class RocksKeyStore implements KeyStore {
                 } else {
                     rows.seekForPrev(first);
                 }
-                while (rows.isValid() && visitor.test(offsetOf(rows))) {
-                    if (descending) {
-                        rows.next();
-                    } else {
-                        rows.prev();
-                    }
-                }
                 rows.status();
+                found[0] = rows.isValid() ? offsetOf(rows) : -1;
             }
         });
+        return found[0];
     }
 
     @Override

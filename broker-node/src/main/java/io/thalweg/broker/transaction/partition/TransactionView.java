@@ -68,7 +68,13 @@ public final class TransactionView {
         return offset < batchesEnd;
     }
 
-    /** Whether a batch below the last stable offset belongs to an aborted transaction. */
+    /** Whether a batch below the high watermark belongs to a transaction whose outcome is not known yet. */
+    public boolean isOpen(RecordBatch batch) {
+        return batch.isTransactional()
+                && open.stream().map(TransactionKey::of).anyMatch(TransactionKey.of(batch)::equals);
+    }
+
+    /** Whether a batch that is not {@linkplain #isOpen open} belongs to an aborted transaction. */
     public boolean isAborted(RecordBatch batch) {
         if (!batch.isTransactional() || batch.baseOffset() >= abortsEnd) {
             return false;

@@ -1,0 +1,120 @@
+package io.thalweg.broker.keys;
+
+import io.thalweg.broker.transaction.OpenTransaction;
+import java.util.List;
+import java.util.Objects;
+import java.util.function.Supplier;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * One lookup on a leader, from its arrival to its result. Call {@link #advance} until it is {@link Status#isFinal
+ * final}, from the thread that uses the index.
+ *
+ * <p>The lookup first finds the replica established and with its lease. Every acknowledged record is then in its log,
+ * so it only has to wait until the index has those records. Later records are committed, and need no lease.
+ */
+public final class KeyLookup {
+    public enum Status {
+        DONE,
+        NOT_LEADER,
+        /** The partition has records that no lookup can find. */
+        MISPLACED,
+        /** It can continue at once. */
+        UNFINISHED,
+        AWAITS_LEADERSHIP,
+        AWAITS_COMMIT,
+        AWAITS_INDEX,
+        AWAITS_TRANSACTION;
+
+        public boolean isFinal() {
+            return this == DONE || this == NOT_LEADER || this == MISPLACED;
+        }
+    }
+
+    private final KeyQuery query;
+    private long leaderEpoch = -1;
+    private long requiredEnd;
+    private @Nullable KeySearch search;
+    private long misplacedEnd;
+
+    /** The open transactions of the last undecided search, which is not repeated until they change. */
+    private List<OpenTransaction> awaited = List.of();
+
+    public KeyLookup(KeyQuery query) {
+        this.query = query;
+    }
+
+    /**
+     * @param index null while it is not available
+     * @param replica returns the replica's current state
+     * @throws NotCached if a batch must be loaded first
+     */
+    public Status advance(@Nullable KeyIndex index, Supplier<KeyedLog> replica) {
+        KeyedLog now = replica.get();
+        if (!now.leading()) {
+            return Status.NOT_LEADER;
+        }
+        if (!now.established() || (now.leaderEpoch() != leaderEpoch && !now.leased())) {
+            return Status.AWAITS_LEADERSHIP;
+        }
+        if (now.leaderEpoch() != leaderEpoch) {
+            leaderEpoch = now.leaderEpoch();
+            requiredEnd = needsUncommitted(now) ? now.logEnd() : now.highWatermark();
+        }
+        if (now.highWatermark() < requiredEnd) {
+            return Status.AWAITS_COMMIT;
+        }
+        search = search != null && search.log().isContinuedBy(now) ? search : null;
+        Generation rows = index == null ? null : index.covering(now, search == null ? requiredEnd : search.end());
+        if (index == null || rows == null) {
+            return Status.AWAITS_INDEX;
+        }
+        misplacedEnd = rows.misplacedEnd();
+        if (misplacedEnd > now.logStart()) {
+            return Status.MISPLACED;
+        }
+        return query.kind() == KeyQuery.Kind.PLACEMENT ? Status.DONE : search(index, rows, now, replica);
+    }
+
+    private boolean needsUncommitted(KeyedLog now) {
+        return query.kind() == KeyQuery.Kind.SETTLED_VERSION
+                || (now.acknowledgesEarly() && query.kind() != KeyQuery.Kind.PLACEMENT);
+    }
+
+    private Status search(KeyIndex index, Generation rows, KeyedLog now, Supplier<KeyedLog> replica) {
+        if (!awaited.isEmpty() && awaited.equals(now.log().transactions().open())) {
+            return Status.AWAITS_TRANSACTION;
+        }
+        long end = Math.min(rows.end(), now.highWatermark());
+        KeySearch current = search != null
+                ? search
+                : new KeySearch(query, now, index.scheme().hash(query.key()), end);
+        search = current;
+        KeySearch.Status status = current.run(rows);
+        if (current.isSlow()) {
+            index.noteSlowLookup();
+        }
+        if (status == KeySearch.Status.UNFINISHED || !current.log().isContinuedBy(replica.get())) {
+            return Status.UNFINISHED;
+        }
+        if (status == KeySearch.Status.DONE) {
+            return Status.DONE;
+        }
+        search = null;
+        if (status == KeySearch.Status.OUTDATED) {
+            return Status.AWAITS_INDEX;
+        }
+        awaited = current.log().log().transactions().open();
+        return Status.AWAITS_TRANSACTION;
+    }
+
+    /** Only after {@link Status#DONE}, and not for {@link KeyQuery.Kind#PLACEMENT}. */
+    public KeyResult result() {
+        return Objects.requireNonNull(search).result();
+    }
+
+    /** After {@link Status#MISPLACED}, the end of the last such record. */
+    public long misplacedEnd() {
+        return misplacedEnd;
+    }
+}

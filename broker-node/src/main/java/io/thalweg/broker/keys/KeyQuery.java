@@ -1,0 +1,27 @@
+package io.thalweg.broker.keys;
+
+import java.nio.ByteBuffer;
+
+/**
+ * What a lookup asks for.
+ *
+ * @param key from position to limit
+ * @param fromOffset and {@code maxRecords} apply to a history
+ */
+public record KeyQuery(Kind kind, ByteBuffer key, long fromOffset, int maxRecords) {
+    public enum Kind {
+        /** The last visible record, which may be a tombstone. */
+        LATEST,
+        /** The same, but only when no open transaction can change it. */
+        VERSION,
+        /** As {@link #VERSION}, after the records that are not committed yet. */
+        SETTLED_VERSION,
+        HISTORY,
+        /** No record; only whether the index is complete and usable. */
+        PLACEMENT
+    }
+
+    public static KeyQuery of(Kind kind, ByteBuffer key) {
+        return new KeyQuery(kind, key, 0, 1);
+    }
+}

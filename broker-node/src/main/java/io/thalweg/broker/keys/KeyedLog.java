@@ -1,0 +1,58 @@
+package io.thalweg.broker.keys;
+
+import io.thalweg.broker.compaction.LogLayout;
+import io.thalweg.broker.compaction.LogicalLog;
+import io.thalweg.broker.log.LogSlice;
+import java.nio.ByteBuffer;
+import java.util.Objects;
+import java.util.OptionalLong;
+
+/**
+ * A replica at one moment, as far as its key index is concerned.
+ *
+ * @param established whether it leads, has every committed record below its high watermark, and is not handing off
+ * @param leased whether the broker's lease held after the other components were read
+ * @param acknowledgesEarly whether records above the high watermark may have been acknowledged
+ */
+public record KeyedLog(
+        LogicalLog log,
+        long leaderEpoch,
+        long logEnd,
+        boolean leading,
+        boolean established,
+        boolean leased,
+        boolean acknowledgesEarly) {
+
+    public long logStart() {
+        return log.layout().logStart();
+    }
+
+    public long highWatermark() {
+        return log.layout().highWatermark();
+    }
+
+    /** Cleanings may have removed records below this offset. */
+    long cleanedEnd() {
+        return log.layout().cleanSection() == null ? 0 : log.layout().cut();
+    }
+
+    OptionalLong chainAt(long offset) {
+        return log.store().chainAt(log.id(), offset);
+    }
+
+    /** As {@link LogicalLog#readCached}, below the high watermark. */
+    LogSlice read(long offset, int maxBytes) {
+        return log.readCached(offset, highWatermark(), maxBytes, ByteBuffer::allocate);
+    }
+
+    /** Whether the replica has only grown since this moment, so that all reads of this log in between were complete. */
+    boolean isContinuedBy(KeyedLog later) {
+        LogLayout before = log.layout();
+        LogLayout after = later.log.layout();
+        return leaderEpoch == later.leaderEpoch
+                && log.id().equals(later.log.id())
+                && before.storedStart() == after.storedStart()
+                && before.logStart() == after.logStart()
+                && Objects.equals(before.cleanSection(), after.cleanSection());
+    }
+}
