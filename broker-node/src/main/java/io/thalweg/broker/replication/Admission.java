@@ -2,6 +2,7 @@ package io.thalweg.broker.replication;
 
 import io.thalweg.broker.producer.ProducerCheck;
 import io.thalweg.broker.producer.SequencedBatch;
+import io.thalweg.broker.record.BatchKeys;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
@@ -24,6 +25,9 @@ final class Admission {
     private final ReplicaContext context;
     private final PendingAppends pending;
     private final FollowerSet followers;
+
+    /** Null until the first conditional append of this leader epoch. */
+    private @Nullable RecentKeys recentKeys;
 
     Admission(ReplicaContext context, PendingAppends pending, FollowerSet followers) {
         this.context = context;
@@ -62,6 +66,9 @@ final class Admission {
         batch.stamp(log.logEnd(), epoch, appendTime);
         context.beforeAppend();
         log.append(batch, context.outbox());
+        if (recentKeys != null) {
+            recentKeys.appended(batch, request.keys(), log.highWatermark());
+        }
         pending.add(request, new Appended(batch.baseOffset(), epoch, appendTime, false), batch.nextOffset());
     }
 
@@ -71,6 +78,10 @@ final class Admission {
         if ((request.expectedLogEnd() != ProducerAppend.ANY_LOG_END && request.expectedLogEnd() != logEnd)
                 || (predecessor != null && predecessor.crc() != context.log().lastAppendedCrc())) {
             return sure(new Rejection.LogEndMismatch(request.expectedLogEnd(), logEnd));
+        }
+        BatchKeys keys = request.keys();
+        if (keys != null && keys.isConditional() && !isUnchanged(keys)) {
+            return sure(new Rejection.LogEndMismatch(keys.checkedEnd(), logEnd));
         }
         PartitionView view = context.view();
         int able = request.acks() == Acks.ALL
@@ -82,6 +93,13 @@ final class Admission {
         boolean full = pending.count() >= context.settings().maxPendingAppends()
                 || pending.bytes() >= context.settings().maxPendingBytes();
         return full ? new Rejection.Overloaded() : null;
+    }
+
+    private boolean isUnchanged(BatchKeys conditional) {
+        if (recentKeys == null) {
+            recentKeys = new RecentKeys(context.log().logEnd());
+        }
+        return conditional.leaderEpoch() == context.leaderEpoch().value() && recentKeys.isUnchanged(conditional);
     }
 
     /** A no that a newer leader's log could turn into a yes is only said by who surely leads. */

@@ -1,5 +1,6 @@
 package io.thalweg.broker.replication.action;
 
+import io.thalweg.broker.record.BatchKeys;
 import io.thalweg.broker.record.RecordBatch;
 import org.jspecify.annotations.Nullable;
 
@@ -13,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param deadlineMillis on the clock of the replica's calls; then the answer is {@link Rejection.TimedOut}
  * @param predecessor the append is refused unless the log ends with this batch; null for no condition. The log end
  *     alone does not tell it from another batch with as many records, such as a new leader's EpochStart
+ * @param keys for an indexed topic; null if they are unknown. A failed condition is a {@link Rejection.LogEndMismatch}
  */
 public record ProducerAppend(
         long token,
@@ -20,9 +22,21 @@ public record ProducerAppend(
         Acks acks,
         long expectedLogEnd,
         long deadlineMillis,
-        @Nullable RecordBatch predecessor) {
+        @Nullable RecordBatch predecessor,
+        @Nullable BatchKeys keys) {
     /** No condition on the log end. */
     public static final long ANY_LOG_END = -1;
+
+    /** For a topic without a key index. */
+    public ProducerAppend(
+            long token,
+            RecordBatch batch,
+            Acks acks,
+            long expectedLogEnd,
+            long deadlineMillis,
+            @Nullable RecordBatch predecessor) {
+        this(token, batch, acks, expectedLogEnd, deadlineMillis, predecessor, null);
+    }
 
     /** After whatever batch. */
     public ProducerAppend(long token, RecordBatch batch, Acks acks, long expectedLogEnd, long deadlineMillis) {

@@ -1,7 +1,9 @@
 package io.thalweg.broker.runtime.access;
 
+import io.thalweg.broker.record.BatchKeys;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.OptionalLong;
@@ -20,6 +22,7 @@ import org.jspecify.annotations.Nullable;
  * @param mayUseReserve whether the batch serves to free space, and is therefore accepted on a nearly full disk for as
  *     long as followers would accept it
  * @param transaction required for a transactional batch, and null for any other
+ * @param keys for an indexed topic, once they are known
  */
 public record AppendRequest(
         PartitionId partition,
@@ -29,7 +32,8 @@ public record AppendRequest(
         int timeoutMillis,
         @Nullable RecordBatch predecessor,
         boolean mayUseReserve,
-        @Nullable TransactionalWrite transaction) {
+        @Nullable TransactionalWrite transaction,
+        @Nullable BatchKeys keys) {
     public AppendRequest {
         if (timeoutMillis <= 0) {
             throw new IllegalArgumentException("timeoutMillis must be above 0: " + timeoutMillis);
@@ -45,7 +49,7 @@ public record AppendRequest(
             int timeoutMillis,
             @Nullable RecordBatch predecessor,
             boolean mayUseReserve) {
-        this(partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, null);
+        this(partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, null, null);
     }
 
     /** A batch that a nearly full disk refuses. */
@@ -62,7 +66,7 @@ public record AppendRequest(
     /** The same request for another form of its batch. */
     public AppendRequest withBatch(RecordBatch other) {
         return new AppendRequest(
-                partition, other, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, transaction);
+                partition, other, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, transaction, keys);
     }
 
     /** The same request with an expected log end. */
@@ -75,13 +79,26 @@ public record AppendRequest(
                 timeoutMillis,
                 predecessor,
                 mayUseReserve,
-                transaction);
+                transaction,
+                keys);
     }
 
     /** The same request as part of a transaction. */
     public AppendRequest in(TransactionalWrite write) {
         return new AppendRequest(
-                partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, write);
+                partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, write, keys);
+    }
+
+    /** The same request with the keys of its batch. */
+    public AppendRequest withKeys(BatchKeys known) {
+        return new AppendRequest(
+                partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, transaction, known);
+    }
+
+    /** The request as a replica takes it at this time. */
+    public ProducerAppend forReplica(long token, long nowMillis) {
+        long logEnd = expectedLogEnd.orElse(ProducerAppend.ANY_LOG_END);
+        return new ProducerAppend(token, batch, acks, logEnd, nowMillis + timeoutMillis, predecessor, keys);
     }
 
     /** After whatever batch. */

@@ -1,12 +1,12 @@
 package io.thalweg.broker.runtime.partition;
 
+import io.thalweg.broker.keys.KeyedLog;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.TransactionMarker;
 import io.thalweg.broker.replication.PartitionReplica;
-import io.thalweg.broker.replication.action.ProducerAppend;
 import io.thalweg.broker.replication.action.ProposalOutcome;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
@@ -104,6 +104,11 @@ public final class HostedPartition implements TurnMember {
         return resources.reader();
     }
 
+    /** What the key index sees; from any thread. */
+    public KeyedLog keyed() {
+        return resources.keyed();
+    }
+
     /** From any thread. */
     public FollowerDemand demand() {
         return resources.demand();
@@ -187,14 +192,8 @@ public final class HostedPartition implements TurnMember {
             return;
         }
         long token = resources.pending().add(listener);
-        ProducerAppend append = new ProducerAppend(
-                token,
-                request.batch(),
-                request.acks(),
-                request.expectedLogEnd().orElse(ProducerAppend.ANY_LOG_END),
-                turn.monotonicMillis() + request.timeoutMillis(),
-                request.predecessor());
-        call(turn, () -> replica.onAppend(append));
+        resources.onAcks(request.acks());
+        call(turn, () -> replica.onAppend(request.forReplica(token, turn.monotonicMillis())));
     }
 
     /** Hands off only to a replica with disk space. Otherwise each new leader would fill its disk in turn. */

@@ -2,15 +2,19 @@ package io.thalweg.broker.runtime.partition;
 
 import io.thalweg.broker.compaction.LayoutTracker;
 import io.thalweg.broker.compaction.LogLayout;
+import io.thalweg.broker.compaction.LogicalLog;
+import io.thalweg.broker.keys.KeyedLog;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.record.CompactionRecords;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.PartitionReplica;
+import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.view.FollowerServing;
+import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.loop.Turn;
@@ -30,8 +34,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * What the runtime keeps beside a replica core: the tail in memory, the waiting appends, the applier, and what is
- * published to other threads. Only for the loop, but for {@link #reader}, {@link #config}, {@link #demand} and
- * {@link #logEnd}.
+ * published to other threads. Only for the loop, but for {@link #reader}, {@link #keyed}, {@link #config},
+ * {@link #demand} and {@link #logEnd}.
  */
 final class PartitionResources {
     private static final long LAG_REPORT_MILLIS = 1_000;
@@ -58,6 +62,9 @@ final class PartitionResources {
     private volatile TopicConfig config = TopicConfig.DEFAULT;
     private volatile Published published;
 
+    /** Whether a producer has ever asked for its acknowledgement before the commit. */
+    private volatile boolean acknowledgesEarly;
+
     PartitionResources(HostedName name, PartitionEnvironment environment, PartitionReplica replica, ReplicaLogs logs) {
         this.logs = logs;
         this.name = name;
@@ -72,6 +79,24 @@ final class PartitionResources {
 
     PartitionReader reader() {
         return new PartitionReader(name, environment, tail, this::published);
+    }
+
+    void onAcks(Acks acks) {
+        if (acks != Acks.ALL && !acknowledgesEarly) {
+            acknowledgesEarly = true;
+        }
+    }
+
+    KeyedLog keyed() {
+        Published now = published;
+        return new KeyedLog(
+                new LogicalLog(environment.store(), now.log(), now.layout(), now.transactions()),
+                now.positions().leaderEpoch().value(),
+                now.positions().logEnd(),
+                now.leading(),
+                now.leading() && now.positions().servesLatest(),
+                environment.lease().get() == LeaseState.HELD,
+                acknowledgesEarly);
     }
 
     /** As {@link PartitionTail#read}. */
@@ -201,7 +226,7 @@ final class PartitionResources {
 
     /** Whether new batches belong in the page cache, because somebody is likely to read them. */
     boolean needsPageCache(boolean leads) {
-        return leads || tail != PartitionTail.NONE || applied.needTail();
+        return leads || tail != PartitionTail.NONE || applied.needTail() || config.keyIndex();
     }
 
     boolean isStopped() {
