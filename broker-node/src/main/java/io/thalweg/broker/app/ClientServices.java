@@ -45,6 +45,7 @@ import io.thalweg.metadata.model.TopicDefaults;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.stream.Payload;
 import java.security.SecureRandom;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.UUID;
 import java.util.concurrent.Executor;
@@ -53,6 +54,7 @@ import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.ThreadLocalRandom;
 import java.util.function.IntSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 
 /** Builds the services that clients call; the one place where a new service is added. */
 final class ClientServices {
@@ -112,9 +114,13 @@ final class ClientServices {
         }
     }
 
+    /** @param readers and {@code fileMoves} may wait for the disk */
+    record Threads(ExecutorService readers, Executor fileMoves, ScheduledExecutorService timer) {}
+
     private final Sources sources;
     private final TransactionCoordinators coordinators;
     private final NodeQueues queues;
+    private final NodeKeys keys;
     private final NodeAuthorization authorization;
     private final SecurityCensus census;
     private final NodeStatistics statistics;
@@ -129,24 +135,24 @@ final class ClientServices {
             Sources sources,
             TransactionCoordinators coordinators,
             NodeQueues queues,
+            NodeKeys keys,
             NodeAuthorization authorization,
             SecurityCensus census,
             NodeStatistics statistics,
             ProcessClock clock,
-            ExecutorService readers,
-            Executor fileMoves,
-            ScheduledExecutorService timer) {
+            Threads threads) {
         this.sources = sources;
         this.coordinators = coordinators;
         this.queues = queues;
+        this.keys = keys;
         this.authorization = authorization;
         this.census = census;
         this.statistics = statistics;
         this.listener = statistics.listener();
         this.clock = clock;
-        this.readers = readers;
-        this.fileMoves = fileMoves;
-        this.timer = timer;
+        this.readers = threads.readers();
+        this.fileMoves = threads.fileMoves();
+        this.timer = threads.timer();
         this.schemas = new SchemaEndpoint(
                 new MetadataChanges(sources.membership().proposer(), sources.view(), UUID::randomUUID),
                 sources.schemaPool(),
@@ -194,6 +200,7 @@ final class ClientServices {
                 groups(listenerName),
                 transactions(listenerName),
                 queues.forClients(),
+                keys.forClients(),
                 NodeQueueAdmin.service(sources, queues, clock.wallMillis()),
                 schemas,
                 access(),
@@ -236,6 +243,7 @@ final class ClientServices {
         var meter = new CallMeter(listener, clock.nanos());
         List<BindableService> services = List.of(
                 () -> ServerInterceptors.intercept(produce("client", Batching.SPLIT), meter),
+                () -> ServerInterceptors.intercept(keys.forClients(), meter),
                 () -> ServerInterceptors.intercept(queues.forClients(), meter));
         return new RecordsApi.Parts(
                 new LocalCalls(services, gate, Runnable::run, timer),
@@ -245,27 +253,26 @@ final class ClientServices {
                 () -> sources.state().readiness().ready());
     }
 
-    /** Other brokers ask this one for positions of what it leads. */
-    BindableService adminForPeers() {
-        return admin(PEER);
+    List<BindableService> forPeers() {
+        List<BindableService> all = new ArrayList<>(queues.forPeers());
+        all.add(keys.forPeers());
+        // Other brokers ask this one for the positions of the partitions that it leads.
+        all.add(admin(PEER));
+        all.add(statistics.forPeers());
+        all.add(statistics.cuts().forPeers());
+        all.add(sources.tierEnabler().probes());
+        all.addAll(forBackup());
+        return all;
     }
 
-    /** What the continuous backup reads besides {@link #adminForPeers}. */
-    List<BindableService> forBackup() {
+    /** What the continuous backup reads besides the admin service. */
+    private List<BindableService> forBackup() {
         return List.of(
                 cluster(PEER),
                 fetch(PEER),
                 groups(PEER),
                 NodeQueueAdmin.service(sources, queues, clock.wallMillis()),
                 statistics.cuts().forClients());
-    }
-
-    BindableService tierForPeers() {
-        return sources.tierEnabler().probes();
-    }
-
-    List<BindableService> reportsForPeers() {
-        return List.of(statistics.forPeers(), statistics.cuts().forPeers());
     }
 
     private BindableService cluster(String listenerName) {
@@ -301,7 +308,8 @@ final class ClientServices {
                         sources.membership()::diskDelayMillis,
                         sources.membership().cpu()::isLasting,
                         authorization.activity(),
-                        statistics::warnings,
+                        () -> Stream.concat(statistics.warnings().stream(), keys.warnings().stream())
+                                .toList(),
                         sources.state()::isStopRequested,
                         sources.voters()),
                 sources.metadataLeader(),

@@ -132,11 +132,10 @@ final class NodeBuilder {
     private NodeParts build(CredentialFiles credentials) throws StartRefusal {
         // Threads and security.
         startMetrics();
-        startTls();
+        tls.start(threads, metrics);
         Listeners listeners = createListeners();
-        ExecutorService readers = threads.pool("fetch", Math.max(MIN_READER_THREADS, processors() / 2));
-        ExecutorService fileMoves = threads.pool("file-move", FILE_MOVE_THREADS);
-        ScheduledExecutorService timer = threads.timer("timer");
+        ClientServices.Threads pools = createServiceThreads();
+        ScheduledExecutorService timer = pools.timer();
         NodeSecurity security = startSecurity(credentials);
 
         // The control plane.
@@ -160,10 +159,11 @@ final class NodeBuilder {
         SecurityCensus census = createSecurityCensus(membership);
         NodeStatistics statistics = startStatistics(groups, runtime, tiering, listeners, security, timer);
         NodeQueues queues = startQueues(sources, runtime, peerChannels, statistics, timer);
+        NodeKeys keys = startKeys(new NodeKeys.Sources(sources, runtime, queues, peerChannels, statistics, timer));
         var coordinators = transactions.coordinators();
         var authorization = security.authorization();
         var services = new ClientServices(
-                sources, coordinators, queues, authorization, census, statistics, clock, readers, fileMoves, timer);
+                sources, coordinators, queues, keys, authorization, census, statistics, clock, pools);
         Server peerPort = listeners.openPeerPort(peerServices(peers, transactions, services, voter), view, security);
         ClientPort clientPort = listeners.openClientPort(services, security, clock.nanos());
         HttpEndpoints httpPort = listeners.openHttpPort(state, consoleSite(clientPort, security));
@@ -182,7 +182,7 @@ final class NodeBuilder {
         NodeRereplication.start(settings.repair(), sources, statistics, state, threads, clock);
         NodeBackup.start(settings, sources, tiering, threads, assembly);
         startSession(session, voter);
-        preloadDescriptors(readers);
+        preloadDescriptors(pools.readers());
 
         String ports = listeners.describe(bound);
         return new NodeParts(
@@ -193,8 +193,10 @@ final class NodeBuilder {
         assembly.add("metrics", metrics, metrics::close);
     }
 
-    private void startTls() {
-        tls.start(threads, metrics);
+    private ClientServices.Threads createServiceThreads() {
+        ExecutorService readers = threads.pool("fetch", Math.max(MIN_READER_THREADS, processors() / 2));
+        return new ClientServices.Threads(
+                readers, threads.pool("file-move", FILE_MOVE_THREADS), threads.timer("timer"));
     }
 
     private Listeners createListeners() throws StartRefusal {
@@ -306,7 +308,7 @@ final class NodeBuilder {
                 transactions.coordinators());
         RuntimeSettings data = NodeStorage.paced(RuntimeSettings.usual(self, incarnation, processors(), heapBytes()))
                 .withBulkBytesPerSecond(bulkBytesPerSecond())
-                .withCleanerBytesPerSecond(cleanerBytesPerSecond());
+                .withCleanerBytesPerSecond(cleanerBytesPerSecond(settings));
         var callbacks = new RuntimeCallbacks(events::onApplied, events::lease, events::metadataLeader, onFatal);
         BrokerRuntime runtime = BrokerRuntime.start(data, ports, callbacks, storage.recovered());
         MemoryMeters.register(metrics, "producers", runtime::producerBytes, data.producerBytes());
@@ -339,7 +341,7 @@ final class NodeBuilder {
         return Runtime.getRuntime().maxMemory();
     }
 
-    private long cleanerBytesPerSecond() {
+    static long cleanerBytesPerSecond(ServerSettings settings) {
         long rate = settings.compactionBytesPerSecond();
         return rate == ServerSettings.NO_BOUND ? CleanerSettings.UNLIMITED : rate;
     }
@@ -431,16 +433,14 @@ final class NodeBuilder {
         return assembly.add("queues", queues, queues::close);
     }
 
+    private NodeKeys startKeys(NodeKeys.Sources sources) {
+        return new NodeKeys(settings, sources, metrics, clock, threads, assembly);
+    }
+
     private static List<BindableService> peerServices(
             PeerStreams peers, NodeTransactions transactions, ClientServices services, MetadataNode voter) {
-        List<BindableService> all = new ArrayList<>();
-        all.add(peers.service());
-        all.add(transactions.forPeers());
-        all.addAll(services.queues().forPeers());
-        all.add(services.adminForPeers());
-        all.addAll(services.reportsForPeers());
-        all.add(services.tierForPeers());
-        all.addAll(services.forBackup());
+        List<BindableService> all = new ArrayList<>(List.of(peers.service(), transactions.forPeers()));
+        all.addAll(services.forPeers());
         all.addAll(voter.peerServices());
         return all;
     }

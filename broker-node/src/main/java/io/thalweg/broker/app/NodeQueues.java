@@ -22,6 +22,7 @@ import io.thalweg.broker.rpc.queue.coordinator.ShareRouter;
 import io.thalweg.broker.rpc.queue.leader.AppendForwarder;
 import io.thalweg.broker.rpc.queue.leader.CurrentImages;
 import io.thalweg.broker.rpc.queue.leader.ForwardedDeadLetters;
+import io.thalweg.broker.rpc.queue.leader.LocalAppends;
 import io.thalweg.broker.rpc.queue.leader.LocalLeader;
 import io.thalweg.broker.rpc.queue.leader.PartitionLeaders;
 import io.thalweg.broker.rpc.queue.leader.PeerQueueEndpoint;
@@ -58,6 +59,7 @@ final class NodeQueues implements AutoCloseable {
     private final PartitionLeaders leaders;
     private final AppendForwarder forwarder;
     private final ShareLeaders shares;
+    private final LocalAppends appends;
     private final LocalLeader local;
     private final QueueRouter router;
     private final AckRouter acks;
@@ -102,7 +104,8 @@ final class NodeQueues implements AutoCloseable {
         this.dueTimes = new DueTimeCheck(() -> scheduled().thenApply(queues -> queues::read), clock.wallMillis());
         Appender appender = Appender.of(
                 sources.produceParts(PeerSettings.LISTENER, listener, dueTimes), clock.wallMillis(), clock.nanos());
-        this.local = new LocalLeader(view, shares, appender::appendForwarded, thread);
+        this.appends = appender::appendForwarded;
+        this.local = new LocalLeader(view, shares, appends, thread);
         var parts = new QueueRouter.Parts(view, leaders, coordinators, listener, thread, clock.nanos());
         this.router = new QueueRouter(parts, receiveBytes);
         this.acks = new AckRouter(parts, images);
@@ -149,6 +152,14 @@ final class NodeQueues implements AutoCloseable {
 
     Forwarder forwarder() {
         return forwarder;
+    }
+
+    LocalAppends appends() {
+        return appends;
+    }
+
+    CurrentImages images() {
+        return images;
     }
 
     private LocalLeader local() {

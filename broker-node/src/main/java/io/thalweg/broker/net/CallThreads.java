@@ -5,6 +5,7 @@ import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.MetadataServiceGrpc;
+import io.thalweg.proto.v1.PeerKeyServiceGrpc;
 import io.thalweg.proto.v1.PeerQueueServiceGrpc;
 import io.thalweg.proto.v1.PeerShareServiceGrpc;
 import io.thalweg.proto.v1.PeerTransactionServiceGrpc;
@@ -29,6 +30,7 @@ final class CallThreads implements ServerCallExecutorSupplier {
             PeerTransactionServiceGrpc.getExchangeTransactionsMethod().getFullMethodName(),
             PeerShareServiceGrpc.getExchangeSharesMethod().getFullMethodName(),
             PeerQueueServiceGrpc.getExchangeQueuesMethod().getFullMethodName(),
+            PeerKeyServiceGrpc.getExchangeKeysMethod().getFullMethodName(),
             ReplicationServiceGrpc.getSyncMethod().getFullMethodName());
 
     /** A session only posts to the thread of the metadata leader. */

@@ -7,6 +7,7 @@ import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.cleaner.Cleaner;
 import io.thalweg.broker.runtime.cleaner.CleaningRequests;
+import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.hosting.Hosting;
 import io.thalweg.broker.runtime.hosting.ImageDispatcher;
 import io.thalweg.broker.runtime.hosting.LeaseWaiters;
@@ -213,6 +214,10 @@ public final class BrokerRuntime implements AutoCloseable {
         long monotonicMillis =
                 TimeUnit.NANOSECONDS.toMillis(ports.clock().nanos().getAsLong());
         return new PassTime(monotonicMillis, time.earliestMillis(), time.latestAppendMillis());
+    }
+
+    public HostedPartitions hosted() {
+        return hosting.partitions();
     }
 
     public RemoteReads remoteReads() {

@@ -70,7 +70,7 @@ public final class ResponseBudget {
     }
 
     /** The account of the current call, or one without a limit. */
-    static Account current(Caller caller) {
+    public static Account current(Caller caller) {
         Account account = ACCOUNT.get();
         if (account == null) {
             return new ResponseBudget(Long.MAX_VALUE).open(consumer -> {});
@@ -201,6 +201,11 @@ public final class ResponseBudget {
                 waiters.put(wake, new Waiter(this, bytes));
                 return false;
             }
+        }
+
+        /** As {@link #admits}, for a call that does not wait. */
+        public boolean hasRoomFor(int bytes) {
+            return fits(bytes, total.get());
         }
 
         /** The fetch has ended. */

@@ -6,6 +6,7 @@ import io.grpc.ServerServiceDefinition;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.MetadataServiceGrpc;
 import io.thalweg.proto.v1.PeerCutServiceGrpc;
+import io.thalweg.proto.v1.PeerKeyServiceGrpc;
 import io.thalweg.proto.v1.PeerQueueServiceGrpc;
 import io.thalweg.proto.v1.PeerShareServiceGrpc;
 import io.thalweg.proto.v1.PeerStatisticsServiceGrpc;
@@ -23,6 +24,7 @@ public final class PeerMethods {
                     PeerTransactionServiceGrpc.getExchangeTransactionsMethod(),
                     PeerShareServiceGrpc.getExchangeSharesMethod(),
                     PeerQueueServiceGrpc.getExchangeQueuesMethod(),
+                    PeerKeyServiceGrpc.getExchangeKeysMethod(),
                     PeerTierServiceGrpc.getProbeTierMethod(),
                     PeerCutServiceGrpc.getAwaitBarrierMethod(),
                     PeerCutServiceGrpc.getStepBarrierMethod(),

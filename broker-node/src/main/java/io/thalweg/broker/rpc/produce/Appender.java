@@ -188,6 +188,9 @@ public final class Appender {
         /** The topic, if the batch needs schema ids. */
         private final @Nullable Topic validating;
 
+        /** The topic, if the keys of the batch must be checked and hashed. */
+        private final @Nullable Topic indexing;
+
         private final @Nullable CompletableFuture<Boolean> dueAfterRetention;
         private final long refreshesAtArrival;
         private @Nullable CompletableFuture<Boolean> refresh;
@@ -205,8 +208,9 @@ public final class Appender {
             this.writer = writer;
             this.config = topic == null ? TopicConfig.DEFAULT : topic.config();
             RecordBatch batch = request.batch();
-            this.validating =
-                    config.schemaValidation().isEnabled() && !batch.isCopy() && !batch.isControl() ? topic : null;
+            boolean checked = !batch.isCopy() && !batch.isControl();
+            this.validating = config.schemaValidation().isEnabled() && checked ? topic : null;
+            this.indexing = config.keyIndex() && checked && request.keys() == null ? topic : null;
             this.refreshesAtArrival = validating == null ? 0 : parts.schemaIds().refreshes();
             this.dueAfterRetention = topic == null ? null : parts.dueTimes().check(topic, batch);
             this.answer = answer;
@@ -215,7 +219,8 @@ public final class Appender {
 
         boolean isSlow() {
             return StoredForm.needsRewrite(request.batch(), config)
-                    || (validating != null && request.batch().codecId() != Codec.NONE.id());
+                    || ((validating != null || indexing != null)
+                            && request.batch().codecId() != Codec.NONE.id());
         }
 
         @Override
@@ -226,7 +231,7 @@ public final class Appender {
                 if (!checkDueTimes() || (validating != null && !checkSchemaIds(validating))) {
                     return;
                 }
-                prepared = prepare();
+                prepared = prepare(indexing == null ? request : checkKeys(indexing));
             } catch (RejectedException e) {
                 fail(e.failure());
                 return;
@@ -272,6 +277,16 @@ public final class Appender {
             return true;
         }
 
+        private AppendRequest checkKeys(Topic topic) throws RejectedException {
+            try {
+                return request.withKeys(
+                        KeyPlacement.check(topic, request.partition().index(), request.batch()));
+            } catch (RejectedException e) {
+                rejectUnlessStored(e.failure());
+                return request;
+            }
+        }
+
         private void rejectUnlessStored(Failure failure) throws RejectedException {
             if (!request.batch().hasProducer()) {
                 throw new RejectedException(failure);
@@ -284,11 +299,11 @@ public final class Appender {
                 throw new RejectedException(Failure.of(
                         ErrorReason.ERROR_REASON_OVERLOADED,
                         "The batch waited too long for the broker to apply the topic's compression.type,"
-                                + " message.timestamp.type or schema validation; send it again later."));
+                                + " message.timestamp.type, key.index or schema validation; send it again later."));
             }
         }
 
-        private AppendRequest prepare() throws RejectedException {
+        private AppendRequest prepare(AppendRequest checked) throws RejectedException {
             RecordBatch sent = request.batch();
             RecordBatch stored = StoredForm.of(sent, BatchIntake.seed(request.partition()), config);
             logAppendTime = stored.hasLogAppendTime();
@@ -300,7 +315,7 @@ public final class Appender {
                 growthBytes = growth;
                 parts.rewrites().grow(request.partition(), growth);
             }
-            return stored == sent ? request : request.withBatch(stored);
+            return stored == sent ? checked : checked.withBatch(stored);
         }
 
         private long waitedMillis() {

@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.produce;
 
 import io.grpc.stub.ServerCallStreamObserver;
 import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.QuotaWait;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
@@ -24,8 +25,6 @@ final class UnaryProduce {
     private final TopicCheck rights;
     private final Throttle throttle;
 
-    private long patienceNanos;
-
     UnaryProduce(
             ProduceCall call,
             ServerCallStreamObserver<ProduceResponse> client,
@@ -42,32 +41,16 @@ final class UnaryProduce {
     }
 
     void start(long patienceNanos) {
-        this.patienceNanos = patienceNanos;
-        if (throttle.reserve(call.bytes(), 0)) {
-            append();
-        } else if (!throttle.hold(call.bytes())) {
-            appender.refuseOverQuota(this::answer);
-        } else if (throttle.reserve(call.bytes(), patienceNanos)) {
-            this.patienceNanos = Math.max(0, patienceNanos - throttle.waitNanos());
-            awaitQuota();
-        } else {
-            throttle.release(call.bytes());
-            appender.refuseOverQuota(this::answer);
-        }
+        new QuotaWait(
+                        throttle,
+                        call.bytes(),
+                        client::isCancelled,
+                        this::append,
+                        () -> appender.refuseOverQuota(this::answer))
+                .start(patienceNanos);
     }
 
-    private void awaitQuota() {
-        if (client.isCancelled()) {
-            throttle.release(call.bytes());
-        } else if (throttle.waitNanos() > 0) {
-            throttle.later(this::awaitQuota);
-        } else {
-            throttle.release(call.bytes());
-            append();
-        }
-    }
-
-    private void append() {
+    private void append(long patienceNanos) {
         if (routed.serves(call)) {
             routed.produce(call.request(), rights, patienceNanos, client::isCancelled)
                     .whenComplete((response, problem) -> {

@@ -99,7 +99,7 @@ public final class QueueFailures {
         }
     }
 
-    static PeerQueueResponse.Problem encode(Failure failure) {
+    public static PeerQueueResponse.Problem encode(Failure failure) {
         return PeerQueueResponse.Problem.newBuilder()
                 .setReason(failure.reason())
                 .setMessage(failure.message())
@@ -107,7 +107,7 @@ public final class QueueFailures {
                 .build();
     }
 
-    static Failure decode(PeerQueueResponse.Problem problem) {
+    public static Failure decode(PeerQueueResponse.Problem problem) {
         ErrorReason reason = problem.getReason();
         return new Failure(
                 reason == ErrorReason.UNRECOGNIZED ? ErrorReason.ERROR_REASON_INTERNAL : reason,

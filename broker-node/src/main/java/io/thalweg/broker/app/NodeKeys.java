@@ -1,0 +1,123 @@
+package io.thalweg.broker.app;
+
+import io.grpc.BindableService;
+import io.thalweg.broker.config.NodeSettings;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.log.KeyStore;
+import io.thalweg.broker.membership.ProcessClock;
+import io.thalweg.broker.metrics.KeyMeters;
+import io.thalweg.broker.metrics.MetricsRegistry;
+import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.broker.rpc.keys.KeyEndpoint;
+import io.thalweg.broker.rpc.keys.KeyLeaders;
+import io.thalweg.broker.rpc.keys.KeyRouter;
+import io.thalweg.broker.rpc.keys.LocalKeys;
+import io.thalweg.broker.rpc.keys.PeerKeyEndpoint;
+import io.thalweg.broker.rpc.keys.PlacementCensus;
+import io.thalweg.broker.rpc.peer.PeerChannels;
+import io.thalweg.broker.rpc.produce.AppendBudget;
+import io.thalweg.broker.rpc.queue.leader.Retries;
+import io.thalweg.broker.runtime.BrokerRuntime;
+import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.keys.KeyIndexes;
+import io.thalweg.broker.runtime.keys.KeyStoreFiles;
+import io.thalweg.broker.runtime.keys.KeyThreads;
+import io.thalweg.broker.runtime.keys.SharedBuildLimit;
+import io.thalweg.broker.runtime.loop.LoopClock;
+import io.thalweg.broker.storage.rocksdb.RocksKeyStore;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.concurrent.ScheduledExecutorService;
+
+/** Puts calls by key together: the indexes of this broker's replicas, the route to all leaders, and the services. */
+final class NodeKeys {
+    private static final String DIRECTORY = "keys";
+
+    /** Lookups wait for the disk when they read the index. */
+    private static final int MIN_LOOKUP_THREADS = 4;
+
+    private static final int CPUS_PER_INDEXER = 4;
+
+    /** What the broker has started before. */
+    record Sources(
+            ClientServices.Sources services,
+            BrokerRuntime runtime,
+            NodeQueues queues,
+            PeerChannels channels,
+            NodeStatistics statistics,
+            ScheduledExecutorService timer) {}
+
+    private final KeyIndexes indexes;
+    private final BindableService forClients;
+    private final BindableService forPeers;
+
+    /** To be called before the first image arrives. */
+    NodeKeys(
+            ServerSettings settings,
+            Sources sources,
+            MetricsRegistry metrics,
+            ProcessClock processClock,
+            NodeThreads threads,
+            Assembly assembly) {
+        ImageView view = sources.services().view();
+        AppendBudget budget = sources.services().appends();
+        var clock = new LoopClock(processClock.wallMillis(), processClock.nanos());
+        this.indexes = indexes(settings, sources, clock, threads);
+        assembly.add("key indexes", indexes, indexes::close);
+        view.subscribe(indexes::onImage);
+        KeyMeters.register(metrics, indexes);
+
+        var local = new LocalKeys(view, indexes, sources.queues().appends(), budget, clock);
+        var leaders = new KeyLeaders(settings.node().broker(), local, sources.channels(), clock.nanos());
+        assembly.add("key calls", leaders, leaders::close);
+        leaders.start(view, sources.timer());
+        var placement = new PlacementCensus(view, leaders, clock.nanos());
+        view.subscribe(placement::onImage);
+        var retries = new Retries(sources.timer(), clock.nanos());
+        var router = new KeyRouter(view, sources.queues().images(), leaders, placement, budget, retries);
+        this.forClients = new KeyEndpoint(router, sources.statistics().listener());
+        this.forPeers = new PeerKeyEndpoint(settings.node().clusterId(), local);
+    }
+
+    private static KeyIndexes indexes(ServerSettings settings, Sources sources, LoopClock clock, NodeThreads threads) {
+        NodeSettings node = settings.node();
+        PartitionAccess partitions = sources.runtime().access();
+        var limit = new SharedBuildLimit(partitions.disk(), NodeBuilder.cleanerBytesPerSecond(settings), clock.nanos());
+        var files = new RocksFiles(node.dataDirectory().resolve(DIRECTORY), node.eraseAfter() != null);
+        var pools = new KeyThreads(
+                threads.uninterruptedPool("key-lookup", Math.max(MIN_LOOKUP_THREADS, node.cpus() / 2)),
+                threads.uninterruptedPool("key-indexer", Math.max(1, node.cpus() / CPUS_PER_INDEXER)),
+                threads.uninterruptedPool("key-store", 1),
+                sources.timer());
+        return new KeyIndexes(
+                new KeyIndexes.Settings(node.broker(), files, limit, node.eraseAfter()),
+                sources.runtime().hosted(),
+                partitions,
+                pools,
+                clock);
+    }
+
+    private record RocksFiles(Path directory, boolean erases) implements KeyStoreFiles {
+        @Override
+        public KeyStore open() {
+            return RocksKeyStore.open(directory, erases);
+        }
+
+        @Override
+        public void delete() {
+            RocksKeyStore.delete(directory);
+        }
+    }
+
+    BindableService forClients() {
+        return forClients;
+    }
+
+    BindableService forPeers() {
+        return forPeers;
+    }
+
+    List<String> warnings() {
+        return indexes.warnings();
+    }
+}

@@ -1,0 +1,140 @@
+package io.thalweg.broker.rpc.keys;
+
+import io.grpc.stub.ServerCallStreamObserver;
+import io.grpc.stub.StreamObserver;
+import io.thalweg.broker.rpc.CallDeadline;
+import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.QuotaWait;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.Replies;
+import io.thalweg.broker.rpc.RequestListener;
+import io.thalweg.broker.rpc.StatusMapper;
+import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.fetch.ResponseBudget;
+import io.thalweg.broker.rpc.queue.leader.QueueFailures;
+import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.broker.security.quota.Direction;
+import io.thalweg.broker.security.quota.Throttle;
+import io.thalweg.metadata.model.access.Operation;
+import io.thalweg.proto.v1.ErrorReason;
+import io.thalweg.proto.v1.HistoryRequest;
+import io.thalweg.proto.v1.HistoryResponse;
+import io.thalweg.proto.v1.KeyAppendRequest;
+import io.thalweg.proto.v1.KeyAppendResponse;
+import io.thalweg.proto.v1.KeyServiceGrpc;
+import io.thalweg.proto.v1.LatestRequest;
+import io.thalweg.proto.v1.LatestResponse;
+import io.thalweg.proto.v1.PeerKeyResponse;
+import java.util.Map;
+import java.util.function.Function;
+import java.util.function.LongConsumer;
+
+/** The key service: checks ACLs, quotas and requests, and passes them to the router. Thread-safe, never blocks. */
+public final class KeyEndpoint extends KeyServiceGrpc.KeyServiceImplBase {
+    private final KeyRouter router;
+    private final RequestListener listener;
+
+    public KeyEndpoint(KeyRouter router, RequestListener listener) {
+        this.router = router;
+        this.listener = listener;
+    }
+
+    @Override
+    public void latest(LatestRequest request, StreamObserver<LatestResponse> client) {
+        new Exchange<>(KeyCall.of(request), client, PeerKeyResponse::getLatest).start();
+    }
+
+    @Override
+    public void history(HistoryRequest request, StreamObserver<HistoryResponse> client) {
+        new Exchange<>(KeyCall.of(request), client, PeerKeyResponse::getHistory).start();
+    }
+
+    @Override
+    public void append(KeyAppendRequest request, StreamObserver<KeyAppendResponse> client) {
+        new Exchange<>(KeyCall.of(request), client, PeerKeyResponse::getAppended).start();
+    }
+
+    /** One call, from its arrival to its response. */
+    private final class Exchange<R> {
+        private final KeyCall call;
+        private final ServerCallStreamObserver<R> client;
+        private final Function<PeerKeyResponse, R> result;
+        private final Caller caller = Caller.current();
+        private final ResponseBudget.Account responses = ResponseBudget.current(caller);
+        private final Throttle reads = caller.throttle(Direction.FETCH);
+
+        Exchange(KeyCall call, StreamObserver<R> client, Function<PeerKeyResponse, R> result) {
+            this.call = call;
+            this.client = (ServerCallStreamObserver<R>) client;
+            this.result = result;
+            this.client.setOnCancelHandler(() -> {});
+        }
+
+        void start() {
+            try {
+                authorize();
+                call.validate();
+            } catch (RejectedException e) {
+                fail(e.failure());
+                return;
+            }
+            // An append reads too, and is subject to both quotas.
+            LongConsumer afterReads = call.isAppend()
+                    ? await(caller.throttle(Direction.PRODUCE), "produce", this::route)::start
+                    : this::route;
+            await(reads, "fetch", afterReads).start(CallDeadline.patienceNanos());
+        }
+
+        private QuotaWait await(Throttle throttle, String quota, LongConsumer proceed) {
+            String message = "The user's quota is exceeded by too much to delay this call; repeat it later.";
+            long bytes = throttle == reads && call.isAppend() ? 0 : call.bytes();
+            return new QuotaWait(
+                    throttle,
+                    bytes,
+                    client::isCancelled,
+                    proceed,
+                    () -> fail(new Failure(ErrorReason.ERROR_REASON_OVERLOADED, message, Map.of("quota", quota))));
+        }
+
+        private void authorize() throws RejectedException {
+            caller.require(Right.topic(Operation.READ, call.topic()));
+            if (call.isAppend()) {
+                caller.require(Right.topic(Operation.WRITE, call.topic()));
+            }
+        }
+
+        private void route(long patienceNanos) {
+            try {
+                // The ACLs may have changed during a wait for the quota.
+                authorize();
+            } catch (RejectedException e) {
+                fail(e.failure());
+                return;
+            }
+            router.send(call, patienceNanos, client::isCancelled).whenComplete((response, problem) -> {
+                if (problem != null) {
+                    fail(Replies.failure(problem));
+                } else {
+                    respond(response);
+                }
+            });
+        }
+
+        private void respond(PeerKeyResponse response) {
+            reads.charge(response.getReadBytes());
+            if (response.hasProblem()) {
+                fail(QueueFailures.decode(response.getProblem()));
+            } else if (!call.isAppend() && !responses.hasRoomFor(response.getSerializedSize())) {
+                fail(KeyFailures.overloaded("Too many responses are waiting for their clients"));
+            } else {
+                client.onNext(result.apply(response));
+                client.onCompleted();
+            }
+        }
+
+        private void fail(Failure failure) {
+            listener.onError(failure.reason());
+            client.onError(StatusMapper.exception(failure));
+        }
+    }
+}

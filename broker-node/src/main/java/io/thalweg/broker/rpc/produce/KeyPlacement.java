@@ -1,0 +1,49 @@
+package io.thalweg.broker.rpc.produce;
+
+import io.thalweg.broker.keys.KeyScheme;
+import io.thalweg.broker.record.BatchKeys;
+import io.thalweg.broker.record.MalformedBatchException;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordWalk;
+import io.thalweg.broker.rpc.Failure;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.proto.v1.ErrorReason;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.stream.LongStream;
+
+/** Rejects a batch for an indexed topic if lookups would not find one of its records. Pure. */
+final class KeyPlacement {
+    private KeyPlacement() {}
+
+    /** Returns the hashes of the batch's keys. Decompresses the batch if necessary. */
+    static BatchKeys check(Topic topic, int partition, RecordBatch batch) throws RejectedException {
+        KeyScheme scheme = KeyScheme.of(partition, topic.partitions().size());
+        LongStream.Builder hashes = LongStream.builder();
+        try (RecordWalk walk = RecordWalk.of(batch)) {
+            for (int index = 0; walk.next(); index++) {
+                ByteBuffer key = walk.key();
+                if (key != null && !scheme.owns(key)) {
+                    throw new RejectedException(misplaced(topic, scheme, key, index));
+                } else if (key != null) {
+                    hashes.add(scheme.hash(key));
+                }
+            }
+        } catch (MalformedBatchException e) {
+            throw new RejectedException(Failure.invalid("The keys of the batch cannot be indexed: " + e.getMessage()));
+        }
+        return BatchKeys.of(hashes.build().toArray());
+    }
+
+    private static Failure misplaced(Topic topic, KeyScheme scheme, ByteBuffer key, int index) {
+        String message = "With key.index=true, the key of record " + index + " of the batch belongs in partition "
+                + KeyScheme.partitionOf(key, scheme.partitions()) + ", not " + scheme.partition()
+                + ". Set no partition, and use Kafka's Java partitioner (murmur2); in librdkafka, set"
+                + " partitioner=murmur2_random. Topic: " + topic.name() + ".";
+        return new Failure(
+                ErrorReason.ERROR_REASON_INVALID_REQUEST,
+                message,
+                Map.of(SchemaIdCheck.RECORD_INDEX, Integer.toString(index)));
+    }
+}

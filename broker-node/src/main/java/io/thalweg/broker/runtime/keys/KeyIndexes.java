@@ -1,0 +1,198 @@
+package io.thalweg.broker.runtime.keys;
+
+import io.thalweg.broker.keys.BuildLimit;
+import io.thalweg.broker.keys.KeyIndex;
+import io.thalweg.broker.keys.KeyLookup;
+import io.thalweg.broker.keys.KeyScheme;
+import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.hosting.HostedPartitions;
+import io.thalweg.broker.runtime.loop.LoopClock;
+import io.thalweg.broker.runtime.partition.HostedPartition;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.ImageChanges;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicId;
+import java.time.Duration;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicBoolean;
+import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * The key indexes of a broker: one for each of its replicas of a topic with {@code key.index=true}, whether it leads or
+ * follows. Without such a replica, it has no thread, timer or file. Thread-safe, and blocks only to close.
+ */
+public final class KeyIndexes implements AutoCloseable {
+    private static final long MAINTENANCE_MILLIS = 1_000;
+
+    /** @param eraseAfter how long the hashes of deleted keys may stay on the disk; null for no limit */
+    public record Settings(
+            BrokerId self,
+            KeyStoreFiles files,
+            BuildLimit limit,
+            @Nullable Duration eraseAfter) {}
+
+    private final BrokerId self;
+    private final BuildLimit limit;
+    private final PartitionAccess partitions;
+    private final IndexedReplica.Parts parts;
+
+    /** By partition uid. */
+    private final Map<Integer, IndexedReplica> replicas = new ConcurrentHashMap<>();
+
+    private final AtomicBoolean maintenancePlanned = new AtomicBoolean();
+    private volatile boolean closed;
+
+    /** The indexed topics of the cluster. Only for the thread that passes the images. */
+    private final Set<TopicId> topics = new HashSet<>();
+
+    public KeyIndexes(
+            Settings settings,
+            HostedPartitions hosted,
+            PartitionAccess partitions,
+            KeyThreads threads,
+            LoopClock clock) {
+        this.self = settings.self();
+        this.limit = settings.limit();
+        this.partitions = partitions;
+        var store = new IndexStore(settings.files(), limit, settings.eraseAfter());
+        this.parts = new IndexedReplica.Parts(hosted, store, threads, clock);
+    }
+
+    /** The next image, in order. */
+    public void onImage(ClusterImage image, ImageChanges changes) {
+        if (changes.empty() || closed) {
+            return;
+        }
+        boolean wasUnused = replicas.isEmpty();
+        topics.removeIf(id -> image.topic(id) == null);
+        if (changes.everything()) {
+            image.topics().forEach(topic -> review(image, topic));
+            replicas.keySet().forEach(uid -> review(image, new PartitionUid(uid)));
+        }
+        Stream.concat(changes.created().stream(), changes.altered().stream())
+                .forEach(id -> review(image, image.topic(id)));
+        if (!topics.isEmpty() || !wasUnused) {
+            changes.partitions().forEach(uid -> review(image, uid));
+        }
+        if (changes.everything() || wasUnused != replicas.isEmpty()) {
+            KeyThreads.run(parts.threads().store(), this::maintain);
+        }
+    }
+
+    private void review(ClusterImage image, @Nullable Topic topic) {
+        if (topic != null && topic.config().keyIndex()) {
+            topics.add(topic.id());
+        } else if (topic == null || !topics.remove(topic.id())) {
+            return;
+        }
+        topic.partitions().forEach(uid -> review(image, uid));
+    }
+
+    private void review(ClusterImage image, PartitionUid uid) {
+        Partition partition = image.partition(uid);
+        Topic topic = partition == null ? null : image.topic(partition.id().topic());
+        KeyScheme scheme = partition != null
+                        && topic != null
+                        && topic.config().keyIndex()
+                        && partition.replicas().contains(self)
+                ? KeyScheme.of(partition.id().index(), topic.partitions().size())
+                : null;
+        IndexedReplica known = replicas.get(uid.value());
+        if (known != null && known.scheme().equals(scheme)) {
+            return;
+        }
+        if (known != null) {
+            replicas.remove(uid.value());
+            known.retire();
+        }
+        if (partition != null && scheme != null) {
+            var replica = new IndexedReplica(parts, partitions, partition.id(), uid.value(), scheme);
+            replicas.put(uid.value(), replica);
+            replica.onChange();
+        }
+    }
+
+    private void maintain() {
+        long nowMillis = TimeUnit.NANOSECONDS.toMillis(parts.clock().nanos().getAsLong());
+        if (parts.store().maintain(replicas.keySet(), nowMillis)) {
+            replicas.values().forEach(IndexedReplica::onChange);
+        }
+        boolean again = !replicas.isEmpty() || parts.store().problem() != null;
+        if (again && !closed && maintenancePlanned.compareAndSet(false, true)) {
+            parts.threads()
+                    .later(
+                            MAINTENANCE_MILLIS,
+                            () -> KeyThreads.run(parts.threads().store(), () -> {
+                                maintenancePlanned.set(false);
+                                maintain();
+                            }));
+        }
+    }
+
+    /**
+     * Runs a lookup until it is final, or until the deadline. The caller bounds the number of lookups. The future
+     * completes on a thread that must not be blocked, and fails if the log is damaged.
+     *
+     * @return the last status of the lookup
+     */
+    public CompletableFuture<KeyLookup.Status> run(PartitionUid partition, KeyLookup lookup, long deadlineNanos) {
+        IndexedReplica replica = replicas.get(partition.value());
+        if (replica == null || closed) {
+            return CompletableFuture.completedFuture(KeyLookup.Status.NOT_LEADER);
+        }
+        var pending = new PendingLookup(lookup, deadlineNanos);
+        replica.submit(pending);
+        return pending.outcome();
+    }
+
+    /** The committed offsets that are not indexed, in all replicas together. */
+    public long lag() {
+        return replicas.values().stream().mapToLong(IndexedReplica::lag).sum();
+    }
+
+    /** The records that were indexed since the start, including those of rebuilds. */
+    public long indexedRecords() {
+        return parts.store().indexedRecords();
+    }
+
+    /** For the health check. */
+    public List<String> warnings() {
+        String problem = parts.store().problem();
+        if (problem != null) {
+            return List.of("Lookups by key fail on broker " + self + ", because its key index cannot be used: "
+                    + problem + ". The broker keeps trying; check its disk.");
+        }
+        List<IndexedReplica> behind = replicas.values().stream()
+                .filter(replica -> KeyIndex.isFarBehind(replica.lag()))
+                .toList();
+        HostedPartition first =
+                behind.isEmpty() ? null : parts.hosted().get(behind.get(0).id());
+        if (first == null) {
+            return List.of();
+        }
+        String others = behind.size() == 1 ? "" : " and " + (behind.size() - 1) + " more partitions";
+        String paused = " The build is paused until " + (SharedBuildLimit.MIN_FREE_BYTES >> 20) + " MiB are free.";
+        return List.of("Broker " + self + " is building the key index of "
+                + first.name().text() + others + ", with "
+                + behind.stream().mapToLong(IndexedReplica::lag).sum() + " offsets left. Where it leads, lookups wait."
+                + (limit.hasDiskSpace() ? "" : paused));
+    }
+
+    /** Keeps the indexes for the next start. */
+    @Override
+    public void close() {
+        closed = true;
+        replicas.values().forEach(IndexedReplica::close);
+        parts.store().close();
+    }
+}
