@@ -1,0 +1,92 @@
+package io.thalweg.testkit;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.ErrorReason;
+import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.TopicAlteration;
+import io.thalweg.client.api.keys.Expected;
+import io.thalweg.client.api.keys.Keys;
+import io.thalweg.client.api.producer.Producer;
+import io.thalweg.client.api.producer.TransactionalProducer;
+import io.thalweg.client.api.serde.Serde;
+import io.thalweg.client.api.serde.Serdes;
+import java.time.Duration;
+import java.util.ArrayList;
+import java.util.Collections;
+import java.util.List;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+@ThalwegTest
+final class RealKeysIT extends KeysContract {
+    private final List<ThalwegClient> others = new ArrayList<>();
+    private ThalwegCluster cluster;
+    private ThalwegClient client;
+
+    @BeforeEach
+    void connect(ThalwegCluster givenCluster, ThalwegClient givenClient) {
+        cluster = givenCluster;
+        client = givenClient;
+    }
+
+    @AfterEach
+    void closeOthers() {
+        others.forEach(ThalwegClient::close);
+    }
+
+    @Override
+    void create(int partitions, boolean indexed) {
+        client.admin()
+                .createTopic(NewTopic.named(topic).partitions(partitions).config("key.index", String.valueOf(indexed)))
+                .join();
+    }
+
+    @Override
+    void enableIndex() {
+        client.admin()
+                .alterTopic(TopicAlteration.of(topic).config("key.index", "true"))
+                .join();
+    }
+
+    @Override
+    Keys<String, String> keys(Serde<String> values) {
+        return client.keys(topic, Serdes.string(), values);
+    }
+
+    @Override
+    Keys<String, String> impatientKeys() {
+        ThalwegClient other =
+                cluster.clientBuilder().requestTimeout(Duration.ofMillis(2_500)).connect();
+        others.add(other);
+        return other.keys(topic, Serdes.string(), Serdes.string());
+    }
+
+    @Override
+    Producer<String, String> producer() {
+        return client.producer(Serdes.string(), Serdes.string()).build();
+    }
+
+    @Override
+    TransactionalProducer<String, String> transactional() {
+        return client.producer(Serdes.string(), Serdes.string()).transactional(topic);
+    }
+
+    @Test
+    void shouldFollowARecreatedTopicExceptWithinAHistory() {
+        var keys = indexed(1);
+        keys.append("a", Expected.absent(), Collections.nCopies(1_001, "old"));
+        var history = keys.history("a").iterator();
+        history.next();
+
+        client.admin().deleteTopicWithWarnings(topic, true).join();
+        create(3, true);
+
+        assertThat(keys.append("a", Expected.absent(), "new").offset()).isZero();
+        assertThat(reasonOf(() -> history.forEachRemaining(
+                        record -> assertThat(record.value()).isEqualTo("old"))))
+                .isEqualTo(ErrorReason.TOPIC_NOT_FOUND);
+    }
+}
