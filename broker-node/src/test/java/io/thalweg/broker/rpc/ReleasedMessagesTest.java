@@ -16,9 +16,11 @@ import io.thalweg.proto.v1.Cut;
 import io.thalweg.proto.v1.Error;
 import io.thalweg.proto.v1.Fetch;
 import io.thalweg.proto.v1.Group;
+import io.thalweg.proto.v1.Key;
 import io.thalweg.proto.v1.Metadata;
 import io.thalweg.proto.v1.MetadataSchema;
 import io.thalweg.proto.v1.PeerCut;
+import io.thalweg.proto.v1.PeerKey;
 import io.thalweg.proto.v1.PeerQueue;
 import io.thalweg.proto.v1.PeerShare;
 import io.thalweg.proto.v1.PeerStatistics;
@@ -52,9 +54,11 @@ final class ReleasedMessagesTest {
             Error.getDescriptor(),
             Fetch.getDescriptor(),
             Group.getDescriptor(),
+            Key.getDescriptor(),
             Metadata.getDescriptor(),
             MetadataSchema.getDescriptor(),
             PeerCut.getDescriptor(),
+            PeerKey.getDescriptor(),
             PeerQueue.getDescriptor(),
             PeerShare.getDescriptor(),
             PeerStatistics.getDescriptor(),

@@ -21,6 +21,7 @@ import io.thalweg.proto.v1.CutServiceGrpc;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.KeyServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.QueueServiceGrpc;
@@ -62,6 +63,7 @@ class HostileClientIT {
             CutServiceGrpc.getServiceDescriptor(),
             FetchServiceGrpc.getServiceDescriptor(),
             GroupServiceGrpc.getServiceDescriptor(),
+            KeyServiceGrpc.getServiceDescriptor(),
             ProduceServiceGrpc.getServiceDescriptor(),
             QueueServiceGrpc.getServiceDescriptor(),
             QueueAdminServiceGrpc.getServiceDescriptor(),

@@ -15,6 +15,7 @@ import io.thalweg.proto.v1.ClusterServiceGrpc;
 import io.thalweg.proto.v1.CutServiceGrpc;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.KeyServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.QueueAdminServiceGrpc;
 import io.thalweg.proto.v1.QueueServiceGrpc;
@@ -165,6 +166,7 @@ final class HashCollisionsIT {
                         CutServiceGrpc.getServiceDescriptor(),
                         FetchServiceGrpc.getServiceDescriptor(),
                         GroupServiceGrpc.getServiceDescriptor(),
+                        KeyServiceGrpc.getServiceDescriptor(),
                         ProduceServiceGrpc.getServiceDescriptor(),
                         QueueServiceGrpc.getServiceDescriptor(),
                         QueueAdminServiceGrpc.getServiceDescriptor(),

@@ -41,6 +41,7 @@ import io.thalweg.proto.v1.DescribeStatisticsRequest;
 import io.thalweg.proto.v1.DescribeStatisticsResponse;
 import io.thalweg.proto.v1.FetchServiceGrpc;
 import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.KeyServiceGrpc;
 import io.thalweg.proto.v1.ListReassignmentsRequest;
 import io.thalweg.proto.v1.ListReassignmentsResponse;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
@@ -73,6 +74,7 @@ final class AccessGateTest {
             QueueAdminServiceGrpc.getServiceDescriptor(),
             SchemaServiceGrpc.getServiceDescriptor(),
             StatisticsServiceGrpc.getServiceDescriptor(),
+            KeyServiceGrpc.getServiceDescriptor(),
             CutServiceGrpc.getServiceDescriptor(),
             AdminServiceGrpc.getServiceDescriptor(),
             AccessServiceGrpc.getServiceDescriptor(),

@@ -71,7 +71,7 @@ final class AuditIT {
             Receive Acknowledge ListQueues DescribeQueue ListScheduledJobs ExportQueueState DescribeTiering
             GetSchema FindSchema CheckSchema ListSubjects ListSchemas GetSchemaConfig TakeCut ListCutOffsets
             Login DescribeLogin WhoAmI ListUsers ListTokens ListRules TestAccess ListQuotas DescribeAccess
-            FindIneffective""";
+            FindIneffective Latest History Append""";
 
     /**
      * Method, request and the start of the line, in the order of the calls. Some changes cannot succeed on one healthy

@@ -12,8 +12,10 @@ import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FollowerMessage;
 import io.thalweg.proto.v1.GetSchemaRequest;
 import io.thalweg.proto.v1.JoinGroup;
+import io.thalweg.proto.v1.LatestRequest;
 import io.thalweg.proto.v1.LoginRequest;
 import io.thalweg.proto.v1.MetadataRequest;
+import io.thalweg.proto.v1.PeerKeyRequest;
 import io.thalweg.proto.v1.PeerMarker;
 import io.thalweg.proto.v1.PeerQueueRequest;
 import io.thalweg.proto.v1.PeerShareRequest;
@@ -59,6 +61,7 @@ public final class Methods {
                 MetadataRequest.getDescriptor(),
                 ProduceRequest.getDescriptor(),
                 FetchRequest.getDescriptor(),
+                LatestRequest.getDescriptor(),
                 JoinGroup.getDescriptor(),
                 EndTransactionRequest.getDescriptor(),
                 ReceiveRequest.getDescriptor(),
@@ -75,6 +78,7 @@ public final class Methods {
                 ProposeRequest.getDescriptor(),
                 FollowerMessage.getDescriptor(),
                 CountRecordsRequest.getDescriptor(),
+                PeerKeyRequest.getDescriptor(),
                 PeerQueueRequest.getDescriptor(),
                 PeerShareRequest.getDescriptor(),
                 ProbeTierRequest.getDescriptor(),
