@@ -51,7 +51,7 @@ record BatchBody(Format format, ProduceRequest request) {
         ProduceRequest records = null;
         if (format == Format.RECORDS) {
             records = RecordRoutes.batch(target, request.body(), nowMillis);
-            if (keyed) {
+            if (keyed && !target.isConditional()) {
                 throw RestException.invalid("The parameters key and keyField do not apply to 'records'. Remove them,"
                         + " and set 'key' in each record.");
             }

@@ -39,8 +39,12 @@ record Delivery(List<ReceivedRecord> jobs, Consumer<List<ReceivedRecord>> unlock
     }
 
     private static long maxJsonBytes(ReceivedRecord job) {
-        long bytes = RECORD_OVERHEAD_BYTES + 2L * job.getSerializedSize();
-        for (RecordHeader header : job.getHeadersList()) {
+        return maxJsonBytes(job.getSerializedSize(), job.getHeadersList());
+    }
+
+    static long maxJsonBytes(int recordBytes, List<RecordHeader> headers) {
+        long bytes = RECORD_OVERHEAD_BYTES + 2L * recordBytes;
+        for (RecordHeader header : headers) {
             bytes += HEADER_OVERHEAD_BYTES
                     + (long) ESCAPE_BYTES * header.getName().length();
         }
@@ -79,17 +83,11 @@ record Delivery(List<ReceivedRecord> jobs, Consumer<List<ReceivedRecord>> unlock
                 .writeNumberProperty("offset", job.getOffset());
         writeBytes(json, "key", job.hasKey() ? job.getKey() : null);
         writeBytes(json, "value", job.hasValue() ? job.getValue() : null);
-        json.writeArrayPropertyStart("headers");
-        for (RecordHeader header : job.getHeadersList()) {
-            json.writeStartObject().writeStringProperty("name", header.getName());
-            writeBytes(json, "value", header.getValue());
-            json.writeEndObject();
-        }
+        writeHeaders(json, job.getHeadersList());
         String receipt = Base64.getUrlEncoder()
                 .withoutPadding()
                 .encodeToString(job.getReceipt().toByteArray());
-        json.writeEndArray()
-                .writeNumberProperty("timestamp", job.getTimestampMillis())
+        json.writeNumberProperty("timestamp", job.getTimestampMillis())
                 .writeStringProperty("receipt", receipt)
                 .writeNumberProperty("attempt", job.getAttempt())
                 .writeNumberProperty("deliveryCount", job.getDeliveryCount())
@@ -98,7 +96,17 @@ record Delivery(List<ReceivedRecord> jobs, Consumer<List<ReceivedRecord>> unlock
                 .writeEndObject();
     }
 
-    private static void writeBytes(JsonGenerator json, String name, @Nullable ByteString value) {
+    static void writeHeaders(JsonGenerator json, List<RecordHeader> headers) {
+        json.writeArrayPropertyStart("headers");
+        for (RecordHeader header : headers) {
+            json.writeStartObject().writeStringProperty("name", header.getName());
+            writeBytes(json, "value", header.getValue());
+            json.writeEndObject();
+        }
+        json.writeEndArray();
+    }
+
+    static void writeBytes(JsonGenerator json, String name, @Nullable ByteString value) {
         if (value == null) {
             json.writeNullProperty(name);
             return;

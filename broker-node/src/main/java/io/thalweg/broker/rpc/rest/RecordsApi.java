@@ -12,6 +12,9 @@ import io.thalweg.broker.rpc.authentication.OpenSessions;
 import io.thalweg.broker.rpc.local.LocalCalls;
 import io.thalweg.proto.v1.AcknowledgeRequest;
 import io.thalweg.proto.v1.ErrorReason;
+import io.thalweg.proto.v1.KeyServiceGrpc;
+import io.thalweg.proto.v1.ProduceRequest;
+import io.thalweg.proto.v1.ProduceResponse;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
 import io.thalweg.proto.v1.QueueServiceGrpc;
 import io.thalweg.proto.v1.ReceiveRequest;
@@ -35,7 +38,7 @@ import org.slf4j.LoggerFactory;
 
 /**
  * Serves records and queues over HTTP, as described in {@code openapi.json}. Each request is authenticated, and becomes
- * one call of {@code Produce}, {@code Receive} or {@code Acknowledge}. Thread-safe, never blocks.
+ * one call of {@code ProduceService}, {@code KeyService} or {@code QueueService}. Thread-safe, never blocks.
  */
 public final class RecordsApi implements RestService {
     private static final Logger LOG = LoggerFactory.getLogger(RecordsApi.class);
@@ -108,9 +111,7 @@ public final class RecordsApi implements RestService {
     private CompletableFuture<RestResponse> admit(RestRequest request) {
         // A browser sends this header with every POST, also where it needs no CORS preflight.
         if (!request.headers().apply("origin").isEmpty()) {
-            throw rejected(Failure.of(
-                    ErrorReason.ERROR_REASON_FORBIDDEN,
-                    "Web pages cannot use this port. Send the request from a server, without an Origin header."));
+            throw fromPage("an Origin");
         }
         RecordsTarget target = RecordsTarget.parse(request.target());
         String method = target.route().method;
@@ -128,9 +129,25 @@ public final class RecordsApi implements RestService {
                         RecordsResponses.readiness(parts.ready().getAsBoolean()));
             case RECORDS -> authenticated(request, target, Exchange::write);
             case BATCH -> authenticated(request, target, Exchange::writeBatch);
+            case LATEST -> authenticated(notFromPage(request), target, Exchange::latest);
+            case HISTORY -> authenticated(notFromPage(request), target, Exchange::history);
             case RECEIVE -> authenticated(request, target, Exchange::receive);
             case ACKNOWLEDGE -> authenticated(request, target, Exchange::acknowledge);
         };
+    }
+
+    /** A page that embeds a URL sends no Origin, and can tell from the status whether a key exists. */
+    private static RestRequest notFromPage(RestRequest request) {
+        if (!List.of("", "none").contains(request.header("sec-fetch-site"))) {
+            throw fromPage("a Sec-Fetch-Site");
+        }
+        return request;
+    }
+
+    private static CompletionException fromPage(String header) {
+        return rejected(Failure.of(
+                ErrorReason.ERROR_REASON_FORBIDDEN,
+                "Web pages cannot use this port. Send the request from a server, without " + header + " header."));
     }
 
     private static boolean isGzip(RestRequest request) {
@@ -219,17 +236,17 @@ public final class RecordsApi implements RestService {
         }
 
         CompletableFuture<RestResponse> write() {
-            return store(ProduceServiceGrpc.getProduceMethod(), RecordRoutes.single(target, request), 1)
-                    .thenApply(RecordRoutes::position);
+            return produce(RecordRoutes.single(target, request), 1).thenApply(RecordRoutes::position);
         }
 
         CompletableFuture<RestResponse> writeBatch() {
             BatchBody batch =
                     BatchBody.parse(target, request, parts.wallMillis().getAsLong());
             int count = batch.count();
-            return switch (batch.format()) {
+            // The sender of a condition needs the key's new version, whatever the format.
+            return switch (target.isConditional() ? BatchBody.Format.RECORDS : batch.format()) {
                 case RECORDS ->
-                    store(ProduceServiceGrpc.getProduceMethod(), batch.request(), count)
+                    produce(batch.request(), count)
                             .thenApplyAsync(stored -> RecordRoutes.positions(stored, count), parts.threads());
                 case LINES, ARRAY -> writeEvents(batch, RecordsResponses.stored(count));
                 case CLOUD_EVENT, CLOUD_EVENT_BATCH -> writeEvents(batch, RecordsResponses.noContent());
@@ -240,7 +257,7 @@ public final class RecordsApi implements RestService {
             if (batch.count() == 0) {
                 return CompletableFuture.completedFuture(success);
             }
-            return store(ProduceServiceGrpc.getProduceMethod(), batch.request(), 1)
+            return produce(batch.request(), 1)
                     .thenApply(stored -> success)
                     .exceptionallyComposeAsync(
                             problem -> problem.getCause() instanceof RejectedException rejected
@@ -248,6 +265,24 @@ public final class RecordsApi implements RestService {
                                             RecordsResponses.eventsError(rejected.failure()))
                                     : CompletableFuture.failedFuture(problem),
                             parts.threads());
+        }
+
+        /** Every write passes here, so that none can lose its condition. */
+        private CompletableFuture<ProduceResponse> produce(ProduceRequest records, int results) {
+            return target.isConditional()
+                    ? store(KeyServiceGrpc.getAppendMethod(), KeyRoutes.append(target, records), results)
+                            .thenApply(KeyRoutes::stored)
+                    : store(ProduceServiceGrpc.getProduceMethod(), records, results);
+        }
+
+        CompletableFuture<RestResponse> latest() {
+            return call(KeyServiceGrpc.getLatestMethod(), KeyRoutes.latest(target))
+                    .thenApplyAsync(found -> KeyRoutes.record(found, request.reserve()), parts.threads());
+        }
+
+        CompletableFuture<RestResponse> history() {
+            return call(KeyServiceGrpc.getHistoryMethod(), KeyRoutes.history(target))
+                    .thenApplyAsync(page -> KeyRoutes.page(page, request.reserve()), parts.threads());
         }
 
         CompletableFuture<RestResponse> acknowledge() {
@@ -260,6 +295,10 @@ public final class RecordsApi implements RestService {
             if (!request.reserve().test(results * RecordsResponses.RESULT_BYTES)) {
                 throw RestException.overloaded();
             }
+            return call(method, message);
+        }
+
+        private <Q, A> CompletableFuture<A> call(MethodDescriptor<Q, A> method, Q message) {
             return parts.calls().call(client, method, message, RestApi.CALL_TIMEOUT, request.abandoned(), late -> {});
         }
 

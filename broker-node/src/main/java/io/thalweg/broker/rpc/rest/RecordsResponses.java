@@ -11,6 +11,7 @@ import java.util.TreeMap;
 /** The statuses and error bodies of the API for records. Pure. */
 final class RecordsResponses {
     static final int PARTIAL = 409;
+    static final int KEY_CONFLICT = 412;
     static final int UNKNOWN = 504;
 
     /** The room in a response for one record's position, or for one failed ack. */
@@ -60,11 +61,13 @@ final class RecordsResponses {
                     ERROR_REASON_INVALID_CONFIG,
                     ERROR_REASON_CORRUPT_BATCH,
                     ERROR_REASON_PARTITION_OUT_OF_RANGE,
-                    ERROR_REASON_WRONG_GROUP_TYPE -> 400;
+                    ERROR_REASON_WRONG_GROUP_TYPE,
+                    ERROR_REASON_KEY_INDEX_UNUSABLE -> 400;
             case ERROR_REASON_UNAUTHENTICATED -> 401;
             case ERROR_REASON_FORBIDDEN, ERROR_REASON_INTERNAL_TOPIC -> 403;
             case ERROR_REASON_TOPIC_NOT_FOUND, ERROR_REASON_GROUP_NOT_FOUND -> 404;
             case ERROR_REASON_PARTIALLY_STORED, ERROR_REASON_LOCK_LOST -> PARTIAL;
+            case ERROR_REASON_KEY_CONFLICT -> KEY_CONFLICT;
             case ERROR_REASON_RECORD_TOO_LARGE -> 413;
             case ERROR_REASON_OVERLOADED -> 429;
             case ERROR_REASON_BROKER_NOT_READY,
@@ -75,6 +78,7 @@ final class RecordsResponses {
                     ERROR_REASON_NOT_COORDINATOR,
                     ERROR_REASON_NO_METADATA_QUORUM,
                     ERROR_REASON_OFFSET_NOT_YET_AVAILABLE,
+                    ERROR_REASON_KEY_INDEX_BUILDING,
                     ERROR_REASON_DISK_FULL,
                     ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED -> 503;
             default -> UNKNOWN;

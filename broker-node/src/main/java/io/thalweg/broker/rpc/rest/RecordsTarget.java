@@ -21,6 +21,8 @@ record RecordsTarget(Route route, String name, Map<String, ByteString> parameter
     enum Route {
         RECORDS("POST", "/v1/topics/{topic}/records"),
         BATCH("POST", "/v1/topics/{topic}/batch"),
+        LATEST("GET", "/v1/topics/{topic}/latest"),
+        HISTORY("GET", "/v1/topics/{topic}/history"),
         RECEIVE("POST", "/v1/queues/{queue}/receive"),
         ACKNOWLEDGE("POST", "/v1/queues/{queue}/acknowledge"),
         OPENAPI("GET", "/v1/openapi.json"),
@@ -38,8 +40,10 @@ record RecordsTarget(Route route, String name, Map<String, ByteString> parameter
 
         List<String> parameters() {
             return switch (this) {
-                case RECORDS -> List.of("key", "partition", "timestamp", "headers");
-                case BATCH -> List.of("partition", "key", "keyField");
+                case RECORDS -> List.of("key", "partition", "timestamp", "headers", "ifLast", "ifAbsent");
+                case BATCH -> List.of("partition", "key", "keyField", "ifLast", "ifAbsent");
+                case LATEST -> List.of("key");
+                case HISTORY -> List.of("key", "fromOffset", "maxRecords", "topicId");
                 case RECEIVE, ACKNOWLEDGE, OPENAPI, READY -> List.of();
             };
         }
@@ -89,6 +93,10 @@ record RecordsTarget(Route route, String name, Map<String, ByteString> parameter
     private static ByteString decode(String escaped) {
         String bytes = new String(escaped.getBytes(StandardCharsets.UTF_8), StandardCharsets.ISO_8859_1);
         return ByteString.copyFrom(RestCall.decode(bytes, StandardCharsets.ISO_8859_1), StandardCharsets.ISO_8859_1);
+    }
+
+    boolean isConditional() {
+        return parameters.containsKey("ifLast") || parameters.containsKey("ifAbsent");
     }
 
     Optional<String> text(String parameter) {

@@ -16,7 +16,14 @@ public record RecordsHttp(RawHttp http) {
 
     /** @param target below {@code /v1/} */
     public JsonNode post(String target, String body, int status) {
-        RawHttp.Reply reply = http.send("POST /v1/" + target, body);
+        return check(target, http.send("POST /v1/" + target, body), status);
+    }
+
+    public JsonNode get(String target, int status) {
+        return check(target, http.send("GET /v1/" + target), status);
+    }
+
+    private static JsonNode check(String target, RawHttp.Reply reply, int status) {
         assertThat(reply.status()).as(reply::body).isEqualTo(status);
         assertThat(reply.head()).contains("Content-Type: application/json");
         assertThat(reply.head().contains("Retry-After: 1")).isEqualTo(status == 429 || status == 503);

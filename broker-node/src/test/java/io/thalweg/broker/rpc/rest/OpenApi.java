@@ -12,7 +12,7 @@ public final class OpenApi {
 
     private OpenApi() {}
 
-    /** Returns the parsed body of the response to a POST. */
+    /** Returns the parsed body of the response. */
     public static JsonNode check(String target, int status, String body) {
         JsonNode response = resolve(
                 operation(RecordsTarget.parse(target.split("\\?")[0]).route()).requiredAt("/responses/" + status));

@@ -37,8 +37,14 @@ final class OpenApiTest {
     void shouldListTheStatuses(Route route) {
         Set<Integer> statuses = new HashSet<>(Set.of(200, RestException.WRONG_CONTENT_TYPE));
         Stream.of(ErrorReason.values()).map(RecordsResponses::status).forEach(statuses::add);
-        if (route == Route.RECORDS || route == Route.RECEIVE) {
+        if (route != Route.BATCH && route != Route.ACKNOWLEDGE) {
             statuses.remove(RecordsResponses.PARTIAL);
+        }
+        if (!route.parameters().contains("ifLast")) {
+            statuses.remove(RecordsResponses.KEY_CONFLICT);
+        }
+        if (route.method.equals("GET")) {
+            statuses.remove(RestException.TOO_LARGE);
         }
         if (route == Route.BATCH) {
             statuses.add(RecordsResponses.noContent().status());

@@ -7,6 +7,7 @@ import com.google.protobuf.ByteString;
 import com.google.protobuf.InvalidProtocolBufferException;
 import com.google.protobuf.Message;
 import io.thalweg.fuzzing.FuzzRules;
+import io.thalweg.proto.v1.ProduceRequest;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.nio.charset.StandardCharsets;
@@ -36,11 +37,17 @@ final class RecordsFuzzTest implements FuzzRules {
         RecordsTarget target = RecordsTarget.parse(url);
         RestRequest request = request(url, Map.of("content-type", "application/json"), body, bytes -> true);
         return switch (target.route()) {
-            case RECORDS, OPENAPI, READY -> RecordRoutes.single(target, request);
-            case BATCH -> BatchBody.parse(target, request, 1_000).request();
+            case RECORDS, OPENAPI, READY -> write(target, RecordRoutes.single(target, request));
+            case BATCH -> write(target, BatchBody.parse(target, request, 1_000).request());
+            case LATEST -> KeyRoutes.latest(target);
+            case HISTORY -> KeyRoutes.history(target);
             case RECEIVE -> QueueRoutes.receive(target.name(), body);
             case ACKNOWLEDGE -> QueueRoutes.acknowledge(target.name(), body);
         };
+    }
+
+    private static Message write(RecordsTarget target, ProduceRequest records) {
+        return target.isConditional() ? KeyRoutes.append(target, records) : records;
     }
 
     @Override
@@ -65,6 +72,10 @@ final class RecordsFuzzTest implements FuzzRules {
                 /v1/topics/a/batch {"records":[{"value":"\\ud83d\\ude00","headers":[{"name":"a","value":""}]}]}
                 /v1/topics/a/batch {"records":[{"value":{"value":[1]}},{"value":"{"},{"key":"","value":[]}]}
                 /v1/topics/a/batch?keyField=k [{"k":"a","b":{"k":1}},{"k":[1.50]},null,"\\u00e9",-1e5]
+                /v1/topics/a/records?key=a&ifLast=17 value
+                /v1/topics/a/batch?key=a&ifAbsent=true {"records":[{"value":"a"},{"key":"a","value":null}]}
+                /v1/topics/a/latest?key=%00
+                /v1/topics/a/history?key=&fromOffset=3&maxRecords=9&topicId=01234567-89ab-cdef-0123-456789abcdef
                 /v1/queues/a%2Fb/receive {"topics":["a"],"waitMillis":20000,"maxBytes":1,"requireGroup":true}
                 /v1/queues/a/acknowledge {"acks":[{"receipt":"AQ_-","outcome":"renew","delayMillis":1,"message":"a"}]}
                 """.lines().map(line -> line.getBytes(UTF_8)).toList();

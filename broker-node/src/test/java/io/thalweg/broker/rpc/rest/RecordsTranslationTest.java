@@ -7,6 +7,8 @@ import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.proto.v1.AcknowledgeResponse;
+import io.thalweg.proto.v1.KeyRecord;
+import io.thalweg.proto.v1.LatestResponse;
 import io.thalweg.proto.v1.ReceivedRecord;
 import io.thalweg.proto.v1.RecordHeader;
 import java.io.IOException;
@@ -54,6 +56,22 @@ final class RecordsTranslationTest {
             batch                           | {"records":[{"value":"","valueBase64":""}]}    | absent
             batch                           | {"records":[{"value":"","timestamp":1.5}]}     | since 1970
             batch                           | {"records":[{"value":1e99999999999}]}          | a string
+            records?ifLast=1                             | a                                    | parameter key
+            records?key=a&ifLast=                        | a                                    | an offset
+            records?key=a&ifLast=-1                      | a                                    | an offset
+            records?key=a&ifLast=null                    | a                                    | an offset
+            records?key=a&ifAbsent=false                 | a                                    | either
+            records?key=a&ifAbsent=true&ifLast=0         | a                                    | either
+            records?key=a&ifLast=1&partition=0           | a                                    | parameter partition
+            batch?keyField=a&ifLast=1                    | [{}]                                 | parameter keyField
+            batch?ifLast=1                               | {"records":[{"key":"a","value":""}]} | parameter key
+            batch?key=a&ifLast=1                         | []                                   | at least one
+            latest                                       | ``                                   | parameter key
+            latest?key=a&ifLast=1                        | ``                                   | Unknown parameter
+            history?key=a&fromOffset=9999999999999999999 | ``                                   | an offset
+            history?key=a&maxRecords=0                   | ``                                   | 1 to 1000
+            history?key=a&maxRecords=1001                | ``                                   | 1 to 1000
+            history?key=a&topicId=                       | ``                                   | previous page
             """)
     void shouldRejectWhatItWouldHaveToGuess(String target, String body, String words) {
         assertThatThrownBy(() -> RecordsFuzzTest.translate("/v1/topics/a/" + target, ByteString.copyFromUtf8(body)))
@@ -114,6 +132,16 @@ final class RecordsTranslationTest {
         assertThatThrownBy(() -> Delivery.reserve(jobs, bytes -> false, unlocked::addAll))
                 .hasMessageContaining("try again");
         assertThat(unlocked).isEqualTo(jobs);
+    }
+
+    @Test
+    void shouldReserveMemoryForARecordThatWasFoundByKey() {
+        var found = LatestResponse.newBuilder()
+                .setRecord(KeyRecord.newBuilder().setValue(ByteString.copyFromUtf8("\n".repeat(1_000))))
+                .build();
+        int size = KeyRoutes.record(found, bytes -> true).body().size();
+
+        assertThatThrownBy(() -> KeyRoutes.record(found, bytes -> bytes < size)).hasMessageContaining("try again");
     }
 
     @Test

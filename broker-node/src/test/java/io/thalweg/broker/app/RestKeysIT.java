@@ -1,0 +1,209 @@
+package io.thalweg.broker.app;
+
+import static io.thalweg.broker.app.TestCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.app.registry.RawHttp;
+import io.thalweg.broker.app.registry.RecordsHttp;
+import io.thalweg.proto.v1.RegisterSchemaRequest;
+import io.thalweg.proto.v1.SchemaServiceGrpc;
+import java.net.InetAddress;
+import java.net.Socket;
+import java.nio.file.Path;
+import java.util.ArrayList;
+import java.util.List;
+import java.util.Map;
+import java.util.UUID;
+import java.util.concurrent.FutureTask;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.TestInfo;
+import org.junit.jupiter.api.io.TempDir;
+import tools.jackson.databind.JsonNode;
+
+/** Reads and conditional writes by key over HTTP. Each test has its own topic, which one of the two brokers leads. */
+final class RestKeysIT {
+    private static TestCluster cluster;
+
+    private String topic = "";
+
+    @BeforeAll
+    static void start(@TempDir Path directory) {
+        cluster = TestCluster.unstarted(directory, 2);
+        for (int id = 1; id <= 2; id++) {
+            cluster.set(id, Map.of("listener.rest.bind", "127.0.0.1:0"));
+        }
+        cluster.startOrClose();
+    }
+
+    @BeforeEach
+    void createTopic(TestInfo test) {
+        String name = test.getTestMethod().orElseThrow().getName();
+        new RawClient(cluster.channel(1)).createTopic(name, 1, 2, Map.of("key.index", "true"));
+        cluster.awaitServed(name);
+        topic = "topics/" + name + "/";
+    }
+
+    @AfterAll
+    static void stop() {
+        cluster.close();
+    }
+
+    private static RecordsHttp at(int broker) {
+        int port = cluster.node(broker).ports().rest();
+        return new RecordsHttp(new RawHttp(() -> new Socket(InetAddress.getLoopbackAddress(), port)))
+                .with("Content-Type", "text/plain");
+    }
+
+    private static String text(JsonNode json) {
+        return json.toString().replace('"', '\'');
+    }
+
+    @Test
+    void shouldReturnTheLastRecordOfABinaryKeyAtEveryBroker() {
+        at(1).post(topic + "records?key=%FF+a", "old", 200);
+        at(2).post(topic + "records?key=%FF+a&timestamp=5&ifLast=0", "Zürich", 200);
+        at(1).post(topic + "batch", "{'records':[{'key':'','valueBase64':'/w==','timestamp':7}]}", 200);
+
+        for (int broker = 1; broker <= 2; broker++) {
+            assertThat(text(at(broker).get(topic + "latest?key=%FF%20a", 200)))
+                    .isEqualTo("{'partition':0,'offset':1,'value':'Zürich',"
+                            + "'headers':[{'name':'content-type','value':'text/plain'}],'timestamp':5}");
+            assertThat(text(at(broker).get(topic + "latest?key=", 200)))
+                    .isEqualTo("{'partition':0,'offset':2,'valueBase64':'/w==','headers':[],'timestamp':7}");
+        }
+    }
+
+    @Test
+    void shouldTellAnAbsentKeyFromAMissingTopicOrIndex() {
+        new RawClient(cluster.channel(1)).createTopic("plain", 1, 1);
+        cluster.awaitServed("plain");
+        at(1).post(topic + "batch", "{'records':[{'key':'gone','value':'a'},{'key':'gone','value':null}]}", 200);
+
+        assertThat(text(at(1).get(topic + "latest?key=new", 404))).contains("KEY_NOT_FOUND");
+        assertThat(text(at(2).get(topic + "latest?key=gone", 404))).contains("KEY_NOT_FOUND");
+        assertThat(at(1).get(topic + "history?key=new", 200).get("records")).isEmpty();
+        assertThat(text(at(1).get("topics/missing/latest?key=a", 404))).contains("TOPIC_NOT_FOUND");
+        assertThat(text(at(1).get("topics/plain/latest?key=a", 400))).contains("KEY_INDEX_UNUSABLE", "key.index");
+        at(1).fails("topics/plain/records?key=a&ifAbsent=true", "a", 400, "KEY_INDEX_UNUSABLE");
+    }
+
+    @Test
+    void shouldKeepCachesAndWebPagesAway() {
+        for (String route : List.of("latest?key=a", "history?key=a")) {
+            assertThat(at(1).http().send("GET /v1/" + topic + route).head()).contains("Cache-Control: no-store");
+            at(1).with("Sec-Fetch-Site", "cross-site").get(topic + route, 403);
+        }
+        at(1).with("Sec-Fetch-Site", "none").get(topic + "history?key=a", 200);
+    }
+
+    @Test
+    void shouldReturnTheHistoryInPages() {
+        at(1).post(
+                        topic + "batch",
+                        "{'records':[{'key':'a','value':'1'},{'key':'b','value':'2'},{'key':'a','value':null},"
+                                + "{'key':'a','value':'3'}]}",
+                        200);
+
+        JsonNode first = at(1).get(topic + "history?key=a&maxRecords=2", 200);
+        String next = topic + "history?key=a&fromOffset=" + first.get("nextOffset") + "&topicId=";
+        JsonNode last = at(2).get(next + first.get("topicId").stringValue(), 200);
+
+        assertThat(first.findValues("value")).map(RestKeysIT::text).containsExactly("'1'", "null");
+        assertThat(last.findValuesAsString("offset")).containsExactly("3");
+        assertThat(last.has("nextOffset")).isFalse();
+        assertThat(text(at(2).get(next + new UUID(1, 2), 404))).contains("TOPIC_NOT_FOUND");
+    }
+
+    @Test
+    void shouldReportTheVersionAfterAConflict() {
+        String write = topic + "records?key=a&";
+        assertThat(text(at(1).post(write + "ifLast=0", "0", 412)))
+                .contains("KEY_CONFLICT")
+                .doesNotContain("lastOffset");
+        assertThat(text(at(1).post(write + "ifAbsent=true", "1", 200))).isEqualTo("{'partition':0,'offset':0}");
+        assertThat(text(at(2).post(write + "ifLast=0", "2", 200))).isEqualTo("{'partition':0,'offset':1}");
+
+        at(1).fails(write + "ifLast=0", "2", 412, "\"lastOffset\":\"1\"");
+        at(2).fails(write + "ifAbsent=true", "3", 412, "\"lastOffset\":\"1\"");
+
+        assertThat(values("a")).containsExactly("1", "2");
+    }
+
+    @Test
+    void shouldApplyTheConditionToEveryFormat() {
+        Map<String, String> bodies = Map.of(
+                "text/plain", "{'records':[{'value':'1'},{'key':'a','value':'2'}]}",
+                "application/json", "[1,2]",
+                "application/x-ndjson", "1\n2\n",
+                "application/cloudevents+json", "{'id':'1'}",
+                "application/cloudevents-batch+json", "[{'id':'1'},{'id':'2'}]");
+        String version =
+                at(1).post(topic + "records?key=a", "0", 200).get("offset").toString();
+
+        for (var body : bodies.entrySet()) {
+            RecordsHttp http = at(1).with("Content-Type", body.getKey());
+            String write = topic + "batch?key=a&ifLast=" + version;
+            List<String> offsets = http.post(write, body.getValue(), 200).findValuesAsString("offset");
+            version = offsets.get(offsets.size() - 1);
+            http.fails(write, body.getValue(), 412, "\"lastOffset\":\"" + version + "\"");
+        }
+
+        assertThat(values("a")).hasSize(10);
+    }
+
+    @Test
+    void shouldStoreAllRecordsOfAConditionalWriteOrNone() {
+        String write = topic + "batch?key=a&ifAbsent=true";
+        String large = "'" + "x".repeat(600_000) + "'";
+
+        for (int broker = 1; broker <= 2; broker++) {
+            at(broker).fails(write, "{'records':[{'value':'1'},{'key':'b','value':'2'}]}", 400, "key");
+            at(broker).fails(write, "[" + large + "," + large + "]", 413, "max.message.bytes");
+        }
+
+        assertThat(at(1).post(write, "[1]", 200).findValuesAsString("offset")).containsExactly("0");
+    }
+
+    @Test
+    void shouldValidateTheSchemaIdOfAConditionalWrite() {
+        new RawClient(cluster.channel(1))
+                .createTopic("typed", 1, 2, Map.of("key.index", "true", "value.schema.validation", "id"));
+        cluster.awaitServed("typed");
+        var schema = RegisterSchemaRequest.newBuilder().setSubject("typed-value");
+        schema.getSchemaBuilder().setText("\"string\"");
+        SchemaServiceGrpc.newBlockingStub(cluster.channel(1)).registerSchema(schema.build());
+        String write = "topics/typed/records?key=a&ifAbsent=true";
+
+        for (int broker = 1; broker <= 2; broker++) {
+            at(broker).fails(write, "plain", 400, "has no schema id");
+            at(broker).fails(write, "\0\0\0\0\2\0", 400, "id 2, which is not in subject");
+        }
+
+        assertThat(text(at(1).post(write, "\0\0\0\0\1\0", 200))).isEqualTo("{'partition':0,'offset':0}");
+    }
+
+    @Test
+    void shouldAcceptOneOfSeveralWritesThatExpectTheSameVersion() {
+        soon(() -> at(1).get(topic + "latest?key=a", 404));
+        List<FutureTask<Integer>> writes = new ArrayList<>();
+        for (int i = 0; i < 8; i++) {
+            RawHttp http = at(1 + i % 2).http();
+            writes.add(new FutureTask<>(() -> http.send("POST /v1/" + topic + "records?key=a&ifAbsent=true", "1")
+                    .status()));
+        }
+
+        writes.forEach(write -> new Thread(write).start());
+
+        assertThat(writes).map(FutureTask::get).containsOnly(200, 412).containsOnlyOnce(200);
+        assertThat(values("a")).hasSize(1);
+    }
+
+    private List<String> values(String key) {
+        return at(1).get(topic + "history?key=" + key, 200).get("records").values().stream()
+                .map(record -> record.get("value").stringValue())
+                .toList();
+    }
+}
