@@ -51,6 +51,16 @@ final class AttachTopicTest {
     }
 
     @Test
+    void shouldNotAttachAnIndexedTopic() {
+        ClusterFixture upgraded = AccessFixture.withBrokers(1, FeatureLevel.KEY_INDEX);
+        upgraded.accept(TierFixture.ENABLE);
+
+        assertThat(upgraded.reject(attach(source(1), "key.index", "true", 2)))
+                .isEqualTo(RejectionReason.INVALID_CONFIG);
+        upgraded.accept(attach(source(1), "key.index", "false", 2));
+    }
+
+    @Test
     void shouldAcceptOnlyProgressOfTheInheritance() {
         cluster.accept(TierFixture.ENABLE);
         cluster.accept(attach(source(1), "delete", 2));
@@ -100,11 +110,15 @@ final class AttachTopicTest {
     }
 
     private static Command attach(TierSource source, String policy, int partitions) {
+        return attach(source, "cleanup.policy", policy, partitions);
+    }
+
+    private static Command attach(TierSource source, String setting, String value, int partitions) {
         var topic = new Command.CreateTopic(
                 TOPIC,
                 "restored",
                 false,
-                Map.of("cleanup.policy", policy, "min.insync.replicas", "1"),
+                Map.of(setting, value, "min.insync.replicas", "1"),
                 Collections.nCopies(partitions, List.of(new BrokerId(1))));
         return CommandCodec.decode(CommandCodec.encode(new TierChange.Attach(topic, source).command()));
     }

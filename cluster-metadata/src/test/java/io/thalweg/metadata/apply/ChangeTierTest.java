@@ -112,6 +112,25 @@ final class ChangeTierTest {
     }
 
     @Test
+    void shouldNeverHaveSegmentsInAnIndexedTopic() {
+        ClusterFixture upgraded = AccessFixture.withBrokers(1, FeatureLevel.KEY_INDEX);
+        upgraded.accept(TierFixture.ENABLE);
+        Partition tiered = upgraded.createTopic("t", 1, 1);
+        upgraded.accept(TierFixture.advance(upgraded.identity(1), tiered, root, 10));
+        long version = Objects.requireNonNull(upgraded.image().topic("t")).version();
+        Command index =
+                new Command.AlterTopic(tiered.topic(), version, Map.of("key.index", "true"), Set.of(), 1, List.of());
+
+        assertThat(upgraded.reject(index)).isEqualTo(RejectionReason.INVALID_CONFIG);
+        upgraded.accept(TierFixture.advance(upgraded.identity(1), tiered, root.emptied(), 50));
+        upgraded.accept(index);
+
+        Command upload = TierFixture.advance(upgraded.identity(1), tiered, uploaded(root.emptied(), 50, 60), 0);
+        assertThat(upgraded.accept(upload).items())
+                .containsExactly(ItemOutcome.rejected(RejectionReason.INVALID_CONFIG));
+    }
+
+    @Test
     void shouldNeverHaveSegmentsInACompactedTopic() {
         long version = Objects.requireNonNull(cluster.image().topic("t")).version();
         Command compact = new Command.AlterTopic(
