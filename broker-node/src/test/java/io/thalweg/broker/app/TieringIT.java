@@ -254,6 +254,24 @@ final class TieringIT {
         soon(() -> assertThat(objects(prefix)).isZero());
     }
 
+    @Test
+    void shouldEitherIndexATopicOrUploadIt() throws IOException {
+        client().createTopic("indexed", 1, 3, Map.of("local.retention.ms", "0", "key.index", "true"));
+        cluster.awaitPreferredLeaders("indexed");
+        produce("indexed", 0, 40);
+        create("unindexed");
+        produce("unindexed", 0, 40);
+        awaitOnlyInBucket("unindexed", 40);
+
+        assertThat(objects(prefix("indexed"))).isZero();
+        assertThatThrownBy(() -> alter("unindexed", "key.index", true))
+                .hasMessageContaining("cannot be indexed while it has records in object storage");
+
+        alter("indexed", "key.index", false);
+        awaitOnlyInBucket("indexed", 40);
+        assertValues("indexed", 0, 40);
+    }
+
     /** Waits for the tier end, and until the leader cannot serve the offset before it without the bucket. */
     private void awaitOnlyInBucket(String topic, long end) throws IOException {
         soon(() -> assertThat(partition(topic).tier().endOffset()).isEqualTo(end));
@@ -289,7 +307,7 @@ final class TieringIT {
         cluster.awaitPreferredLeaders(topic);
     }
 
-    private void alter(String topic, String setting, long value) {
+    private void alter(String topic, String setting, Object value) {
         leader(topic)
                 .admin()
                 .alterTopic(AlterTopicRequest.newBuilder()

@@ -1,0 +1,206 @@
+package io.thalweg.broker.app.kafka.security;
+
+import static io.thalweg.broker.app.TestCluster.soon;
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.grpc.StatusRuntimeException;
+import io.thalweg.broker.app.RawClient;
+import io.thalweg.broker.app.registry.RawHttp;
+import io.thalweg.broker.app.registry.RecordsHttp;
+import io.thalweg.broker.net.certificate.TlsProbe;
+import io.thalweg.broker.security.authentication.TestUsers;
+import io.thalweg.proto.v1.AccessRule;
+import io.thalweg.proto.v1.ChangeRulesRequest;
+import io.thalweg.proto.v1.HistoryRequest;
+import io.thalweg.proto.v1.KeyAppendRequest;
+import io.thalweg.proto.v1.KeyServiceGrpc;
+import io.thalweg.proto.v1.LatestRequest;
+import io.thalweg.proto.v1.Operation;
+import io.thalweg.proto.v1.PatternType;
+import io.thalweg.proto.v1.Permission;
+import io.thalweg.proto.v1.Record;
+import io.thalweg.proto.v1.ResourceType;
+import io.thalweg.proto.v1.SetQuotaRequest;
+import io.thalweg.proto.v1.UserQuota;
+import java.io.IOException;
+import java.nio.file.Path;
+import java.time.Duration;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterAll;
+import org.junit.jupiter.api.BeforeAll;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
+
+/** ACLs and quotas of calls by key, over gRPC and HTTP, at the leader and at a broker that forwards them. */
+final class KeyRightsIT {
+    private static final String TOPIC = "accounts";
+    private static final ByteString KEY = ByteString.copyFromUtf8("a");
+
+    private static SecuredKafka brokers;
+
+    @BeforeAll
+    static void start(@TempDir Path directory) throws IOException {
+        brokers = new SecuredKafka(directory, 2);
+        new RawClient(brokers.channel()).createTopic(TOPIC, 1, 1, Map.of("key.index", "true"));
+        soon(() -> http(1, TestUsers.ADMIN_SECRET).post("topics/accounts/records?key=a", "secret", 200));
+    }
+
+    @AfterAll
+    static void stop() {
+        brokers.close();
+    }
+
+    /** A conflict would reveal the key's version, so it must not precede the check. */
+    @ParameterizedTest
+    @CsvSource({
+        "READ,       OK OK PERMISSION_DENIED,                               200 200 403 403",
+        "WRITE,      PERMISSION_DENIED PERMISSION_DENIED PERMISSION_DENIED, 403 403 403 403",
+        "READ-WRITE, OK OK ABORTED,                                         200 200 412 412"
+    })
+    void shouldRequireReadForALookupAndAlsoWriteForAnAppend(String operations, String codes, String statuses) {
+        String token = user(operations, operations.split("-"));
+
+        for (int broker = 1; broker <= 2; broker++) {
+            assertThat(overGrpc(broker, token, TOPIC))
+                    .map(text -> text.split(":", 2)[0])
+                    .containsExactly(codes.split(" "));
+            assertThat(overHttp(broker, token, TOPIC))
+                    .map(text -> text.substring(0, 3))
+                    .containsExactly(statuses.split(" "));
+        }
+    }
+
+    @Test
+    void shouldNotRevealToAWriterWhetherAKeyExists() {
+        RecordsHttp http = http(1, user("writer", "WRITE"));
+
+        assertThat(Stream.of("a&ifAbsent=true", "a&ifLast=0", "a&ifLast=99", "new&ifAbsent=true", "new&ifLast=0")
+                        .map(query -> http.post("topics/accounts/records?key=" + query, "1", 403))
+                        .distinct())
+                .hasSize(1);
+        assertThat(http.get("topics/accounts/latest?key=new", 403))
+                .isEqualTo(http.get("topics/accounts/latest?key=a", 403));
+    }
+
+    @Test
+    void shouldNotRevealWhetherAForbiddenTopicExistsOrHasAnIndex() {
+        new RawClient(brokers.channel()).createTopic("plain", 1, 1);
+        String token = user("stranger");
+
+        try (var trail = new AuditTrail()) {
+            List<String> expected = overGrpc(1, token, TOPIC);
+            assertThat(expected).allMatch(text -> text.startsWith("PERMISSION_DENIED"));
+            for (String other : List.of("plain", "missing")) {
+                assertThat(overGrpc(1, token, other))
+                        .map(text -> text.replace(other, TOPIC))
+                        .isEqualTo(expected);
+                assertThat(overHttp(1, token, other))
+                        .map(text -> text.replace(other, TOPIC))
+                        .isEqualTo(overHttp(1, token, TOPIC));
+            }
+            soon(() -> assertThat(trail.lines())
+                    .anyMatch(line -> line.startsWith("stranger refused Latest topic:accounts")));
+        }
+        assertThat(overHttp(1, "wrong", TOPIC)).allMatch(text -> text.startsWith("401"));
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {1, 2})
+    void shouldStoreNothingBeyondTheProduceQuota(int broker) {
+        String name = "producer" + broker;
+        RecordsHttp http = limited(broker, UserQuota.newBuilder().setUser(name).setProduceBytesPerSecond(1_024));
+        String write = "topics/accounts/records?ifAbsent=true&key=" + name;
+
+        http.post(write, "a".repeat(500_000), 200);
+        http.fails(write + "-2", "b", 429, "quota");
+
+        http.get("topics/accounts/latest?key=" + name + "-2", 404);
+    }
+
+    @ParameterizedTest
+    @CsvSource({"1, latest", "2, history"})
+    void shouldCountLookupsTowardTheFetchQuota(int broker, String route) {
+        RecordsHttp http = limited(broker, UserQuota.newBuilder().setUser(route).setFetchBytesPerSecond(100_000));
+        http.post("topics/accounts/records?key=" + route, "a".repeat(100_000), 200);
+        long start = System.nanoTime();
+
+        for (int i = 0; i < 4; i++) {
+            http.get("topics/accounts/" + route + "?key=" + route, 200);
+        }
+
+        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
+    }
+
+    private static RecordsHttp limited(int broker, UserQuota.Builder quota) {
+        brokers.access().setQuota(SetQuotaRequest.newBuilder().setQuota(quota).build());
+        return http(broker, user(quota.getUser(), "READ", "WRITE"));
+    }
+
+    /** Returns the token when both brokers know it, and thus also the earlier ACLs and quotas. */
+    private static String user(String name, String... operations) {
+        for (String operation : operations) {
+            brokers.access()
+                    .addRules(ChangeRulesRequest.newBuilder()
+                            .addRules(AccessRule.newBuilder()
+                                    .setUser(name)
+                                    .setPermission(Permission.PERMISSION_ALLOW)
+                                    .setOperation(Operation.valueOf("OPERATION_" + operation))
+                                    .setResourceType(ResourceType.RESOURCE_TYPE_TOPIC)
+                                    .setPatternType(PatternType.PATTERN_TYPE_LITERAL)
+                                    .setResourceName(TOPIC))
+                            .build());
+        }
+        String token = brokers.user(name);
+        soon(() -> http(2, token).get("topics/other/latest?key=a", 403));
+        return token;
+    }
+
+    private static RecordsHttp http(int broker, String token) {
+        int port = brokers.cluster.brokers().node(broker).ports().rest();
+        return new RecordsHttp(new RawHttp(() -> new TlsProbe(null).connect(port)))
+                .with("Authorization", "Bearer " + token);
+    }
+
+    private static List<String> overHttp(int broker, String token, String topic) {
+        return Stream.of(
+                        "GET $/latest?key=a",
+                        "GET $/history?key=a",
+                        "POST $/records?key=a&ifAbsent=true",
+                        "POST $/batch?key=a&ifLast=99")
+                .map(line -> http(broker, token).http().send(line.replace("$", "/v1/topics/" + topic), "[1]"))
+                .map(reply -> reply.status() + " " + reply.body())
+                .toList();
+    }
+
+    private static List<String> overGrpc(int broker, String token, String topic) {
+        var keys =
+                KeyServiceGrpc.newBlockingStub(brokers.channel(broker, token)).withDeadlineAfter(1, TimeUnit.MINUTES);
+        return List.of(
+                outcome(() -> keys.latest(
+                        LatestRequest.newBuilder().setTopic(topic).setKey(KEY).build())),
+                outcome(() -> keys.history(
+                        HistoryRequest.newBuilder().setTopic(topic).setKey(KEY).build())),
+                outcome(() -> keys.append(KeyAppendRequest.newBuilder()
+                        .setTopic(topic)
+                        .setKey(KEY)
+                        .setAbsent(true)
+                        .addRecords(Record.getDefaultInstance())
+                        .build())));
+    }
+
+    private static String outcome(Runnable call) {
+        try {
+            call.run();
+            return "OK";
+        } catch (StatusRuntimeException e) {
+            return String.valueOf(e.getMessage());
+        }
+    }
+}
