@@ -25,7 +25,6 @@ import io.thalweg.proto.v1.SetQuotaRequest;
 import io.thalweg.proto.v1.UserQuota;
 import java.io.IOException;
 import java.nio.file.Path;
-import java.time.Duration;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.TimeUnit;
@@ -37,6 +36,7 @@ import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
+import tools.jackson.databind.JsonNode;
 
 /** ACLs and quotas of calls by key, over gRPC and HTTP, at the leader and at a broker that forwards them. */
 final class KeyRightsIT {
@@ -127,15 +127,26 @@ final class KeyRightsIT {
     @ParameterizedTest
     @CsvSource({"1, latest", "2, history"})
     void shouldCountLookupsTowardTheFetchQuota(int broker, String route) {
-        RecordsHttp http = limited(broker, UserQuota.newBuilder().setUser(route).setFetchBytesPerSecond(100_000));
-        http.post("topics/accounts/records?key=" + route, "a".repeat(100_000), 200);
-        long start = System.nanoTime();
+        RecordsHttp http = limited(broker, UserQuota.newBuilder().setUser(route).setFetchBytesPerSecond(1_024));
+        String write = "topics/accounts/records?key=" + route;
+        String read = "topics/accounts/" + route + "?key=" + route;
+        JsonNode stored = http.post(write, "a".repeat(500_000), 200);
 
-        for (int i = 0; i < 4; i++) {
-            http.get("topics/accounts/" + route + "?key=" + route, 200);
-        }
+        http.get(read, 200);
 
-        assertThat(Duration.ofNanos(System.nanoTime() - start)).isGreaterThan(Duration.ofSeconds(1));
+        assertThat(http.get(read, 429).at("/metadata/quota").stringValue()).isEqualTo("fetch");
+        http.fails(write + "&ifLast=" + stored.get("offset"), "b", 429, "fetch");
+        http.post(write, "c", 200);
+    }
+
+    @Test
+    void shouldCountTheReadsOfAConflictTowardTheFetchQuota() {
+        RecordsHttp http = limited(1, UserQuota.newBuilder().setUser("loser").setFetchBytesPerSecond(1_024));
+        String write = "topics/accounts/records?key=loser";
+        http.post(write, "a".repeat(500_000), 200);
+
+        http.fails(write + "&ifAbsent=true", "b", 412, "KEY_CONFLICT");
+        http.fails(write + "&ifAbsent=true", "b", 429, "fetch");
     }
 
     private static RecordsHttp limited(int broker, UserQuota.Builder quota) {
