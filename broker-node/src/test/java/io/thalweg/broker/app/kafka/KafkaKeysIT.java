@@ -22,6 +22,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.Future;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
 import java.util.stream.IntStream;
@@ -232,13 +233,15 @@ final class KafkaKeysIT {
     }
 
     private Future<KeyAppendResponse> append(String key, KeyAppendRequest.Builder condition) {
-        return KeyServiceGrpc.newFutureStub(cluster.brokers().channel(1))
-                .withDeadlineAfter(1, TimeUnit.MINUTES)
-                .append(condition
-                        .setTopic(topic)
-                        .setKey(ByteString.copyFromUtf8(key))
-                        .addRecords(Record.newBuilder().setValue(ByteString.copyFromUtf8("appended")))
-                        .build());
+        KeyAppendRequest request = condition
+                .setTopic(topic)
+                .setKey(ByteString.copyFromUtf8(key))
+                .addRecords(Record.newBuilder().setValue(ByteString.copyFromUtf8("appended")))
+                .build();
+        var keys = keys();
+        var call = new FutureTask<>(() -> keys.append(request));
+        new Thread(call).start();
+        return call;
     }
 
     private Future<KeyAppendResponse> waitingAppend(String key) {
