@@ -5,6 +5,7 @@
 #   run.sh --quick --scenarios produce,latency         a rough comparison; takes minutes
 #   run.sh --scenarios latency,large-1kb-* --tries 5   selected scenarios; --list prints their names, and all take hours
 #   run.sh --systems thalweg,nats --scenarios produce  against NATS JetStream; needs nats-server on the PATH
+#   run.sh --systems thalweg,indexed,nats --scenarios 'key-*'          calls by key, and the cost of the key index
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      the cost of TLS and ACLs
 #   run.sh --systems secured,kafka-tls --scenarios large-1kb-12p       both systems with TLS
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems

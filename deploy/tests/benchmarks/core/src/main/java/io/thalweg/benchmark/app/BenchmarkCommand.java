@@ -1,5 +1,6 @@
 package io.thalweg.benchmark.app;
 
+import io.thalweg.benchmark.cluster.IndexedSystem;
 import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
 import io.thalweg.benchmark.cluster.NatsSystem;
@@ -48,7 +49,7 @@ final class BenchmarkCommand implements Callable<Integer> {
             paramLabel = "S",
             split = ",",
             description = "any of thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered, tiered-small,"
-                    + " validated, full-registry, http, unary"
+                    + " validated, full-registry, indexed, http, unary"
                     + " (default: thalweg,kafka)")
     private @Nullable List<String> systems;
 
@@ -137,12 +138,13 @@ final class BenchmarkCommand implements Callable<Integer> {
                     case "tiered-small" -> TieredSystem.withSmallSegments();
                     case "validated" -> SchemaSystem.validating(thalweg);
                     case "full-registry" -> SchemaSystem.withFullRegistry();
+                    case "indexed" -> new IndexedSystem(thalweg);
                     case "http" -> RequestSystem.HTTP;
                     case "unary" -> RequestSystem.UNARY;
                     default ->
                         throw new IllegalArgumentException("unknown system " + name
                                 + "; the systems are thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered,"
-                                + " tiered-small, validated, full-registry, http and unary");
+                                + " tiered-small, validated, full-registry, indexed, http and unary");
                 })
                 .toList();
     }

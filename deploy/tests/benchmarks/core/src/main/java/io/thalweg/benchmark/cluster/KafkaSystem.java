@@ -77,7 +77,7 @@ public final class KafkaSystem implements SystemUnderTest, BrokerSetup {
 
     @Override
     public boolean can(Workload workload) {
-        return !workload.kind().needsListener();
+        return !workload.kind().needsListener() && !workload.kind().needsKeyIndex();
     }
 
     @Override

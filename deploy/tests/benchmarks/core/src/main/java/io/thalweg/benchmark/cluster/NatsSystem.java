@@ -2,6 +2,7 @@ package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Codec;
 import io.thalweg.benchmark.driver.Durability;
+import io.thalweg.benchmark.driver.TopicSpec;
 import io.thalweg.benchmark.load.Workload;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
@@ -39,7 +40,9 @@ public final class NatsSystem implements SystemUnderTest, BrokerSetup {
         return List.of(
                 "NATS JetStream " + version() + " acknowledges from the page cache of a majority of the replicas."
                         + " Each partition is a stream. The producer sends single messages without idempotence, and has up to"
-                        + " 4,000 in flight. Its read tests use a tenth of the data.");
+                        + " 4,000 in flight. Its read tests use a tenth of the data.",
+                "For calls by key, NATS has one key-value bucket with all keys. A lookup is a direct get, which a"
+                        + " follower may serve with a stale value. Thalweg's lookups go to the leader.");
     }
 
     @Override
@@ -55,6 +58,7 @@ public final class NatsSystem implements SystemUnderTest, BrokerSetup {
                 && workload.topic().partitions() < MANY_PARTITIONS
                 && workload.records().idlePartitions() == 0
                 && workload.topic().retentionBytes() == 0
+                && workload.kind() != Workload.Kind.UNINDEXED_PRODUCE
                 && !workload.kind().isLoop()
                 && !workload.kind().killsBroker();
     }
@@ -62,6 +66,11 @@ public final class NatsSystem implements SystemUnderTest, BrokerSetup {
     /** Without batches, filling a topic would take several times as long as with the other systems. */
     @Override
     public Workload adapt(Workload workload) {
+        if (workload.kind().needsKeyIndex()) {
+            // The bucket is the only stream.
+            TopicSpec topic = workload.topic().other(workload.topic().name(), 0);
+            return new Workload(workload.kind(), topic, workload.producer(), workload.records(), workload.span());
+        }
         return workload.withTotalBytes(workload.records().totalBytes() / VOLUME_DIVISOR);
     }
 

@@ -28,7 +28,7 @@ public record SecuredKafkaSystem(KafkaSystem plain) implements SystemUnderTest, 
 
     @Override
     public boolean can(Workload workload) {
-        return !workload.kind().isLoop();
+        return !workload.kind().isLoop() && !workload.kind().needsKeyIndex();
     }
 
     @Override

@@ -65,6 +65,11 @@ public interface Driver extends AutoCloseable {
         throw new UnsupportedOperationException("this system has no share groups");
     }
 
+    /** Returns the calls by key for a topic, in a system that has them. */
+    default LoadKeys keys(TopicSpec topic) {
+        throw new UnsupportedOperationException("this system has no reads by key");
+    }
+
     /** Returns the administration of tiered storage, in a system that has it. */
     default Tiers tiers() {
         throw new UnsupportedOperationException("this system has no tiered storage");

@@ -39,6 +39,11 @@ public record TopicSpec(
         return new TopicSpec(name + "-kept", partitions, replicas, durability, 0);
     }
 
+    /** Returns the same topic with Thalweg's key index as its only further setting. */
+    public TopicSpec indexed() {
+        return new TopicSpec(name, partitions, replicas, durability, retentionBytes, Map.of("key.index", "true"));
+    }
+
     /** The same topic under another name and with so many partitions. */
     public TopicSpec other(String otherName, int otherPartitions) {
         return new TopicSpec(otherName, otherPartitions, replicas, durability, retentionBytes, config);

@@ -12,7 +12,7 @@ import java.util.Map;
 record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults faults) {
     Map<Metric, Double> run() throws InterruptedException {
         driver.awaitBrokers(processes.brokers().size());
-        TopicSpec topic = workload.topic();
+        TopicSpec topic = workload.kind().needsKeyIndex() ? workload.topic().indexed() : workload.topic();
         List<String> created = new ArrayList<>();
         try {
             int idle = workload.records().idlePartitions();
@@ -46,7 +46,8 @@ record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults fau
 
     private Map<Metric, Double> measure() throws InterruptedException {
         return switch (workload.kind()) {
-            case PRODUCE, SINGLE, MIXED_RETENTION -> new ProduceRun(driver, workload, processes).run();
+            case PRODUCE, SINGLE, MIXED_RETENTION, UNINDEXED_PRODUCE, INDEXED_PRODUCE ->
+                new ProduceRun(driver, workload, processes).run();
             case LATENCY -> new LatencyRun(driver, workload, processes).run();
             case CONSUME_HOT -> new ConsumeRun(driver, workload, processes).hot();
             case CONSUME_COLD -> new ConsumeRun(driver, workload, processes).cold();
@@ -64,6 +65,8 @@ record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults fau
             case STORED -> new StoredRun(driver, workload, processes).run();
             case SCALE -> new ScaleRun(driver, workload, processes, faults).run();
             case TIER_TRANSFER, TIER_SEGMENTS -> new TierRun(driver, workload, processes, faults).run();
+            case LOOKUP -> new KeyRun(driver, workload, processes).lookups();
+            case CONDITIONAL_APPEND -> new KeyRun(driver, workload, processes).appends();
             case IDLE -> new IdleRun(workload, processes).run();
         };
     }

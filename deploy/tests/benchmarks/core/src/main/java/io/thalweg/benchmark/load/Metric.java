@@ -21,6 +21,10 @@ public enum Metric {
     ACK_P99("ack p99 ms", false),
     ACK_P999("ack p99.9 ms", false),
     ACK_MAX("ack max ms", false),
+    CALL_P50("call p50 ms", false),
+    CALL_P99("call p99 ms", false),
+    /** From the last acknowledgement until every replica has indexed every record. */
+    INDEX_CATCH_UP("ms until the index is complete", false),
     END_TO_END_P50("end to end p50 ms", false),
     END_TO_END_P99("end to end p99 ms", false),
     END_TO_END_P999("end to end p99.9 ms", false),

@@ -27,6 +27,7 @@ final class ProduceRun {
 
     Map<Metric, Double> run() throws InterruptedException {
         OptionalLong diskBefore = processes.disk().written();
+        IndexProgress index = workload.kind().needsKeyIndex() ? new IndexProgress(processes) : null;
         Senders senders = new Senders(driver, workload);
         Map<Metric, Double> results = new EnumMap<>(Metric.class);
         Window window;
@@ -35,6 +36,13 @@ final class ProduceRun {
             window = measure(senders, results);
         } finally {
             sent = senders.stop();
+        }
+        if (index != null) {
+            Usage begin = processes.usage();
+            index.await(sent);
+            Usage rest = processes.since(begin);
+            results.put(Metric.INDEX_CATCH_UP, rest.seconds() * 1e3);
+            window = new Window(window.records(), window.used().plus(rest, (double) window.records() / sent));
         }
         // The records of the lead-in cause their share of the deferred work.
         long deferred = Math.round((double) awaitDeferredWork() * window.records() / sent);

@@ -17,7 +17,7 @@ record Usage(long nanos, long brokers, long own, long compilers, long standby, l
     static final Usage NONE = new Usage(0, 0, 0, 0, 0, 0);
 
     Usage plus(Usage other) {
-        return add(other, 1);
+        return plus(other, 1);
     }
 
     Usage withMoreBrokerTicks(long ticks) {
@@ -25,17 +25,18 @@ record Usage(long nanos, long brokers, long own, long compilers, long standby, l
     }
 
     Usage minus(Usage other) {
-        return add(other, -1);
+        return plus(other, -1);
     }
 
-    private Usage add(Usage other, int sign) {
+    /** Adds a multiple or a share of another usage. */
+    Usage plus(Usage other, double factor) {
         return new Usage(
-                nanos + sign * other.nanos,
-                brokers + sign * other.brokers,
-                own + sign * other.own,
-                compilers + sign * other.compilers,
-                standby + sign * other.standby,
-                machine + sign * other.machine);
+                nanos + Math.round(factor * other.nanos),
+                brokers + Math.round(factor * other.brokers),
+                own + Math.round(factor * other.own),
+                compilers + Math.round(factor * other.compilers),
+                standby + Math.round(factor * other.standby),
+                machine + Math.round(factor * other.machine));
     }
 
     double seconds() {

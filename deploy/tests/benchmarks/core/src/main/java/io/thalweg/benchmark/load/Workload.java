@@ -67,8 +67,21 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
         TIER_TRANSFER,
         /** Upload many segments, measure the heap of a broker, and restart it. */
         TIER_SEGMENTS,
+        /** Read the latest records of random keys. */
+        LOOKUP,
+        /** Append to keys, if they have the expected versions. */
+        CONDITIONAL_APPEND,
+        /** Like {@link #PRODUCE}, for a comparison with {@link #INDEXED_PRODUCE}. */
+        UNINDEXED_PRODUCE,
+        /** Like {@link #PRODUCE}, until the key index has all records. */
+        INDEXED_PRODUCE,
         /** Do nothing. */
         IDLE;
+
+        /** Whether its topic must find records by key. */
+        public boolean needsKeyIndex() {
+            return this == LOOKUP || this == CONDITIONAL_APPEND || this == INDEXED_PRODUCE;
+        }
 
         /** Whether it needs Thalweg's client. */
         public boolean needsListener() {

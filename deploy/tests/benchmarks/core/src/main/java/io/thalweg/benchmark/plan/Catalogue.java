@@ -19,6 +19,7 @@ public final class Catalogue {
     private static final String PACED = "latency-10000";
 
     private static final String SINGLE = "single-100b";
+    private static final String APPEND = "key-append";
 
     private static final int KB = 1_000;
     private static final int SMALL = 100;
@@ -52,6 +53,7 @@ public final class Catalogue {
         consume();
         transactions();
         queues();
+        byKey();
         mixedRetention();
         day();
         others();
@@ -191,6 +193,22 @@ public final class Catalogue {
     private void queue(String name, String title, Kind kind, int workers, long bytes) {
         Records records = new Records(SMALL, 0, workers, 0, bytes, 0);
         scenarios.add(new Scenario(name, title, Section.QUEUES, kind, topic(3, 3), DEFAULT, records, null));
+    }
+
+    private void byKey() {
+        int callers = 16;
+        int keys = 100_000;
+        byKey("key-lookup", "the latest record of 100,000 keys", Kind.LOOKUP, KB, keys, callers);
+        byKey(APPEND, "conditional appends to 1,600 keys", Kind.CONDITIONAL_APPEND, KB, 100 * callers, callers);
+        scenarios.add(scenarios.get(scenarios.size() - 1).with(Durability.PAGE_CACHE));
+        byKey("key-index-1kb", "1 KB, 12 partitions", Kind.UNINDEXED_PRODUCE, KB, keys, 1);
+        byKey("key-index-100b", "100 B, 12 partitions", Kind.UNINDEXED_PRODUCE, SMALL, keys, 1);
+    }
+
+    private void byKey(String name, String title, Kind kind, int bytes, int keys, int threads) {
+        Section section = kind.needsKeyIndex() ? Section.KEY_CALLS : Section.KEY_INDEX;
+        Records records = new Records(bytes, keys, threads, 0, 0, 0);
+        scenarios.add(new Scenario(name, title, section, kind, topic(PARTITIONS, 3), DEFAULT, records, null));
     }
 
     private void mixedRetention() {
@@ -346,7 +364,8 @@ public final class Catalogue {
                         ? List.of(measured.name())
                         : List.of(measured.records().bytes() == SMALL ? "consume-hot-100b" : "consume-hot-1kb");
             case TRANSACTIONS -> List.of(measured.kind().needsListener() ? "listener-exactly-once" : "transactions-32");
-            case PRODUCE, PRODUCE_LARGE, QUEUES -> List.of(measured.name());
+            case KEY_CALLS -> List.of(measured.kind() == Kind.LOOKUP ? measured.name() : APPEND);
+            case PRODUCE, PRODUCE_LARGE, QUEUES, KEY_INDEX -> List.of(measured.name());
         };
         return names.stream()
                 .flatMap(name ->

@@ -14,6 +14,8 @@ public enum Section {
     CONSUME("Consume with one consumer"),
     TRANSACTIONS("Consume, transform and produce, with records of 100 B"),
     QUEUES("Share groups without order, with a backlog of records of 100 B in 3 partitions"),
+    KEY_CALLS("Calls by key from 16 threads, with records of 1 KB"),
+    KEY_INDEX("Produce with 100,000 keys, with and without the key index (16 KB, linger 5 ms)"),
     RETENTION("Produce with 256 KB batches while retention deletes records"),
     DAY("A long write with 256 KB batches to 12 partitions that keep 200 MB each"),
     IDLE_CONSUMER("A consumer of partitions without writes"),
@@ -62,6 +64,20 @@ public enum Section {
             Metric.FIRST_MINUTE_CPU,
             Metric.LAST_MINUTE_CPU);
 
+    private static final List<Metric> KEY_CALL_METRICS = List.of(
+            Metric.RECORDS_PER_SECOND,
+            Metric.CALL_P50,
+            Metric.CALL_P99,
+            Metric.RECORDS_PER_CPU_SECOND,
+            Metric.BROKER_CPU_MICROS,
+            Metric.BROKER_MEGABYTES);
+    private static final List<Metric> KEY_INDEX_METRICS = List.of(
+            Metric.RECORDS_PER_SECOND,
+            Metric.ACK_P99,
+            Metric.CPU_SECONDS_PER_GIGABYTE,
+            Metric.BROKER_CPU_MICROS,
+            Metric.DISK_BYTES,
+            Metric.INDEX_CATCH_UP);
     private static final List<Metric> TIER_METRICS = List.of(
             Metric.RECORDS_PER_SECOND,
             Metric.SHARE_OF_UNTIERED,
@@ -113,6 +129,8 @@ public enum Section {
                         Metric.SHARE_OF_CEILING,
                         Metric.RECORDS_PER_CPU_SECOND,
                         Metric.BUSY_CORES);
+            case KEY_CALLS -> KEY_CALL_METRICS;
+            case KEY_INDEX -> KEY_INDEX_METRICS;
             case DAY ->
                 List.of(
                         Metric.FIRST_PART,
@@ -141,7 +159,7 @@ public enum Section {
     /** Whether its scenarios write gigabytes during the measurement. */
     boolean fillsPageCache() {
         return switch (this) {
-            case PRODUCE, PRODUCE_LARGE, PARTITIONS, RETENTION, DAY, SUSTAINED, START, TIER_TRANSFER -> true;
+            case PRODUCE, PRODUCE_LARGE, PARTITIONS, KEY_INDEX, RETENTION, DAY, SUSTAINED, START, TIER_TRANSFER -> true;
             default -> false;
         };
     }

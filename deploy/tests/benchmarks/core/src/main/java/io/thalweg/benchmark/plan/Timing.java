@@ -23,7 +23,7 @@ public record Timing(int warmUp, int leadIn, int seconds, int rest) {
         return switch (scenario.section()) {
             case SUSTAINED -> new Span(0, SUSTAINED_SECONDS, rest);
             case LONG_SINGLE -> new Span(leadIn, LONG_SINGLE_SECONDS, rest);
-            case SINGLE, PRODUCE, PRODUCE_LARGE, PARTITIONS -> new Span(leadIn, seconds, rest);
+            case SINGLE, PRODUCE, PRODUCE_LARGE, PARTITIONS, KEY_INDEX -> new Span(leadIn, seconds, rest);
             case START -> new Span(0, START_SECONDS);
             case STORED -> new Span(0, restSeconds());
             case SCALE -> new Span(5 * seconds, seconds);

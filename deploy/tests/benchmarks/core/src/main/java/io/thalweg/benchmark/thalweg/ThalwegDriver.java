@@ -3,6 +3,7 @@ package io.thalweg.benchmark.thalweg;
 import io.thalweg.benchmark.driver.Driver;
 import io.thalweg.benchmark.driver.Durability;
 import io.thalweg.benchmark.driver.LoadConsumer;
+import io.thalweg.benchmark.driver.LoadKeys;
 import io.thalweg.benchmark.driver.LoadLoop;
 import io.thalweg.benchmark.driver.LoadProducer;
 import io.thalweg.benchmark.driver.LoopSpec;
@@ -182,6 +183,11 @@ class ThalwegDriver implements Driver {
     @Override
     public LoadLoop workers(WorkerSpec spec) {
         return new ThalwegWorkers(client, spec);
+    }
+
+    @Override
+    public LoadKeys keys(TopicSpec topic) {
+        return new ThalwegKeys(this, topic.name());
     }
 
     @Override

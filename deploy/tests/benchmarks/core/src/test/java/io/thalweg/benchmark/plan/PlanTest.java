@@ -3,10 +3,13 @@ package io.thalweg.benchmark.plan;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.benchmark.cluster.IndexedSystem;
 import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
+import io.thalweg.benchmark.cluster.NatsSystem;
 import io.thalweg.benchmark.cluster.ThalwegSystem;
 import io.thalweg.benchmark.load.Metric;
+import io.thalweg.benchmark.load.Workload.Span;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -40,6 +43,27 @@ final class PlanTest {
         assertThat(Plan.of(catalogue, List.of("transactions", "large-1kb-12p-os", "kill-leader"), List.of(port), 1))
                 .extracting(step -> step.scenario().name())
                 .containsExactly("transactions-32", "transactions-1");
+    }
+
+    @Test
+    void shouldCompareCallsByKeyWithNatsAndIndexedWritesWithUnindexedOnes() {
+        List<Step> steps = Plan.of(
+                catalogue,
+                List.of("key-lookup", "key-index-1kb"),
+                List.of(thalweg, new IndexedSystem(thalweg), new NatsSystem(), kafka),
+                1);
+
+        assertThat(steps)
+                .extracting(step -> step.system().title() + " "
+                        + step.scenario()
+                                .workload(step.system(), "t", new Span(0, 0))
+                                .kind())
+                .containsExactly(
+                        "Thalweg LOOKUP",
+                        "NATS LOOKUP",
+                        "Thalweg UNINDEXED_PRODUCE",
+                        "Key index INDEXED_PRODUCE",
+                        "Kafka UNINDEXED_PRODUCE");
     }
 
     @Test

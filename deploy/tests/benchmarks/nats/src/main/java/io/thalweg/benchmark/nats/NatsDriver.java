@@ -4,6 +4,7 @@ import io.nats.client.Connection;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.JetStreamManagement;
 import io.nats.client.JetStreamOptions;
+import io.nats.client.KeyValueOptions;
 import io.nats.client.Nats;
 import io.nats.client.Options;
 import io.nats.client.api.ClusterInfo;
@@ -11,6 +12,7 @@ import io.nats.client.api.StorageType;
 import io.nats.client.api.StreamConfiguration;
 import io.thalweg.benchmark.driver.Driver;
 import io.thalweg.benchmark.driver.LoadConsumer;
+import io.thalweg.benchmark.driver.LoadKeys;
 import io.thalweg.benchmark.driver.LoadProducer;
 import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.TopicSpec;
@@ -134,7 +136,14 @@ final class NatsDriver implements Driver {
 
     @Override
     public LoadProducer producer(ProducerSpec spec) {
-        return new NatsLoadProducer(Calls.get(() -> connect(servers)), this::partitions);
+        return new NatsLoadProducer(Calls.get(() -> connect(servers)), null, this::partitions);
+    }
+
+    @Override
+    public LoadKeys keys(TopicSpec topic) {
+        KeyValueOptions patient =
+                KeyValueOptions.builder().jsRequestTimeout(PATIENCE).build();
+        return new NatsKeys(connection, patient, () -> Calls.get(() -> connect(servers)), topic);
     }
 
     @Override

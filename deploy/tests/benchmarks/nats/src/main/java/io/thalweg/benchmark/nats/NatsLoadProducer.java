@@ -6,6 +6,7 @@ import io.thalweg.benchmark.driver.LoadProducer;
 import io.thalweg.benchmark.nats.NatsDriver.Calls;
 import java.util.Arrays;
 import java.util.concurrent.Semaphore;
+import java.util.function.Function;
 import java.util.function.ToIntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -18,12 +19,18 @@ final class NatsLoadProducer implements LoadProducer {
 
     private final Connection connection;
     private final JetStream stream;
+    private final @Nullable Function<byte[], String> subjects;
     private final ToIntFunction<String> partitions;
     private final Semaphore pending = new Semaphore(MOST_PENDING);
     private int next;
 
-    /** @param partitions of a topic */
-    NatsLoadProducer(Connection connection, ToIntFunction<String> partitions) {
+    /**
+     * @param subjects of the keys, or null if each partition has one subject
+     * @param partitions of a topic
+     */
+    NatsLoadProducer(
+            Connection connection, @Nullable Function<byte[], String> subjects, ToIntFunction<String> partitions) {
+        this.subjects = subjects;
         this.connection = connection;
         this.partitions = partitions;
         stream = Calls.get(connection::jetStream);
@@ -32,7 +39,9 @@ final class NatsLoadProducer implements LoadProducer {
     @Override
     public void send(String topic, int partition, byte @Nullable [] key, byte[] value, Outcome outcome) {
         pending.acquireUninterruptibly();
-        String subject = NatsDriver.name(topic, choose(topic, partition, key));
+        String subject = subjects != null && key != null
+                ? subjects.apply(key)
+                : NatsDriver.name(topic, choose(topic, partition, key));
         try {
             stream.publishAsync(subject, value).whenComplete((acknowledgement, failure) -> done(outcome, failure));
         } catch (IllegalStateException e) {

@@ -1,0 +1,85 @@
+package io.thalweg.benchmark.nats;
+
+import io.nats.client.Connection;
+import io.nats.client.JetStreamApiException;
+import io.nats.client.KeyValue;
+import io.nats.client.KeyValueManagement;
+import io.nats.client.KeyValueOptions;
+import io.nats.client.api.KeyValueConfiguration;
+import io.nats.client.api.StorageType;
+import io.thalweg.benchmark.driver.LoadKeys;
+import io.thalweg.benchmark.driver.LoadProducer;
+import io.thalweg.benchmark.driver.ProducerSpec;
+import io.thalweg.benchmark.driver.TopicSpec;
+import io.thalweg.benchmark.nats.NatsDriver.Calls;
+import java.nio.charset.StandardCharsets;
+import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.function.Supplier;
+
+/** A key-value bucket with the library's defaults: one value per key, and direct gets, which any replica may serve. */
+final class NatsKeys implements LoadKeys {
+    private static final int WRONG_LAST_SEQUENCE = 10_071;
+
+    private final Supplier<Connection> connect;
+    private final String name;
+    private final KeyValueManagement management;
+    private final KeyValue bucket;
+
+    /** Creates the bucket, which {@link #close} deletes. */
+    NatsKeys(Connection connection, KeyValueOptions options, Supplier<Connection> connect, TopicSpec topic) {
+        this.connect = connect;
+        name = topic.name();
+        management = Calls.get(() -> connection.keyValueManagement(options));
+        KeyValueConfiguration wanted = KeyValueConfiguration.builder()
+                .name(name)
+                .replicas(topic.replicas())
+                .storageType(StorageType.File)
+                .build();
+        if (!Calls.get(() -> management.create(wanted))
+                .getBackingStreamInfo()
+                .getConfiguration()
+                .getAllowDirect()) {
+            throw new IllegalStateException("the bucket has no direct gets; use NATS 2.9 or later");
+        }
+        bucket = Calls.get(() -> connection.keyValue(name, options));
+    }
+
+    private static String text(byte[] key) {
+        return new String(key, StandardCharsets.US_ASCII);
+    }
+
+    @Override
+    public byte[] latest(byte[] key) {
+        return Calls.get(() -> Objects.requireNonNull(bucket.get(text(key)).getValue()));
+    }
+
+    @Override
+    public OptionalLong append(byte[] key, long expectedVersion, byte[] value) {
+        return Calls.get(() -> {
+            try {
+                return OptionalLong.of(
+                        bucket.update(text(key), value, expectedVersion == ABSENT ? 0 : expectedVersion));
+            } catch (JetStreamApiException e) {
+                if (e.getApiErrorCode() != WRONG_LAST_SEQUENCE) {
+                    throw e;
+                }
+                return OptionalLong.empty();
+            }
+        });
+    }
+
+    /** Publishes to the bucket's subjects, because its {@code put} waits for each value. */
+    @Override
+    public LoadProducer producer(ProducerSpec spec) {
+        return new NatsLoadProducer(connect.get(), key -> "$KV." + name + "." + text(key), topic -> 1);
+    }
+
+    @Override
+    public void close() {
+        Calls.get(() -> {
+            management.delete(name);
+            return true;
+        });
+    }
+}
