@@ -183,8 +183,9 @@ final class Runner {
     private boolean runUntilSteady(SystemUnderTest system, Scenario scenario, List<Long> pids)
             throws IOException, InterruptedException {
         SteadyState state = new SteadyState();
-        // Connecting hundreds of producers takes seconds, so they get fewer and longer rounds.
-        Span round = timing.round(scenario.section() == Section.SINGLE ? 2 : 1);
+        // Connecting hundreds of producers or writing all keys takes seconds, so they get fewer and longer rounds.
+        boolean startsSlowly = scenario.section() == Section.SINGLE || scenario.kind() == Workload.Kind.LOOKUP;
+        Span round = timing.round(startsSlowly ? 2 : 1);
         try {
             for (int seconds = 0; seconds < timing.warmUp(); seconds += round.seconds()) {
                 CpuTime.reniceCompilers(pids, COMPILER_NICE);
