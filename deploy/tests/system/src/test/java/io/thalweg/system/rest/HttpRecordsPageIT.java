@@ -64,6 +64,9 @@ final class HttpRecordsPageIT {
                 .createTopic(NewTopic.named("strict").partitions(1).config("min.insync.replicas", "3"))
                 .join();
         admin.admin()
+                .createTopic(NewTopic.named("accounts").partitions(3).config("key.index", "true"))
+                .join();
+        admin.admin()
                 .queues()
                 .create("mail", Map.of("share.record.lock.duration.ms", "5s"))
                 .join();
@@ -74,6 +77,8 @@ final class HttpRecordsPageIT {
                         AccessRule.allow("shop", Operation.WRITE, Resource.topic("strict")),
                         AccessRule.allow("shop", Operation.WRITE, Resource.topic("orders")),
                         AccessRule.allow("shop", Operation.READ, Resource.topic("orders")),
+                        AccessRule.allow("shop", Operation.WRITE, Resource.topic("accounts")),
+                        AccessRule.allow("shop", Operation.READ, Resource.topic("accounts")),
                         AccessRule.allow("shop", Operation.READ, Resource.group("mail"))))
                 .join();
         admin.access()
@@ -116,6 +121,15 @@ final class HttpRecordsPageIT {
 
         assertThat(output).containsSubsequence("\"offset\":0", "{\"acknowledged\":1}");
         assertThat(cluster.read("orders", "%k %s")).isEqualTo("c-42 {\"item\":\"tea\"}");
+    }
+
+    @Test
+    @Order(1)
+    void shouldReadAndWriteByKey() throws IOException {
+        String output =
+                cluster.programs.run(Page.block("account=", Map.of("localhost:8082", "https://" + cluster.address())));
+
+        assertThat(output).containsSubsequence("\"offset\":0}", "\"offset\":1}", "deposit", "opened", "deposit");
     }
 
     @Test
