@@ -66,7 +66,11 @@ final class TopicAlter implements Callable<Integer> {
     @Option(names = "--force", description = "apply the change even if it loses or blocks a queue's jobs")
     private boolean force;
 
-    @Option(names = "--yes", description = "do not prompt on a terminal before lowering a tiered topic's retention")
+    @Option(
+            names = "--yes",
+            description =
+                    "do not prompt on a terminal before lowering a tiered topic's retention, or adding partitions to a"
+                            + " compacted topic")
     private boolean yes;
 
     TopicAlter(Terminal terminal) {
@@ -83,6 +87,7 @@ final class TopicAlter implements Callable<Integer> {
         try (var client = cluster.connect("topic-alter")) {
             if (terminal.inIsTerminal() && terminal.errIsTerminal() && !yes && !dryRun && !output.json()) {
                 confirmRetention(client.admin(), change);
+                confirmGrowth(client.admin(), change);
             }
             AlteredTopic altered = cluster.await(send(client.admin(), change));
             if (!output.json()) {
@@ -103,8 +108,7 @@ final class TopicAlter implements Callable<Integer> {
         if (bytes == 0) {
             return;
         }
-        AlteredTopic planned =
-                cluster.await(force ? admin.validateForcedAlteration(change) : admin.validateAlteration(change));
+        AlteredTopic planned = cluster.await(validate(admin, change));
         List<String> lowered =
                 RetentionCheck.lowered(cluster.await(admin.describeTopic(name)).config(), planned.config());
         if (!lowered.isEmpty()) {
@@ -116,11 +120,33 @@ final class TopicAlter implements Callable<Integer> {
         }
     }
 
-    private CompletableFuture<AlteredTopic> send(Admin admin, TopicAlteration change) {
-        if (force) {
-            return dryRun ? admin.validateForcedAlteration(change) : admin.forceAlterTopic(change);
+    private void confirmGrowth(Admin admin, TopicAlteration change) {
+        if (partitions == 0
+                || partitions
+                        <= cluster.await(admin.describeTopic(name)).partitions().size()) {
+            return;
         }
-        return dryRun ? admin.validateAlteration(change) : admin.alterTopic(change);
+        if (cluster.await(validate(admin, change))
+                .config()
+                .getOrDefault("cleanup.policy", "")
+                .contains("compact")) {
+            terminal.confirm(
+                    "Topic " + name + " is compacted. With more partitions, the old value of each moved key stays in"
+                            + " its old partition, where no newer record or tombstone of that key removes it."
+                            + " Partitions cannot be removed.",
+                    "more partitions strand the old values of moved keys");
+        }
+    }
+
+    private CompletableFuture<AlteredTopic> validate(Admin admin, TopicAlteration change) {
+        return force ? admin.validateForcedAlteration(change) : admin.validateAlteration(change);
+    }
+
+    private CompletableFuture<AlteredTopic> send(Admin admin, TopicAlteration change) {
+        if (dryRun) {
+            return validate(admin, change);
+        }
+        return force ? admin.forceAlterTopic(change) : admin.alterTopic(change);
     }
 
     static Object json(String name, AlteredTopic altered, boolean dryRun) {
