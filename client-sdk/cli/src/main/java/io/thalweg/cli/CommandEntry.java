@@ -51,6 +51,7 @@ record CommandEntry(String name, String description, Function<Terminal, CommandL
             new CommandEntry("topic", "Create, list, describe and delete topics.", TopicCommands::assemble),
             new CommandEntry("produce", "Send one record per line of standard input.", RecordCommands::assembleProduce),
             new CommandEntry("consume", "Print the records of a topic.", RecordCommands::assembleConsume),
+            new CommandEntry("get", "Print the latest record of a key, or its history.", RecordCommands::assembleGet),
             new CommandEntry("schema", SchemaCommands.DESCRIPTION, SchemaCommands::assemble),
             new CommandEntry("group", "List, describe, reset and delete consumer groups.", GroupCommands::assemble),
             new CommandEntry("queue", QueueCommands.DESCRIPTION, QueueCommands::assemble),

@@ -6,6 +6,7 @@ import io.thalweg.cli.option.PositionConverter;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.Position;
+import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.TopicDescription;
@@ -77,11 +78,7 @@ final class ConsumeCommand implements Callable<Integer> {
     @Option(names = "--max", paramLabel = "N", description = "stop after this many records")
     private @Nullable Long max;
 
-    @Option(
-            names = "--format",
-            paramLabel = "TEMPLATE",
-            description =
-                    "%%t topic, %%p partition, %%o offset, %%k key, %%v value, %%T time in ms, %%n newline (default: %%v%%n)")
+    @Option(names = "--format", paramLabel = "TEMPLATE", description = RecordPrinter.TEMPLATE_HELP)
     private @Nullable String format;
 
     @Mixin
@@ -90,7 +87,7 @@ final class ConsumeCommand implements Callable<Integer> {
     @Option(
             names = "--key",
             paramLabel = "KEY",
-            description = "print only records with this key, written in --key-format")
+            description = "print only records with this key, written in --key-format; fast with key.index=true")
     private @Nullable String key;
 
     ConsumeCommand(Terminal terminal) {
@@ -113,17 +110,14 @@ final class ConsumeCommand implements Callable<Integer> {
                     topic, partition, described.partitions().size());
             var progress = new GroupProgress(
                     wanted, from, asked -> cluster.await(client.admin().backlog(asked)));
-            UntilEnd end = untilEnd
-                    ? new UntilEnd(ends(client, wanted), progress, cluster.deliveryTimeout(), System.nanoTime())
-                    : null;
-            ConsumerBuilder<byte[], byte[]> builder = client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes())
-                    .reset(reset);
-            if (group != null) {
-                builder.group(group);
+            byte[] indexedKey = indexedKey(described, formats.key());
+            Map<TopicPartition, Long> ends = untilEnd || indexedKey != null ? ends(client, wanted) : Map.of();
+            var indexed = new KeyOutput(writer, terminal, max == null ? Long.MAX_VALUE : max);
+            boolean lookedUp = indexedKey != null && printFromIndex(client, indexedKey, ends, indexed);
+            if (lookedUp && untilEnd) {
+                return 0;
             }
-            if (readUncommitted) {
-                builder.isolation(Isolation.READ_UNCOMMITTED);
-            }
+            UntilEnd end = untilEnd ? new UntilEnd(ends, progress, cluster.deliveryTimeout(), System.nanoTime()) : null;
             var watch = new ClusterWatch(
                     () -> client.admin()
                             .describeTopic(topic)
@@ -132,19 +126,56 @@ final class ConsumeCommand implements Callable<Integer> {
                     terminal::note,
                     System.nanoTime());
             try (var interruption = Interruption.install();
-                    Consumer<byte[], byte[]> consumer = builder.build()) {
+                    Consumer<byte[], byte[]> consumer = consumer(client, reset)) {
                 interruption.onRequest(consumer::wakeup);
                 if (group != null && reset == OffsetReset.LATEST) {
                     progress.commitStart(consumer);
                 }
-                Predicate<ConsumerRecord<byte[], byte[]>> prints =
-                        start(client, consumer, wanted).and(keyFilter(formats.key()));
-                long limit = max == null ? Long.MAX_VALUE : max;
-                new ConsumeLoop(consumer, described, writer, terminal, prints, group != null, limit)
+                Predicate<ConsumerRecord<byte[], byte[]>> prints = start(client, consumer, wanted)
+                        .and(keyFilter(formats.key()))
+                        .and(indexed::lacks);
+                if (lookedUp) {
+                    ends.forEach(consumer::seek);
+                }
+                new ConsumeLoop(consumer, described, writer, terminal, prints, group != null, indexed.left())
                         .run(end, watch, interruption);
             }
         }
         return 0;
+    }
+
+    private Consumer<byte[], byte[]> consumer(ThalwegClient client, OffsetReset reset) {
+        ConsumerBuilder<byte[], byte[]> builder =
+                client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes()).reset(reset);
+        if (group != null) {
+            builder.group(group);
+        }
+        if (readUncommitted) {
+            builder.isolation(Isolation.READ_UNCOMMITTED);
+        }
+        return builder.build();
+    }
+
+    /** Returns the bytes of {@code --key} if its history is what a scan would print, and otherwise null. */
+    private byte @Nullable [] indexedKey(TopicDescription described, FieldFormat keys) {
+        boolean wholeHistory = !readUncommitted && from instanceof Position.Earliest;
+        return key != null && wholeHistory && "true".equals(described.config().get("key.index"))
+                ? keys.onlyMatch(key)
+                : null;
+    }
+
+    /** Returns whether the key index gave all records below the ends. Otherwise a scan must print the rest. */
+    private boolean printFromIndex(ThalwegClient client, byte[] bytes, Map<TopicPartition, Long> ends, KeyOutput out)
+            throws IOException {
+        try {
+            out.print(
+                    client.keys(topic, Serdes.bytes(), Serdes.bytes()).history(bytes),
+                    record -> record.offset() < ends.getOrDefault(record.topicPartition(), 0L));
+            return true;
+        } catch (ThalwegException e) {
+            terminal.note("reading every record, because the lookup in the key index failed: " + e.getMessage());
+            return false;
+        }
     }
 
     /** Reports a wrong template or key before the command connects. */
@@ -191,7 +222,7 @@ final class ConsumeCommand implements Callable<Integer> {
     }
 
     private Map<TopicPartition, Long> ends(ThalwegClient client, List<TopicPartition> wanted) {
-        if (!readUncommitted) {
+        if (untilEnd && !readUncommitted) {
             return new StableEnds(
                             asked -> list(client, asked, Position.latest()),
                             pause -> LockSupport.parkNanos(pause.toNanos()),
@@ -199,7 +230,8 @@ final class ConsumeCommand implements Callable<Integer> {
                     .of(wanted);
         }
         Map<TopicPartition, Long> ends = new HashMap<>();
-        list(client, wanted, Position.latest()).forEach((each, listed) -> ends.put(each, listed.highWatermark()));
+        list(client, wanted, Position.latest())
+                .forEach((each, listed) -> ends.put(each, readUncommitted ? listed.highWatermark() : listed.offset()));
         return ends;
     }
 

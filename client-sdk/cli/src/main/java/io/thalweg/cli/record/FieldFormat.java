@@ -207,6 +207,23 @@ public final class FieldFormat {
         };
     }
 
+    /** Returns the only bytes that {@link #keyMatcher} accepts, or null if a key with a schema may match too. */
+    byte @Nullable [] onlyMatch(String key) {
+        byte[] text = key.getBytes(UTF_8);
+        return kind == DataFormat.SCHEMA || (lookup != null && isJson(text))
+                ? null
+                : kind.parse(text).orElse(null);
+    }
+
+    private static boolean isJson(byte[] text) {
+        try {
+            ExactJson.parse(text);
+            return true;
+        } catch (IllegalArgumentException other) {
+            return false;
+        }
+    }
+
     /** Parses the {@code key} or {@code value} of an input line. */
     byte @Nullable [] parseField(String part, byte @Nullable [] input) throws WrongLine {
         if (encoder == null || input == null || kind.parse(input).isPresent()) {

@@ -79,7 +79,7 @@ final class InputOptions {
         KeyedLine.headers(headers);
     }
 
-    private boolean isKeyed() {
+    boolean isKeyed() {
         return format == Format.JSON || !keySeparator.isEmpty();
     }
 

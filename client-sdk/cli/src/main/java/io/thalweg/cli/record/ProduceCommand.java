@@ -10,12 +10,14 @@ import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.keys.Expected;
 import io.thalweg.client.api.producer.Acks;
 import io.thalweg.client.api.producer.BufferFull;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.Keyless;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
 import java.io.InputStream;
@@ -78,6 +80,9 @@ final class ProduceCommand implements Callable<Integer> {
                     + " under load), round-robin (strictly in turn) or sticky (a batch at a time)")
     private Keyless keyless = Keyless.ADAPTIVE;
 
+    @Mixin
+    private final ConditionOptions condition = new ConditionOptions();
+
     ProduceCommand(Terminal terminal) {
         this.terminal = terminal;
     }
@@ -85,6 +90,7 @@ final class ProduceCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException, InterruptedException {
         input.check();
+        Expected expected = expected();
         try (ThalwegClient client = cluster.connect("produce")) {
             int partitions = cluster.await(client.admin().describeTopic(topic))
                     .partitions()
@@ -96,6 +102,10 @@ final class ProduceCommand implements Callable<Integer> {
             long begin = System.nanoTime();
             try (InputStream in = input.open(terminal.in())) {
                 RecordSource source = source(in, format);
+                if (expected != null) {
+                    append(client, expected, source, partitions, begin);
+                    return 0;
+                }
                 var loop = new SendLoop(source);
                 Exception stop = send(client, loop);
                 if (!loop.delivery().hopeless()) {
@@ -105,6 +115,51 @@ final class ProduceCommand implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    /** Returns null unless the append is conditional. */
+    private @Nullable Expected expected() {
+        Expected expected = condition.expected();
+        if (expected != null && !input.isKeyed()) {
+            throw new IllegalArgumentException("--if-absent and --if-last require --key-separator or --input json");
+        }
+        boolean placed = partition != null && partition != ProducerRecord.ANY_PARTITION;
+        if (expected != null && (placed || acks != Acks.ALL || compression != Compression.NONE)) {
+            throw new IllegalArgumentException("--if-absent and --if-last write to the partition of the key, with acks"
+                    + " all and without compression; omit --partition, --acks and --compression");
+        }
+        return expected;
+    }
+
+    private void append(ThalwegClient client, Expected expected, RecordSource source, int partitions, long beginNanos) {
+        KeyInput records;
+        try {
+            records = KeyInput.read(source, partitions);
+        } catch (WrongLine e) {
+            throw wrong(e, "nothing was sent", e.remedy(), 0);
+        } catch (IOException e) {
+            throw unreadable(e, 0);
+        }
+        source.notes().forEach(terminal::note);
+        RecordMetadata last = records.append(client.keys(topic, Serdes.bytes(), Serdes.bytes()), expected);
+        double seconds = Math.round((System.nanoTime() - beginNanos) / 1e6) / 1e3;
+        output.print(
+                terminal,
+                () -> Json.object(
+                        "topic",
+                        topic,
+                        "records",
+                        records.count(),
+                        "errors",
+                        0,
+                        "seconds",
+                        seconds,
+                        "partition",
+                        last.partition(),
+                        "offset",
+                        last.offset()),
+                () -> Amount.of(records.count(), "record") + " appended to " + topic + "; the key's last offset is "
+                        + last.offset() + "\n");
     }
 
     private RecordSource source(InputStream in, LineFormat format) {

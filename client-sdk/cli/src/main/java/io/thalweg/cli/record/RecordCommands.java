@@ -3,7 +3,7 @@ package io.thalweg.cli.record;
 import io.thalweg.cli.terminal.Terminal;
 import picocli.CommandLine;
 
-/** Assembles {@code thalweg produce} and {@code thalweg consume}. */
+/** Assembles {@code thalweg produce}, {@code thalweg consume} and {@code thalweg get}. */
 public final class RecordCommands {
     private RecordCommands() {}
 
@@ -13,5 +13,9 @@ public final class RecordCommands {
 
     public static CommandLine assembleConsume(Terminal terminal) {
         return new CommandLine(new ConsumeCommand(terminal));
+    }
+
+    public static CommandLine assembleGet(Terminal terminal) {
+        return new CommandLine(new GetCommand(terminal));
     }
 }

@@ -10,6 +10,9 @@ import org.jspecify.annotations.Nullable;
 
 /** Prints records as {@code thalweg consume} does, wherever they come from. */
 public final class RecordPrinter {
+    static final String TEMPLATE_HELP =
+            "%%t topic, %%p partition, %%o offset, %%k key, %%v value, %%T time in ms, %%n newline (default: %%v%%n)";
+
     private static final String VALUES = "%v%n";
     private static final String KEYS_AND_VALUES = "%k\t%v%n";
 

@@ -4,21 +4,13 @@ import io.thalweg.cli.payload.PayloadCodec;
 import io.thalweg.cli.payload.VersionName;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
 
 /** The schemas with which {@code produce} encodes the format {@code schema}. */
 final class WriterSchemaOptions {
-    @Option(
-            names = "--key-schema",
-            paramLabel = "SUBJECT[:VERSION]",
-            description = "the schema for --key-format schema (default: the latest version of TOPIC-key)")
-    private @Nullable String keySchema;
-
-    @Option(
-            names = "--key-message",
-            paramLabel = "NAME",
-            description = "the Protobuf message of keys (default: the first in the schema)")
-    private @Nullable String keyMessage;
+    @Mixin
+    private final KeySchemaOptions key = new KeySchemaOptions();
 
     @Option(
             names = "--value-schema",
@@ -37,9 +29,7 @@ final class WriterSchemaOptions {
             throw new IllegalArgumentException(
                     "--prefer-message and --map-entries-counted apply only to printing; use --value-message");
         }
-        if (data.key() != DataFormat.SCHEMA && (keySchema != null || keyMessage != null)) {
-            throw new IllegalArgumentException("--key-schema and --key-message require --key-format schema");
-        }
+        key.check(data);
         if (data.value() != DataFormat.SCHEMA && (valueSchema != null || valueMessage != null)) {
             throw new IllegalArgumentException("--value-schema and --value-message require --value-format schema");
         }
@@ -47,11 +37,11 @@ final class WriterSchemaOptions {
 
     RecordFormats formats(FormatOptions data, SchemaAdmin registry, String topic) {
         return new RecordFormats(
-                format(data.key(), registry, keySchema == null ? topic + "-key" : keySchema, keyMessage),
+                key.format(data, registry, topic),
                 format(data.value(), registry, valueSchema == null ? topic + "-value" : valueSchema, valueMessage));
     }
 
-    private static FieldFormat format(DataFormat kind, SchemaAdmin registry, String schema, @Nullable String message) {
+    static FieldFormat format(DataFormat kind, SchemaAdmin registry, String schema, @Nullable String message) {
         if (kind != DataFormat.SCHEMA) {
             return FieldFormat.of(kind);
         }

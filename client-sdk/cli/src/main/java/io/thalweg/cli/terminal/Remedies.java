@@ -25,6 +25,13 @@ final class Remedies {
             case FORBIDDEN -> rule(failure.details());
             case USER_NOT_FOUND -> "run `thalweg user list` to see the users, or `thalweg user create` to create one";
             case WRONG_GROUP_TYPE -> "use `thalweg queue` for a queue, and `thalweg group` for a consumer group";
+            case KEY_CONFLICT ->
+                "read the key again with `thalweg get TOPIC KEY -o json`, and give its offset to --if-last;"
+                        + " for an absent key, use --if-absent";
+            case KEY_INDEX_BUILDING ->
+                "retry later, or with a longer --timeout; the metric thalweg_key_index_lag shows the progress";
+            case KEY_INDEX_UNUSABLE ->
+                "see docs/keys.md#index-an-existing-topic; `thalweg consume TOPIC --key KEY` needs no index";
             default -> failure.remedy();
         };
     }

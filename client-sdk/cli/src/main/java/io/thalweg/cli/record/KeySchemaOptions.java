@@ -1,0 +1,31 @@
+package io.thalweg.cli.record;
+
+import io.thalweg.client.api.schema.SchemaAdmin;
+import org.jspecify.annotations.Nullable;
+import picocli.CommandLine.Option;
+
+/** The schema with which {@code produce} and {@code get} encode a key in the format {@code schema}. */
+final class KeySchemaOptions {
+    @Option(
+            names = "--key-schema",
+            paramLabel = "SUBJECT[:VERSION]",
+            description = "the schema for --key-format schema (default: the latest version of TOPIC-key)")
+    private @Nullable String keySchema;
+
+    @Option(
+            names = "--key-message",
+            paramLabel = "NAME",
+            description = "the Protobuf message of keys (default: the first in the schema)")
+    private @Nullable String keyMessage;
+
+    void check(FormatOptions data) {
+        if (data.key() != DataFormat.SCHEMA && (keySchema != null || keyMessage != null)) {
+            throw new IllegalArgumentException("--key-schema and --key-message require --key-format schema");
+        }
+    }
+
+    FieldFormat format(FormatOptions data, SchemaAdmin registry, String topic) {
+        return WriterSchemaOptions.format(
+                data.key(), registry, keySchema == null ? topic + "-key" : keySchema, keyMessage);
+    }
+}
