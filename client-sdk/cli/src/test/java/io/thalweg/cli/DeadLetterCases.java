@@ -131,6 +131,20 @@ interface DeadLetterCases {
     }
 
     @Test
+    default void shouldLeaveTheLettersOfAnIndexedTopicWaiting() {
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap())) {
+            run("topic create ledgers --partitions 1 --config key.index=true").ended(0);
+            storeLetters(client, "ledgers.dead", List.of(store(client, "ledgers", "old")));
+            store(client, "ledgers", "new");
+
+            run("dead-letter redeliver ledgers.dead --yes").ended(4, "0 sent back", "TOPIC_INDEXED");
+            run("dead-letter redeliver ledgers.dead --yes --to ledgers").ended(4, "0 sent back", "TOPIC_INDEXED");
+
+            assertThat(run("consume ledgers --until-end").lines()).containsExactly("old", "new");
+        }
+    }
+
+    @Test
     default void shouldSendALetterWithoutAMatchingOriginalOnlyToANamedTopic() {
         try (ThalwegClient client = ThalwegClient.connect(bootstrap())) {
             run("topic create payroll --partitions 1").ended(0);

@@ -16,7 +16,8 @@ import org.jspecify.annotations.Nullable;
  *
  * <ul>
  *   <li>A compacted topic gets no redelivery. The record would replace a newer value of its key, or replace the
- *       original with a copy that other groups skip.
+ *       original with a copy that other groups skip. Neither does a topic with a key index, where it would become the
+ *       latest record of its key.
  *   <li>Anyone who may write to the dead-letter topic can forge a letter. So the record that is sent is read from the
  *       source topic, and must match the letter. The letter's own content is sent only to a topic that the operator has
  *       named.
@@ -83,6 +84,12 @@ public final class RedeliveryCheck {
                     "TOPIC_COMPACTED",
                     "topic " + name + " is compacted, so the record would replace the current value of its key",
                     "produce the key's current value again if the group still needs it, then discard the letter");
+        }
+        if ("true".equals(topic.config().get("key.index"))) {
+            return new Rejected(
+                    "TOPIC_INDEXED",
+                    "topic " + name + " has key.index=true, so the record would become the latest of its key",
+                    "append a new record for the key if the group still needs one, then discard the letter");
         }
         long maxBytes = Long.parseLong(topic.config().getOrDefault("max.message.bytes", DEFAULT_MAX_MESSAGE_BYTES));
         if (name.equals(namedTopic) && !letter.isReference()) {
