@@ -11,6 +11,7 @@ import java.util.Map;
 import java.util.stream.Stream;
 import java.util.zip.ZipEntry;
 import java.util.zip.ZipFile;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -55,6 +56,35 @@ final class ReleasedDataIT {
     @ParameterizedTest
     @MethodSource("releases")
     void shouldOpenDataDirectoryOfKilledBroker(String release) throws IOException {
+        try (var cluster = openData(release)) {
+            assertContent(cluster, "data");
+
+            CommandRun.withInput("later", cluster.command("produce history")).ended(0);
+        }
+    }
+
+    @Test
+    void shouldCopyAnIndexedTopicToFeatureLevel5WithoutItsIndex() throws IOException {
+        try (var target = openData("0.5.0");
+                var source = CopiedCluster.open(directory.resolve("source"), Map.of())) {
+            source.run("topic create indexed --partitions 1 --config key.index=true")
+                    .ended(0);
+            CommandRun.withInput("a=1", source.command("produce indexed --key-separator ="))
+                    .ended(0);
+            Path store = directory.resolve("store");
+            source.run("backup create", store).ended(0);
+
+            String note = "key.index=true is not copied";
+            target.run("backup restore --prefix restored-", store).ended(0, note);
+            CommandRun.of("mirror", "--until-end", "--from", source.name(), "--to", target.name())
+                    .ended(0, note);
+
+            target.run("consume indexed --key a --until-end").ended(0, "\"value\":\"1\"");
+            target.run("get restored-indexed a").ended(4, "feature level 6");
+        }
+    }
+
+    private CopiedCluster openData(String release) throws IOException {
         extract(release);
         Path data =
                 Files.createDirectories(directory.resolve("cluster/broker-1")).resolve("data");
@@ -64,13 +94,9 @@ final class ReleasedDataIT {
         JsonNode node = JsonMapper.shared().readTree(data.resolve("node.json"));
         Map<String, String> settings = Map.of("cluster.id", node.get("cluster").asString());
 
-        try (var cluster = isSecured()
+        return isSecured()
                 ? new CopiedCluster(directory.resolve("cluster"), settings)
-                : CopiedCluster.open(directory.resolve("cluster"), settings)) {
-            assertContent(cluster, "data");
-
-            CommandRun.withInput("later", cluster.command("produce history")).ended(0);
-        }
+                : CopiedCluster.open(directory.resolve("cluster"), settings);
     }
 
     @ParameterizedTest

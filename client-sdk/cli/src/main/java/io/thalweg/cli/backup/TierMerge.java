@@ -140,7 +140,8 @@ final class TierMerge {
 
     static String onlyUploaded(String topic) {
         return "no backup covers topic " + topic
-                + ", so it has only the records that were uploaded (none if it is compacted), and no group offsets or queues";
+                + ", so it has only the records that were uploaded (none if it is compacted or indexed),"
+                + " and no group offsets or queues";
     }
 
     private static Manifest.Topic withLogs(Manifest.Topic topic, UnaryOperator<Manifest.Log> change) {

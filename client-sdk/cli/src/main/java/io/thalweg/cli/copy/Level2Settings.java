@@ -2,6 +2,7 @@ package io.thalweg.cli.copy;
 
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.metadata.model.TopicConfig;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.Map;
@@ -93,6 +94,17 @@ final class Level2Settings {
         }
         Map<String, String> kept = new HashMap<>(topic.config());
         kept.put(MAX_MESSAGE_BYTES, Long.toString(limit));
+        return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), kept);
+    }
+
+    /** For a target below feature level 6, which rejects {@code key.index} with any value. */
+    TopicShape withoutKeyIndex(TopicShape topic) {
+        Map<String, String> kept = new HashMap<>(topic.config());
+        String note = "topic " + topic.name() + ": the setting " + TopicConfig.KEY_INDEX
+                + "=true is not copied, because the target is below feature level 6";
+        if ("true".equals(kept.remove(TopicConfig.KEY_INDEX)) && reported.add(note)) {
+            notes.accept(note);
+        }
         return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), kept);
     }
 

@@ -19,6 +19,7 @@ import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
 import java.util.Collections;
 import java.util.HashMap;
@@ -166,6 +167,7 @@ public final class TargetCluster {
         return sources.stream()
                 .map(topic -> featureLevel < TIERING_FEATURE_LEVEL ? level2Settings.withoutTiering(topic) : topic)
                 .map(topic -> featureLevel < DECLARED_SIZES_FEATURE_LEVEL ? level2Settings.withSizeLimit(topic) : topic)
+                .map(topic -> featureLevel < FeatureLevel.KEY_INDEX ? level2Settings.withoutKeyIndex(topic) : topic)
                 .toList();
     }
 
@@ -381,6 +383,9 @@ public final class TargetCluster {
             Map<String, String> settings = complete(settings(source, found.replicas()));
             Set<String> reset = new HashSet<>(found.config().keySet());
             reset.removeAll(settings.keySet());
+            if (Boolean.parseBoolean(settings.get(TopicConfig.KEY_INDEX))) {
+                grow(source, found);
+            }
             try {
                 Workers.await(client.admin()
                         .alterTopic(new TopicAlteration(found.name(), settings, reset, source.partitions())));
@@ -396,10 +401,12 @@ public final class TargetCluster {
         return found.id();
     }
 
+    /** An indexed topic cannot grow, so this turns its index off, as the source did before it grew. */
     private void grow(TopicShape source, TopicShape found) {
         if (found.partitions() < source.partitions()) {
-            Workers.await(client.admin()
-                    .alterTopic(new TopicAlteration(found.name(), Map.of(), Set.of(), source.partitions())));
+            Set<String> reset = found.isIndexed() ? Set.of(TopicConfig.KEY_INDEX) : Set.of();
+            Workers.await(
+                    client.admin().alterTopic(new TopicAlteration(found.name(), Map.of(), reset, source.partitions())));
         }
     }
 

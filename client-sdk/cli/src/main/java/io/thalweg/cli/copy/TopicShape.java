@@ -3,6 +3,7 @@ package io.thalweg.cli.copy;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
 import java.time.Duration;
 import java.util.Collection;
@@ -49,6 +50,10 @@ public record TopicShape(String name, UUID id, int partitions, int replicas, Map
 
     public boolean isCompacted() {
         return config.getOrDefault("cleanup.policy", "").contains("compact");
+    }
+
+    public boolean isIndexed() {
+        return "true".equals(config.get(TopicConfig.KEY_INDEX));
     }
 
     /** Whether this is a repartition topic of Kafka Streams, which deletes the records that it has processed. */

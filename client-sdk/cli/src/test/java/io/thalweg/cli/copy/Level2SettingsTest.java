@@ -47,6 +47,19 @@ final class Level2SettingsTest {
     }
 
     @Test
+    void shouldLeaveOutTheKeyIndexWithAnyValueAndReportALostIndexOnce() {
+        TopicShape plain = topic(Map.of("retention.ms", "-1"));
+        assertThat(settings.withoutKeyIndex(topic(Map.of("retention.ms", "-1", "key.index", "false"))))
+                .isEqualTo(plain);
+        assertThat(notes).isEmpty();
+
+        TopicShape indexed = topic(Map.of("retention.ms", "-1", "key.index", "true"));
+        assertThat(settings.withoutKeyIndex(indexed)).isEqualTo(plain);
+        settings.withoutKeyIndex(indexed);
+        assertThat(notes).singleElement().asString().contains("key.index=true is not copied", "level 6");
+    }
+
+    @Test
     void shouldKeepEverySettingOfLevel2() {
         TopicShape topic = topic(Map.of(
                 "retention.ms", "1",

@@ -98,7 +98,7 @@ final class BackupEnable implements Callable<Integer> {
                 "the backup stores these topics in the bucket although they are not tiered; to keep one out, also set "
                         + TopicConfig.BACKUP_ENABLE + "=false");
         String excluded = "the backup omits these topics, which have " + TopicConfig.BACKUP_ENABLE + "=false";
-        Predicate<TopicShape> local = topic -> stopsTiering(topic) || topic.isCompacted();
+        Predicate<TopicShape> local = topic -> stopsTiering(topic) || topic.isCompacted() || topic.isIndexed();
         note(
                 topics,
                 topic -> !topic.isBackedUp() && local.test(topic),
