@@ -77,6 +77,11 @@ export const CATALOGUE: Record<string, Description> = {
     section: "advanced",
     choices: { true: "Yes", false: "No" },
   },
+  "key.index": {
+    label: "Index records by key",
+    section: "advanced",
+    choices: { false: "No", true: "Yes" },
+  },
   "key.schema.validation": {
     label: "Require a schema id in keys",
     section: "advanced",

@@ -25,6 +25,7 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Supplier;
 import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
@@ -164,6 +165,38 @@ final class ConsoleIT {
                 .map(answer -> json(answer).at("/ranges/0/records/0/valueSize").asInt())
                 .containsOnly(LARGE_BYTES);
         assertThat(get("health/ready").statusCode()).isEqualTo(200);
+    }
+
+    @Test
+    void shouldReadOnlyTheBatchesOfAKeyIfTheTopicIsIndexed() {
+        JsonNode topic = json(post("AdminService/CreateTopic", Map.of("name", "keyed", "partitions", 1))
+                .join());
+        for (String line : List.of("a=1", "b=2", "a=3")) {
+            CommandRun.withInput(line, "produce", "keyed", "--key-separator", "=", "--bootstrap", bootstrap)
+                    .ended(0);
+        }
+        long end = json(post("AdminService/DescribeTopic", Map.of("name", "keyed"))
+                        .join())
+                .at("/positions/0/highWatermark")
+                .asLong();
+        Object scan = Map.of(
+                "topic", "keyed",
+                "topicId", topic.get("topicId").asString(),
+                "keys", List.of("YQ=="),
+                "limit", 10,
+                "ranges", List.of(Map.of("to", end)));
+        Supplier<JsonNode> search =
+                () -> json(post("ConsoleService/ScanRecords", scan).join()).at("/ranges/0");
+        assertThat(search.get().at("/rest/withoutIndex").asBoolean()).isTrue();
+
+        json(post("AdminService/AlterTopic", Map.of("name", "keyed", "config", Map.of("key.index", "true")))
+                .join());
+
+        await().atMost(Duration.ofMinutes(1)).untilAsserted(() -> {
+            JsonNode range = search.get();
+            assertThat(range.findValuesAsString("value")).containsExactly("MQ==", "Mw==");
+            assertThat(range.get("scanned").asInt()).isEqualTo(2);
+        });
     }
 
     @Test

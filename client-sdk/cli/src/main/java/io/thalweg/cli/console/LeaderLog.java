@@ -9,12 +9,20 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.internal.rpc.WireCalls;
 import io.thalweg.proto.v1.FetchRequest;
 import io.thalweg.proto.v1.FetchResponse;
+import io.thalweg.proto.v1.HistoryRequest;
+import io.thalweg.proto.v1.HistoryResponse;
 import java.util.Map;
+import java.util.Optional;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
+import java.util.concurrent.TimeUnit;
+import org.jspecify.annotations.Nullable;
 
 /** The partitions of a topic, read from their leaders. */
 record LeaderLog(Admin admin, String topic, ByteString topicId) implements TopicLog {
+    /** The client retries while an index is being built, and a scan is faster than waiting for that. */
+    private static final int LOOKUP_SECONDS = 3;
+
     @Override
     public byte[] fetch(int partition, long offset, int maxBytes) {
         FetchRequest request = FetchRequest.newBuilder()
@@ -36,6 +44,25 @@ record LeaderLog(Admin admin, String topic, ByteString topicId) implements Topic
                 .iterator()
                 .next()
                 .offset();
+    }
+
+    @Override
+    public @Nullable HistoryResponse history(ByteString key, long fromOffset, int maxRecords) {
+        HistoryRequest request = HistoryRequest.newBuilder()
+                .setTopic(topic)
+                .setTopicId(topicId)
+                .setKey(key)
+                .setFromOffset(fromOffset)
+                .setMaxRecords(maxRecords)
+                .build();
+        // The scan reports the failures that also concern it.
+        return new WireCalls(admin)
+                .ask("thalweg.v1.KeyService/History", request.toByteArray())
+                .orTimeout(LOOKUP_SECONDS, TimeUnit.SECONDS)
+                .thenApply(page -> Optional.of(MessageJson.parse(HistoryResponse.parser(), page)))
+                .exceptionally(failure -> Optional.empty())
+                .join()
+                .orElse(null);
     }
 
     static <T> T await(CompletableFuture<T> answer) {

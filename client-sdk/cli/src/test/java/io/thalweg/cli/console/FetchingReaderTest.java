@@ -3,6 +3,7 @@ package io.thalweg.cli.console;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.cli.console.scan.TopicLog;
 import io.thalweg.cli.deadletter.PartitionReader;
 import io.thalweg.cli.terminal.CommandFailure;
@@ -16,6 +17,7 @@ import io.thalweg.client.internal.batching.ProducerStamp;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.batching.SealedBatch;
 import io.thalweg.codec.compression.Codec;
+import io.thalweg.proto.v1.HistoryResponse;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collections;
@@ -64,6 +66,11 @@ final class FetchingReaderTest {
         Collections.nCopies(copies, record).forEach(encoder::append);
         SealedBatch sealed = encoder.seal(Codec.ZSTD, new BatchSeed(TOPIC_ID, 0), ProducerStamp.NONE);
         TopicLog log = new TopicLog() {
+            @Override
+            public HistoryResponse history(ByteString key, long fromOffset, int maxRecords) {
+                throw new UnsupportedOperationException();
+            }
+
             @Override
             public byte[] fetch(int partition, long offset, int maxBytes) {
                 return Arrays.copyOf(sealed.bytes(), sealed.length());

@@ -23,6 +23,8 @@ import java.util.function.LongSupplier;
  *
  * <p>A log is read forwards only. To go backwards, a step fetches from {@code span} offsets before the end of a range.
  * If that does not reach the end, the next step tries with a smaller span; if it does easily, with a larger.
+ *
+ * <p>A search for keys fetches only the batches that the topic's key index names. Without a usable index, it scans.
  */
 public final class ScanStep {
     private static final long STEP_NANOS = 250_000_000;
@@ -39,6 +41,7 @@ public final class ScanStep {
     private final long begunNanos;
     private final RecordFilter filter;
     private final BatchScan batches;
+    private final KeyLookup index;
     private int room;
 
     public ScanStep(ScanRequest request, TopicLog log, LongSupplier nanos) {
@@ -52,6 +55,7 @@ public final class ScanStep {
         this.begunNanos = nanos.getAsLong();
         this.filter = new RecordFilter(request);
         this.batches = new BatchScan(request, filter);
+        this.index = new KeyLookup(request, log);
         this.room = request.hasValueFrom() ? 1 : maxRecords();
     }
 
@@ -83,11 +87,45 @@ public final class ScanStep {
             return;
         }
         var partition = new TopicPartition(request.getTopic(), rest.getPartition());
+        KeyLookup.Hits hits = index.find(rest);
+        if (hits != null) {
+            takeHits(hits, partition, result);
+            return;
+        }
+        if (request.getKeysCount() > 0) {
+            rest.setWithoutIndex(true);
+        }
         for (FetchedBatch batch : fetch(partition, result)) {
             take(batch, partition, result);
             if (isOver() || result.getRecordsCount() >= request.getLimit()) {
                 break;
             }
+        }
+    }
+
+    private void takeHits(KeyLookup.Hits hits, TopicPartition partition, ScannedRange.Builder result) {
+        OffsetRange.Builder rest = result.getRestBuilder();
+        for (long offset : hits.offsets()) {
+            if (offset < rest.getFrom() || offset >= rest.getTo()) {
+                continue;
+            }
+            byte[] data = read(result, offset, 1);
+            if (data.length == 0) {
+                return;
+            }
+            FetchedBatch batch = FetchedBatch.at(data, 0, data.length, partition);
+            // Otherwise compaction has removed the record since the lookup.
+            if (batch.baseOffset() <= offset) {
+                take(batch, partition, result);
+                if (isOver() || result.getRecordsCount() >= request.getLimit()) {
+                    return;
+                }
+            }
+        }
+        if (request.getNewestFirst()) {
+            rest.setTo(Math.min(rest.getTo(), hits.from()));
+        } else {
+            rest.setFrom(Math.max(rest.getFrom(), hits.to()));
         }
     }
 
@@ -119,7 +157,7 @@ public final class ScanStep {
         OffsetRange.Builder rest = result.getRestBuilder();
         long start =
                 request.getNewestFirst() ? Math.max(rest.getFrom(), rest.getTo() - rest.getSpan()) : rest.getFrom();
-        byte[] data = read(result, start);
+        byte[] data = read(result, start, rest.getTo() - start == 1 ? 1 : FETCH_BYTES);
         List<FetchedBatch> fetched = new ArrayList<>();
         long reached = start;
         int used = 0;
@@ -158,10 +196,10 @@ public final class ScanStep {
     }
 
     /** Retention may overtake a search. */
-    private byte[] read(ScannedRange.Builder result, long start) {
+    private byte[] read(ScannedRange.Builder result, long start, int maxBytes) {
         OffsetRange.Builder rest = result.getRestBuilder();
         try {
-            return log.fetch(rest.getPartition(), start, rest.getTo() - start == 1 ? 1 : FETCH_BYTES);
+            return log.fetch(rest.getPartition(), start, maxBytes);
         } catch (ThalwegException e) {
             long logStart = e.reason() == ErrorReason.OFFSET_OUT_OF_RANGE
                     ? log.offsetOf(rest.getPartition(), Position.earliest())

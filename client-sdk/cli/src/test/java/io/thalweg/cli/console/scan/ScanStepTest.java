@@ -22,6 +22,7 @@ import io.thalweg.proto.console.OffsetRange;
 import io.thalweg.proto.console.ScanRequest;
 import io.thalweg.proto.console.ScanResponse;
 import io.thalweg.proto.console.ScannedRange;
+import io.thalweg.proto.v1.HistoryResponse;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.util.ArrayList;
@@ -35,6 +36,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -139,6 +141,43 @@ final class ScanStepTest {
         assertThat(search(false)).map(FoundRecord::getOffset).containsExactly(0L, 4L);
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldFindWithTheIndexWhatAScanFindsAndReadOnlyThoseBatches(boolean newestFirst) {
+        Random random = new Random(2);
+        for (int batch = 0; batch < 200; batch++) {
+            String keys = batch % 5 == 0 ? "abc" : "c";
+            log.append(
+                    Codec.NONE,
+                    random.ints(4, 0, keys.length())
+                            .mapToObj(at -> keyed(keys.substring(at, at + 1)))
+                            .toArray(RawRecord[]::new));
+        }
+        request.addKeys(ByteString.copyFromUtf8("a")).addKeys(ByteString.copyFromUtf8("b"));
+        List<FoundRecord> scanned = search(newestFirst);
+        assertThat(log.lookups).as("a missing index is asked once").isOne();
+
+        log.indexed = true;
+        log.fetchedOffsets.clear();
+
+        assertThat(search(newestFirst)).hasSizeGreaterThan(80).isEqualTo(scanned);
+        assertThat(log.fetchedOffsets).allMatch(offset -> offset / 4 % 5 == 0);
+    }
+
+    @Test
+    void shouldNotReadAPartitionToWhichTheKeyDoesNotBelong() {
+        log.append(Codec.NONE, keyed("a"));
+        log.indexed = true;
+        request.addKeys(ByteString.copyFromUtf8("a"))
+                .addRanges(all().toBuilder().setPartition(1));
+
+        OffsetRange rest =
+                new ScanStep(request.build(), log, () -> 0).run().getRanges(0).getRest();
+
+        assertThat(rest.getFrom()).isEqualTo(rest.getTo());
+        assertThat(log.fetchedOffsets).isEmpty();
+    }
+
     @Test
     void shouldEndAStepWhenItsTimeIsOver() {
         log.append(Codec.NONE, record("one"));
@@ -197,10 +236,18 @@ final class ScanStepTest {
         return new RawRecord(null, value.getBytes(UTF_8), Headers.empty(), 0);
     }
 
+    private static RawRecord keyed(String key) {
+        return new RawRecord(key.getBytes(UTF_8), null, Headers.empty(), 0);
+    }
+
     /** It gives less than it is asked for, as a broker does under a quota. */
     private static final class MemoryLog implements TopicLog {
         private final NavigableMap<Long, byte[]> batches = new TreeMap<>();
+        private final NavigableMap<Long, ByteString> keys = new TreeMap<>();
+        private final List<Long> fetchedOffsets = new ArrayList<>();
         private long end;
+        private boolean indexed;
+        private int lookups;
 
         void append(Codec codec, RawRecord... records) {
             BatchEncoder encoder = new BatchEncoder(1 << 25);
@@ -209,11 +256,14 @@ final class ScanStepTest {
             byte[] bytes = Arrays.copyOf(sealed.bytes(), sealed.length());
             ByteBuffer.wrap(bytes).putLong(BASE_OFFSET_AT, end);
             batches.put(end, bytes);
-            end += records.length;
+            for (RawRecord record : records) {
+                keys.put(end++, record.key() == null ? ByteString.EMPTY : ByteString.copyFrom(record.key()));
+            }
         }
 
         @Override
         public byte[] fetch(int partition, long offset, int maxBytes) {
+            fetchedOffsets.add(offset);
             Long first = batches.floorKey(offset);
             if (first == null) {
                 throw ThalwegException.of(ErrorReason.OFFSET_OUT_OF_RANGE, "deleted");
@@ -230,6 +280,20 @@ final class ScanStepTest {
         @Override
         public long offsetOf(int partition, Position position) {
             return batches.firstKey();
+        }
+
+        @Override
+        public @Nullable HistoryResponse history(ByteString key, long fromOffset, int maxRecords) {
+            lookups++;
+            List<Long> offsets = keys.tailMap(fromOffset).keySet().stream()
+                    .filter(offset -> key.equals(keys.get(offset)))
+                    .toList();
+            var page = HistoryResponse.newBuilder();
+            offsets.stream().limit(5).forEach(offset -> page.addRecordsBuilder().setOffset(offset));
+            if (offsets.size() > 5) {
+                page.setNextOffset(offsets.get(4) + 1);
+            }
+            return indexed ? page.build() : null;
         }
     }
 }
