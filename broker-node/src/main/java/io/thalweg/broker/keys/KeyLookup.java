@@ -32,7 +32,10 @@ public final class KeyLookup {
     }
 
     private final KeyQuery query;
-    private long leaderEpoch = -1;
+
+    /** The state of the log from which {@link #requiredEnd} is taken. */
+    private @Nullable KeyedLog basis;
+
     private long requiredEnd;
     private @Nullable KeySearch search;
     private long misplacedEnd;
@@ -54,17 +57,20 @@ public final class KeyLookup {
         if (!now.leading()) {
             return Status.NOT_LEADER;
         }
-        if (!now.established() || (now.leaderEpoch() != leaderEpoch && !now.leased())) {
+        KeyedLog before = basis;
+        boolean begins = before == null || before.leaderEpoch() != now.leaderEpoch();
+        if (!now.established() || (begins && !now.leased())) {
             return Status.AWAITS_LEADERSHIP;
         }
-        if (now.leaderEpoch() != leaderEpoch) {
-            leaderEpoch = now.leaderEpoch();
-            requiredEnd = needsUncommitted(now) ? now.logEnd() : now.highWatermark();
+        if (before == null || !before.isContinuedBy(now)) {
+            // A removed record may have had a successor above the old end, and the key would seem to be absent.
+            requiredEnd = begins ? firstEnd(now) : Math.max(requiredEnd, now.highWatermark());
+            basis = now;
+            search = null;
         }
         if (now.highWatermark() < requiredEnd) {
             return Status.AWAITS_COMMIT;
         }
-        search = search != null && search.log().isContinuedBy(now) ? search : null;
         Generation rows = index == null ? null : index.covering(now, search == null ? requiredEnd : search.end());
         if (index == null || rows == null) {
             return Status.AWAITS_INDEX;
@@ -76,9 +82,10 @@ public final class KeyLookup {
         return query.kind() == KeyQuery.Kind.PLACEMENT ? Status.DONE : search(index, rows, now, replica);
     }
 
-    private boolean needsUncommitted(KeyedLog now) {
-        return query.kind() == KeyQuery.Kind.SETTLED_VERSION
+    private long firstEnd(KeyedLog now) {
+        boolean needsUncommitted = query.kind() == KeyQuery.Kind.SETTLED_VERSION
                 || (now.acknowledgesEarly() && query.kind() != KeyQuery.Kind.PLACEMENT);
+        return needsUncommitted ? now.logEnd() : now.highWatermark();
     }
 
     private Status search(KeyIndex index, Generation rows, KeyedLog now, Supplier<KeyedLog> replica) {
