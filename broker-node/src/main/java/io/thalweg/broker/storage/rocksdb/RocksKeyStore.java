@@ -186,9 +186,7 @@ public final class RocksKeyStore implements KeyStore {
     public void checkpoint(boolean erase) {
         List<Long> due = List.copyOf(dropped);
         whileOpen(() -> {
-            try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
-                database.flush(waiting);
-            }
+            flush();
             for (long generation : due) {
                 var range = List.of(start(generation), start(generation + 1));
                 database.deleteFilesInRanges(database.getDefaultColumnFamily(), range, false);
@@ -203,7 +201,17 @@ public final class RocksKeyStore implements KeyStore {
                 database.delete(writes, key(STATES, 0, generation));
                 unerased.remove(generation);
             }
+            if (erase) {
+                // The manifest lists the replaced files until its next change.
+                flush();
+            }
         });
+    }
+
+    private void flush() throws RocksDBException {
+        try (FlushOptions waiting = new FlushOptions().setWaitForFlush(true).setAllowWriteStall(true)) {
+            database.flush(waiting);
+        }
     }
 
     private void compact(long generation) throws RocksDBException {
