@@ -59,6 +59,7 @@ final class IndexedReplica {
     private volatile boolean hasLookups;
     private volatile boolean retired;
     private volatile long indexedEnd;
+    private volatile boolean renewalBlocked;
 
     // Of the working thread:
     private final List<PendingLookup> lookups = new ArrayList<>(0);
@@ -86,6 +87,11 @@ final class IndexedReplica {
         HostedPartition partition = parts.hosted().get(id);
         LogLayout layout = partition == null ? null : partition.reader().layout();
         return layout == null ? 0 : Math.max(0, layout.highWatermark() - Math.max(indexedEnd, layout.logStart()));
+    }
+
+    /** Whether the removal of obsolete rows waits for disk space or bandwidth. */
+    boolean isRenewalBlocked() {
+        return renewalBlocked;
     }
 
     void submit(PendingLookup lookup) {
@@ -244,6 +250,7 @@ final class IndexedReplica {
             KeyIndex.Progress serving = current.catchUp(partition.keyed(), wallMillis());
             indexedEnd = current.end();
             KeyIndex.Progress next = current.renew(partition.keyed(), wallMillis());
+            renewalBlocked = next == KeyIndex.Progress.BLOCKED;
             return serving == KeyIndex.Progress.CURRENT || next == KeyIndex.Progress.ADVANCED ? next : serving;
         }
         return KeyIndex.Progress.CURRENT;

@@ -177,11 +177,13 @@ public final class KeyIndexes implements AutoCloseable {
                 .toList();
         HostedPartition first =
                 behind.isEmpty() ? null : parts.hosted().get(behind.get(0).id());
+        String paused = " The build is paused until " + (SharedBuildLimit.MIN_FREE_BYTES >> 20) + " MiB are free.";
         if (first == null) {
-            return List.of();
+            return !limit.hasDiskSpace() && replicas.values().stream().anyMatch(IndexedReplica::isRenewalBlocked)
+                    ? List.of("Broker " + self + " must rebuild a key index to remove deleted keys." + paused)
+                    : List.of();
         }
         String others = behind.size() == 1 ? "" : " and " + (behind.size() - 1) + " more partitions";
-        String paused = " The build is paused until " + (SharedBuildLimit.MIN_FREE_BYTES >> 20) + " MiB are free.";
         return List.of("Broker " + self + " is building the key index of "
                 + first.name().text() + others + ", with "
                 + behind.stream().mapToLong(IndexedReplica::lag).sum() + " offsets left. Where it leads, lookups wait."
