@@ -121,6 +121,7 @@ final class KeyOracle {
             offset = slice.nextOffset();
         }
         keys.values().removeIf(found -> found < start);
+        keys.remove(SimKeys.DELETED_KEY);
         return keys;
     }
 

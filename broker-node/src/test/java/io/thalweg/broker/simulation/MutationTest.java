@@ -8,6 +8,7 @@ import io.thalweg.broker.simulation.transaction.TransactionSimulation;
 import io.thalweg.harness.Slow;
 import io.thalweg.harness.mutant.MutantScenario;
 import io.thalweg.harness.mutant.MutantSuite;
+import java.util.HashSet;
 import org.junit.jupiter.api.Tag;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -37,6 +38,11 @@ final class MutationTest extends MutantSuite {
             case "compacting" ->
                 new MutantScenario(
                         300, seed -> Simulation.runCompacting(seed, false).failure());
+            case "keys" ->
+                new MutantScenario(
+                        2 * KeySimulationTest.SEEDS,
+                        seed -> KeySimulationTest.run(seed, false, new HashSet<>())
+                                .failure());
             case "copying" ->
                 new MutantScenario(
                         25, seed -> Simulation.runCopying(seed, false).failure());

@@ -86,6 +86,12 @@ record SimPlan(
         return partition.replicas().isEmpty() ? 1 : minIsr;
     }
 
+    /** The simulated cleaner does not expect damaged batches. */
+    SimPlan withoutDamage() {
+        weights.put(Fault.DAMAGE, 0);
+        return this;
+    }
+
     static SimPlan draw(SimClock clock, boolean moving, boolean recovering) {
         Map<Fault, Integer> weights = new EnumMap<>(Fault.class);
         for (Fault fault : Fault.values()) {

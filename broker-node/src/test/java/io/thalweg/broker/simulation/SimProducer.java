@@ -1,6 +1,7 @@
 package io.thalweg.broker.simulation;
 
 import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.BatchKeys;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
@@ -105,8 +106,11 @@ final class SimProducer {
             return;
         }
         long deadline = leader.monotonicMillis() + 200;
-        ProducerAppend request = new ProducerAppend(
-                attempt.token, build(batch, attempt.token), acks, ProducerAppend.ANY_LOG_END, deadline);
+        RecordBatch built = build(batch, attempt.token);
+        // Some batches come without hashes, as copies do.
+        BatchKeys keys = simulation.compacts() && attempt.token % 8 != 0 ? SimKeys.keysOf(built) : null;
+        ProducerAppend request =
+                new ProducerAppend(attempt.token, built, acks, ProducerAppend.ANY_LOG_END, deadline, null, keys);
         SimReplica replica = leader.replica(uid);
         long answeringEpoch =
                 replica == null ? 0 : replica.core.positions().leaderEpoch().value();

@@ -114,6 +114,26 @@ final class Simulation {
         return run(simulation, seed);
     }
 
+    /**
+     * As {@link #runCompacting}; but even seeds have leases in place of recoveries, and a quarter has retention in
+     * place of compaction.
+     *
+     * @param clients starts further clients, and returns their final check
+     */
+    static Result runIndexing(long seed, boolean tracing, Function<Simulation, Runnable> clients) {
+        Supervision leases = seed % 2 == 0 ? Supervision.of(SimMetadata.SESSION_MILLIS, true, 25, 200) : null;
+        Simulation simulation = new Simulation(
+                new SimClock(seed, tracing),
+                clock -> SimPlan.draw(clock, false, leases == null).withoutDamage(),
+                new SimVariant(0, false, leases));
+        simulation.compacting = seed % 4 != 3;
+        Runnable finalCheck = clients.apply(simulation);
+        return run(simulation, seed, () -> {
+            simulation.run();
+            finalCheck.run();
+        });
+    }
+
     /** Runs random faults with tiering. Even seeds have recoveries, and half of the others have reassignments. */
     static Result runTiering(long seed, boolean tracing) {
         Simulation simulation = new Simulation(

@@ -20,6 +20,7 @@ import io.thalweg.broker.runtime.RuntimeCallbacks;
 import io.thalweg.broker.runtime.RuntimePorts;
 import io.thalweg.broker.runtime.RuntimeSettings;
 import io.thalweg.broker.runtime.access.PartitionAccess;
+import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.CommittedApplierFactory;
 import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.broker.runtime.loop.LoopClock;
@@ -222,6 +223,10 @@ public final class LocalBroker implements AutoCloseable {
     }
 
     /** Where its peers reach it, on loopback. */
+    public HostedPartitions hosted() {
+        return runtime.hosted();
+    }
+
     public int port() {
         return port;
     }

@@ -1,0 +1,166 @@
+package io.thalweg.broker.app;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import com.google.protobuf.ByteString;
+import io.thalweg.broker.record.KeyHash;
+import io.thalweg.proto.v1.DeleteTopicRequest;
+import io.thalweg.proto.v1.KeyAppendRequest;
+import io.thalweg.proto.v1.KeyServiceGrpc;
+import io.thalweg.proto.v1.LatestRequest;
+import io.thalweg.proto.v1.LatestResponse;
+import io.thalweg.proto.v1.Record;
+import io.thalweg.proto.v1.TrimPartitionRequest;
+import java.io.IOException;
+import java.net.URI;
+import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
+import java.nio.file.Path;
+import java.util.List;
+import java.util.Map;
+import java.util.concurrent.TimeUnit;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
+import org.junit.jupiter.api.io.TempDir;
+
+/** The files of the key index on real brokers: through failovers, restarts, damage and deletions. */
+final class KeyIndexIT {
+    private static final String TOPIC = "accounts";
+    private static final int KEYS = 50;
+
+    @TempDir
+    Path directory;
+
+    private TestCluster cluster;
+
+    @AfterEach
+    void stop() {
+        cluster.close();
+    }
+
+    @Test
+    void shouldKeepItsIndexThroughAFailoverAndARestartAndRebuildADamagedOne() throws IOException {
+        cluster = TestCluster.start(directory, 3);
+        new RawClient(cluster.channel(1)).createTopic("plain", 1, 3);
+        assertThat(keysDirectory(1)).doesNotExist();
+        new RawClient(cluster.channel(1)).createTopic(TOPIC, 3, 3, Map.of("key.index", "true"));
+        IntStream.range(0, KEYS).forEach(key -> create(1 + key % 3, "key-" + key));
+        TestCluster.soon(
+                () -> assertThat(List.of(indexed(1), indexed(2), indexed(3))).containsOnly(KEYS));
+
+        cluster.stop(1);
+        assertAllFound(2);
+        assertThat(List.of(indexed(2), indexed(3))).as("after the failover").containsOnly(KEYS);
+
+        cluster.startAgain(1);
+        create(2, "later");
+        TestCluster.soon(() -> assertThat(indexed(1)).as("after the restart").isEqualTo(1));
+
+        cluster.stop(1);
+        for (Path file : files(1)) {
+            Files.write(file, new byte[(int) Files.size(file)]);
+        }
+        cluster.startAgain(1);
+        TestCluster.soon(() -> assertThat(indexed(1)).as("after the damage").isEqualTo(KEYS + 1));
+        assertAllFound(3);
+    }
+
+    @Test
+    void shouldEraseTheHashOfADeletedKeyAndDeleteTheStoreWithTheLastTopic() {
+        cluster = TestCluster.unstarted(directory, 1);
+        cluster.set(1, Map.of("storage.erase.after", "2s"));
+        cluster.startOrClose();
+        RawClient client = new RawClient(cluster.channel(1));
+        client.createTopic(TOPIC, 1, 1, Map.of("key.index", "true"));
+        create(1, "forget me");
+        IntStream.range(0, 5).forEach(key -> create(1, "key-" + key));
+        TestCluster.soon(() -> assertThat(isOnDisk("forget me")).isTrue());
+
+        client.admin()
+                .trimPartition(TrimPartitionRequest.newBuilder()
+                        .setTopic(TOPIC)
+                        .setOffset(1)
+                        .build());
+
+        TestCluster.soon(() -> assertThat(isOnDisk("forget me")).isFalse());
+        assertThat(latest(1, "forget me").hasRecord()).isFalse();
+        assertThat(latest(1, "key-0").hasRecord()).isTrue();
+
+        client.admin()
+                .deleteTopic(DeleteTopicRequest.newBuilder().setName(TOPIC).build());
+        TestCluster.soon(() -> assertThat(keysDirectory(1)).doesNotExist());
+    }
+
+    private KeyServiceGrpc.KeyServiceBlockingStub keys(int broker) {
+        return KeyServiceGrpc.newBlockingStub(cluster.channel(broker)).withDeadlineAfter(1, TimeUnit.MINUTES);
+    }
+
+    private void create(int broker, String key) {
+        keys(broker)
+                .append(KeyAppendRequest.newBuilder()
+                        .setTopic(TOPIC)
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .setAbsent(true)
+                        .addRecords(Record.newBuilder().setValue(ByteString.copyFromUtf8("value of " + key)))
+                        .build());
+    }
+
+    private LatestResponse latest(int broker, String key) {
+        return keys(broker)
+                .latest(LatestRequest.newBuilder()
+                        .setTopic(TOPIC)
+                        .setKey(ByteString.copyFromUtf8(key))
+                        .build());
+    }
+
+    private void assertAllFound(int broker) {
+        for (int key = 0; key < KEYS; key++) {
+            assertThat(latest(broker, "key-" + key).getRecord().getValue().toStringUtf8())
+                    .isEqualTo("value of key-" + key);
+        }
+    }
+
+    private int indexed(int broker) throws IOException {
+        URI address =
+                URI.create("http://127.0.0.1:" + cluster.node(broker).ports().http() + "/metrics");
+        try (var page = address.toURL().openStream()) {
+            return new String(page.readAllBytes(), StandardCharsets.UTF_8)
+                    .lines()
+                    .filter(line -> line.startsWith("thalweg_key_index_records_total"))
+                    .mapToInt(line -> (int) Double.parseDouble(line.substring(line.lastIndexOf(' '))))
+                    .findFirst()
+                    .orElseThrow();
+        }
+    }
+
+    private Path keysDirectory(int broker) {
+        return directory.resolve("broker-" + broker).resolve("keys");
+    }
+
+    private List<Path> files(int broker) throws IOException {
+        try (Stream<Path> files = Files.list(keysDirectory(broker))) {
+            return files.toList();
+        }
+    }
+
+    /** Looks for the end of the hash, because a table omits the beginning that a row shares with the previous one. */
+    private boolean isOnDisk(String key) {
+        byte[] hash = ByteBuffer.allocate(Long.BYTES)
+                .putLong(KeyHash.of(StandardCharsets.UTF_8.encode(key)))
+                .array();
+        String wanted = new String(hash, 2, 6, StandardCharsets.ISO_8859_1);
+        try {
+            for (Path file : files(1)) {
+                if (Files.readString(file, StandardCharsets.ISO_8859_1).contains(wanted)) {
+                    return true;
+                }
+            }
+            return false;
+        } catch (IOException replaced) {
+            throw new AssertionError("a file has just been replaced", replaced);
+        }
+    }
+}

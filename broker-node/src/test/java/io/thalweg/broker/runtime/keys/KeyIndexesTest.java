@@ -1,0 +1,176 @@
+package io.thalweg.broker.runtime.keys;
+
+import static io.thalweg.broker.runtime.testing.ReplicatedPartition.ID;
+import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
+
+import io.thalweg.broker.keys.FixedLimit;
+import io.thalweg.broker.keys.KeyLookup;
+import io.thalweg.broker.keys.KeyQuery;
+import io.thalweg.broker.keys.MemoryKeyStore;
+import io.thalweg.broker.log.KeyStore;
+import io.thalweg.broker.log.KeyStoreFailure;
+import io.thalweg.broker.log.testing.MemoryLogStore;
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.action.Acks;
+import io.thalweg.broker.runtime.loop.LoopClock;
+import io.thalweg.broker.runtime.partition.HostedName;
+import io.thalweg.broker.runtime.testing.Appends;
+import io.thalweg.broker.runtime.testing.LocalBroker;
+import io.thalweg.broker.runtime.testing.ReplicatedPartition;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.image.ImageChanges;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionUid;
+import java.nio.ByteBuffer;
+import java.util.Map;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ExecutorService;
+import java.util.concurrent.Executors;
+import java.util.concurrent.ScheduledExecutorService;
+import java.util.concurrent.TimeUnit;
+import java.util.concurrent.atomic.AtomicReference;
+import java.util.stream.IntStream;
+import java.util.stream.Stream;
+import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
+import org.junit.jupiter.api.Test;
+
+/** The indexes of a real data plane, on a store that stalls and fails. */
+final class KeyIndexesTest implements KeyStoreFiles {
+    private static final long PATIENCE_NANOS = TimeUnit.MINUTES.toNanos(1);
+
+    private final ReplicatedPartition partition =
+            new ReplicatedPartition(Map.of("key.index", "true", "retention.ms", "-1"), id -> new MemoryLogStore());
+    private final LocalBroker leader = partition.broker(partition.leaderId());
+    private final ExecutorService pool = Executors.newCachedThreadPool();
+    private final ExecutorService storeThread = Executors.newSingleThreadExecutor();
+    private final ScheduledExecutorService timer = Executors.newSingleThreadScheduledExecutor();
+    private final KeyIndexes indexes = new KeyIndexes(
+            new KeyIndexes.Settings(new BrokerId(partition.leaderId()), this, new FixedLimit(), null),
+            leader.hosted(),
+            leader.access(),
+            new KeyThreads(pool, pool, storeThread, timer),
+            new LoopClock(System::currentTimeMillis, System::nanoTime));
+    private final AtomicReference<MemoryKeyStore> store = new AtomicReference<>(new MemoryKeyStore());
+
+    @Override
+    public KeyStore open() {
+        return store.get();
+    }
+
+    @Override
+    public void delete() {
+        store.set(new MemoryKeyStore());
+    }
+
+    @BeforeEach
+    void passImage() {
+        ClusterImage image = leader.hosted().image();
+        indexes.onImage(image, ImageChanges.all(image.index()));
+    }
+
+    @AfterEach
+    void stop() {
+        indexes.close();
+        Stream.of(timer, storeThread, pool).forEach(ExecutorService::shutdown);
+        partition.close();
+    }
+
+    @Test
+    void shouldNotHoldUpWritesOrFetchesWhileTheStoreStalls() throws InterruptedException {
+        var stalled = new CountDownLatch(1);
+        var released = new CompletableFuture<Void>();
+        store.get().beforeWrite(() -> {
+            stalled.countDown();
+            released.join();
+        });
+        append(Acks.ALL);
+        assertThat(stalled.await(1, TimeUnit.MINUTES)).isTrue();
+
+        IntStream.range(0, 99).forEach(unused -> append(Acks.ALL));
+        CompletableFuture<Long> latest = latest(PATIENCE_NANOS);
+
+        assertThat(Appends.committed(leader.access(), ID, 0)).hasSize(100);
+        assertThat(latest).isNotDone();
+        released.complete(null);
+        assertThat(latest.join()).isEqualTo(99);
+    }
+
+    @Test
+    void shouldRebuildADamagedStoreWhileALookupWaits() {
+        append(Acks.ALL);
+        assertThat(latest(PATIENCE_NANOS).join()).isZero();
+        MemoryKeyStore damaged = store.get();
+        damaged.beforeWrite(() -> {
+            throw new KeyStoreFailure("bad checksum", true, null);
+        });
+
+        append(Acks.ALL);
+
+        assertThatThrownBy(() -> latest(0).join()).hasMessageContaining("AWAITS_INDEX");
+        assertThat(latest(PATIENCE_NANOS).join()).isEqualTo(1);
+        assertThat(store.get().rowCount()).isEqualTo(2);
+        assertThat(store.get()).isNotSameAs(damaged);
+        assertThat(indexes.warnings()).isEmpty();
+        assertThat(leader.fatal()).isNull();
+    }
+
+    @Test
+    void shouldSeeAWriteThatOnlyTheLeaderHasAcknowledged() {
+        append(Acks.ALL);
+        assertThat(latest(PATIENCE_NANOS).join()).isZero();
+        CompletableFuture<Void> syncs = ((MemoryLogStore) partition.store(partition.leaderId() % 3 + 1)).stallSyncs();
+
+        append(Acks.LEADER);
+
+        assertThatThrownBy(() -> latest(0).join()).hasMessageContaining("AWAITS_COMMIT");
+        syncs.complete(null);
+        assertThat(latest(PATIENCE_NANOS).join()).isEqualTo(1);
+    }
+
+    @Test
+    void shouldWaitForItsLease() {
+        append(Acks.ALL);
+        leader.leased(false);
+        assertThatThrownBy(() -> latest(0).join()).hasMessageContaining("AWAITS_LEADERSHIP");
+
+        CompletableFuture<Long> latest = latest(PATIENCE_NANOS);
+        leader.leased(true);
+
+        assertThat(latest.join()).isZero();
+    }
+
+    @Test
+    void shouldFollowTheLogWithoutLookupsAndDeleteTheStoreWithTheSetting() {
+        append(Acks.ALL);
+        await().until(() -> store.get().rowCount() == 1 && indexes.lag() == 0);
+        MemoryKeyStore used = store.get();
+
+        partition.alter(Map.of("key.index", "false"));
+        passImage();
+
+        await().untilAsserted(() -> assertThat(store.get()).isNotSameAs(used));
+    }
+
+    private void append(Acks acks) {
+        RecordBatch batch = new BatchBuilder(HostedName.seedOf(ID))
+                .add(new byte[] {'k'}, new byte[1], 0)
+                .build();
+        Appends.append(leader.access(), ID, acks, batch)
+                .orTimeout(1, TimeUnit.MINUTES)
+                .join();
+    }
+
+    private CompletableFuture<Long> latest(long patienceNanos) {
+        var lookup = new KeyLookup(KeyQuery.of(KeyQuery.Kind.LATEST, ByteBuffer.wrap(new byte[] {'k'})));
+        return indexes.run(new PartitionUid(partition.log().owner()), lookup, System.nanoTime() + patienceNanos)
+                .thenApply(status -> {
+                    assertThat(status).isEqualTo(KeyLookup.Status.DONE);
+                    return lookup.result().latest().offset();
+                });
+    }
+}
