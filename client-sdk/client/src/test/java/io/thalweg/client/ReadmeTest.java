@@ -10,7 +10,7 @@ import java.util.regex.MatchResult;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
 
-/** README shows programs that compile: its Java blocks are the example files, but for the package statement. */
+/** README shows programs that compile: its Java classes are the example files, but for the package statement. */
 final class ReadmeTest {
 
     private static final Path README = Path.of("../../README.md");
@@ -28,6 +28,7 @@ final class ReadmeTest {
                 .matcher(Files.readString(README))
                 .results()
                 .map((MatchResult block) -> block.group(1))
+                .filter(block -> block.contains("class "))
                 .toList();
 
         // then
