@@ -81,8 +81,9 @@ flow("the settings of any broker are shown beside those of the others", async ()
   await user.seesIn("Settings", "broker.id2file1, 3");
   await user.fill({ "Filter settings": "timeout" });
 
-  await user.seesColumn("Settings", 2, ["45s", "2s", "30s", "10s", "3600000"]);
-  await user.seesColumn("Settings", 3, ["default", "environment", "environment", "file", "default"]);
+  await user.seesColumn("Settings", 2, ["45s", "620s", "620s", "2s", "30s", "10s", "3600000"]);
+  const origins = ["default", "default", "default", "environment", "environment", "file", "default"];
+  await user.seesColumn("Settings", 3, origins);
   await user.findsAccessible();
 });
 
