@@ -23,7 +23,7 @@ async function search(user: Visitor, fields: Record<string, string>, keys: strin
 }
 
 const numberKeys: Scenario = async (cluster, user) => {
-  await cluster.call("AdminService/CreateTopic", { name: "accounts", partitions: 5 });
+  await cluster.call("AdminService/CreateTopic", { name: "accounts", partitions: 5, config: { "key.index": "true" } });
   await cluster.run("produce accounts --key-separator = --key-format long", "42=ÉMILE\n-9223372036854775808=low\n");
   await user.open("topics/accounts");
   await search(user, { "Exact key": "42" }, ["long 42"]);
