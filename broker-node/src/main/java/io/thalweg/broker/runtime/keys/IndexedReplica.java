@@ -16,6 +16,7 @@ import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -259,7 +260,7 @@ final class IndexedReplica {
     /** The index in the current session of the store; null without one. */
     private @Nullable KeyIndex index() {
         IndexStore.Session open = parts.store().session();
-        if (open != session) {
+        if (!Objects.equals(open, session)) {
             session = open;
             indexedEnd = 0;
             // A claim may fail, and the previous session's index must not stay.
