@@ -29,7 +29,7 @@ final class Remedies {
                 "read the key again with `thalweg get TOPIC KEY -o json`, and give its offset to --if-last;"
                         + " for an absent key, use --if-absent";
             case KEY_INDEX_BUILDING ->
-                "retry later, or with a longer --timeout; the metric thalweg_key_index_lag shows the progress";
+                "retry later, or with a longer --timeout; `thalweg cluster health` shows the progress";
             case KEY_INDEX_UNUSABLE ->
                 "see docs/keys.md#index-an-existing-topic; `thalweg consume TOPIC --key KEY` needs no index";
             default -> failure.remedy();
