@@ -52,7 +52,7 @@ final class Runner {
     private int topics;
 
     /** A warm-up lasts as long as the processes that ran it. */
-    private record WarmUp(List<Long> pids, String scenario) {}
+    private record WarmUp(List<Long> pids, String label) {}
 
     /** @param suffix appended to the titles of the systems in the results */
     Runner(Fleet fleet, Catalogue catalogue, Timing timing, Results results, String suffix) {
@@ -165,7 +165,7 @@ final class Runner {
             if (failedWarmUps.getOrDefault(label, 0) > 1) {
                 return;
             }
-            WarmUp warmUp = new WarmUp(fleet.start(system), scenario.name());
+            WarmUp warmUp = new WarmUp(fleet.start(system), label);
             if (!warm.contains(warmUp) && !runUntilSteady(system, scenario, warmUp.pids())) {
                 results.note(
                         Note.WARM_UP,
