@@ -8,11 +8,13 @@ import org.rocksdb.Cache;
 import org.rocksdb.ColumnFamilyOptions;
 import org.rocksdb.CompressionType;
 import org.rocksdb.DBOptions;
+import org.rocksdb.Env;
 import org.rocksdb.Filter;
 import org.rocksdb.IndexType;
 import org.rocksdb.InfoLogLevel;
 import org.rocksdb.LRUCache;
 import org.rocksdb.Options;
+import org.rocksdb.Priority;
 
 /**
  * The native options of a {@link RocksKeyStore}. The reasons for them:
@@ -39,6 +41,14 @@ final class KeyStoreOptions implements AutoCloseable {
     private static final long MAX_LOG_BYTES = 1 << 20;
     private static final int FILTER_BITS_PER_KEY = 10;
     private static final int MAX_OPEN_FILES = 256;
+
+    static {
+        // RocksDB's threads are shared in a process, and the log's store must not wait for those of this one.
+        Env shared = Env.getDefault();
+        for (Priority pool : List.of(Priority.HIGH, Priority.LOW)) {
+            shared.incBackgroundThreadsIfNeeded(shared.getBackgroundThreads(pool) + 1, pool);
+        }
+    }
 
     private final Cache cache = new LRUCache(CACHE_BYTES, 2, false, 0.9);
     private final Filter filter = new BloomFilter(FILTER_BITS_PER_KEY);
