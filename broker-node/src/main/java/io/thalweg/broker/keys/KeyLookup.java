@@ -101,7 +101,11 @@ public final class KeyLookup {
         if (current.isSlow()) {
             index.noteSlowLookup();
         }
-        if (status == KeySearch.Status.UNFINISHED || !current.log().isContinuedBy(replica.get())) {
+        if (!current.log().isContinuedBy(replica.get())) {
+            search = null;
+            return Status.UNFINISHED;
+        }
+        if (status == KeySearch.Status.UNFINISHED) {
             return Status.UNFINISHED;
         }
         if (status == KeySearch.Status.DONE) {

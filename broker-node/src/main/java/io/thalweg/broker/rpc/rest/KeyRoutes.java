@@ -17,6 +17,7 @@ import java.util.Optional;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongPredicate;
+import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import tools.jackson.core.JsonGenerator;
 
@@ -119,17 +120,18 @@ final class KeyRoutes {
                 .build();
     }
 
-    static RestResponse record(LatestResponse found, LongPredicate memory) {
+    /** Reserves the memory at once, because the records may wait for the thread that encodes them. */
+    static Supplier<RestResponse> record(LatestResponse found, LongPredicate memory) {
         if (!found.hasRecord()) {
-            return new RestResponse(404, HEADERS, ABSENT, () -> {});
+            return () -> new RestResponse(404, HEADERS, ABSENT, () -> {});
         }
         reserve(List.of(found.getRecord()), memory);
-        return ok(json -> write(json, found.getPartition(), found.getRecord()));
+        return () -> ok(json -> write(json, found.getPartition(), found.getRecord()));
     }
 
-    static RestResponse page(HistoryResponse page, LongPredicate memory) {
+    static Supplier<RestResponse> page(HistoryResponse page, LongPredicate memory) {
         reserve(page.getRecordsList(), memory);
-        return ok(json -> {
+        return () -> ok(json -> {
             json.writeStartObject().writeArrayPropertyStart("records");
             page.getRecordsList().forEach(record -> write(json, page.getPartition(), record));
             json.writeEndArray();

@@ -33,6 +33,7 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.IntConsumer;
 import java.util.function.LongSupplier;
+import java.util.function.Supplier;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -277,12 +278,14 @@ public final class RecordsApi implements RestService {
 
         CompletableFuture<RestResponse> latest() {
             return call(KeyServiceGrpc.getLatestMethod(), KeyRoutes.latest(target))
-                    .thenApplyAsync(found -> KeyRoutes.record(found, request.reserve()), parts.threads());
+                    .thenApply(found -> KeyRoutes.record(found, request.reserve()))
+                    .thenApplyAsync(Supplier::get, parts.threads());
         }
 
         CompletableFuture<RestResponse> history() {
             return call(KeyServiceGrpc.getHistoryMethod(), KeyRoutes.history(target))
-                    .thenApplyAsync(page -> KeyRoutes.page(page, request.reserve()), parts.threads());
+                    .thenApply(page -> KeyRoutes.page(page, request.reserve()))
+                    .thenApplyAsync(Supplier::get, parts.threads());
         }
 
         CompletableFuture<RestResponse> acknowledge() {

@@ -14,8 +14,7 @@ import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.model.PartitionId;
-import java.util.ArrayList;
-import java.util.List;
+import java.util.ArrayDeque;
 import java.util.Objects;
 import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
@@ -63,7 +62,7 @@ final class IndexedReplica {
     private volatile boolean renewalBlocked;
 
     // Of the working thread:
-    private final List<PendingLookup> lookups = new ArrayList<>(0);
+    private final Queue<PendingLookup> lookups = new ArrayDeque<>(0);
     private IndexStore.@Nullable Session session;
     private @Nullable KeyIndex index;
 
@@ -206,9 +205,13 @@ final class IndexedReplica {
     private boolean advanceLookups(@Nullable KeyIndex current, HostedPartition partition) {
         boolean awaitsIndex = false;
         long now = parts.clock().nanos().getAsLong();
-        for (PendingLookup lookup : lookups) {
+        for (int left = lookups.size(); left > 0; left--) {
+            PendingLookup lookup = lookups.element();
+            KeyLookup.Status status = lookup.advance(current, partition::keyed, now, wake);
+            // A finished lookup holds its records, so it must be dropped before the next one copies any.
+            lookups.remove();
             if (!lookup.outcome().isDone()) {
-                KeyLookup.Status status = lookup.advance(current, partition::keyed, now, wake);
+                lookups.add(lookup);
                 awaitsIndex |= status == KeyLookup.Status.AWAITS_INDEX;
                 if (status == KeyLookup.Status.UNFINISHED && !lookup.isLoading()) {
                     signalled = true;

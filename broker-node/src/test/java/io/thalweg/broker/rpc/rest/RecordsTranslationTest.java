@@ -139,7 +139,7 @@ final class RecordsTranslationTest {
         var found = LatestResponse.newBuilder()
                 .setRecord(KeyRecord.newBuilder().setValue(ByteString.copyFromUtf8("\n".repeat(1_000))))
                 .build();
-        int size = KeyRoutes.record(found, bytes -> true).body().size();
+        int size = KeyRoutes.record(found, bytes -> true).get().body().size();
 
         assertThatThrownBy(() -> KeyRoutes.record(found, bytes -> bytes < size)).hasMessageContaining("try again");
     }

@@ -24,15 +24,19 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.PartitionUid;
+import java.lang.ref.WeakReference;
 import java.nio.ByteBuffer;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutorService;
 import java.util.concurrent.Executors;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicReference;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
@@ -55,21 +59,21 @@ final class KeyIndexesTest implements KeyStoreFiles {
             leader.access(),
             new KeyThreads(pool, pool, storeThread, timer),
             new LoopClock(System::currentTimeMillis, System::nanoTime));
-    private final AtomicReference<MemoryKeyStore> store = new AtomicReference<>(new MemoryKeyStore());
+    private volatile MemoryKeyStore store = new MemoryKeyStore();
 
     @Override
     public KeyStore open() {
-        return store.get();
+        return store;
     }
 
     @Override
     public void delete() {
-        store.set(new MemoryKeyStore());
+        store = new MemoryKeyStore();
     }
 
     @BeforeEach
     void passImage() {
-        ClusterImage image = leader.hosted().image();
+        ClusterImage image = Objects.requireNonNull(leader.hosted().image());
         indexes.onImage(image, ImageChanges.all(image.index()));
     }
 
@@ -84,7 +88,7 @@ final class KeyIndexesTest implements KeyStoreFiles {
     void shouldNotHoldUpWritesOrFetchesWhileTheStoreStalls() throws InterruptedException {
         var stalled = new CountDownLatch(1);
         var released = new CompletableFuture<Void>();
-        store.get().beforeWrite(() -> {
+        store.beforeWrite(() -> {
             stalled.countDown();
             released.join();
         });
@@ -104,7 +108,7 @@ final class KeyIndexesTest implements KeyStoreFiles {
     void shouldRebuildADamagedStoreWhileALookupWaits() {
         append(Acks.ALL);
         assertThat(latest(PATIENCE_NANOS).join()).isZero();
-        MemoryKeyStore damaged = store.get();
+        MemoryKeyStore damaged = store;
         damaged.beforeWrite(() -> {
             throw new KeyStoreFailure("bad checksum", true, null);
         });
@@ -113,8 +117,8 @@ final class KeyIndexesTest implements KeyStoreFiles {
 
         assertThatThrownBy(() -> latest(0).join()).hasMessageContaining("AWAITS_INDEX");
         assertThat(latest(PATIENCE_NANOS).join()).isEqualTo(1);
-        assertThat(store.get().rowCount()).isEqualTo(2);
-        assertThat(store.get()).isNotSameAs(damaged);
+        assertThat(store.rowCount()).isEqualTo(2);
+        assertThat(store).isNotSameAs(damaged);
         assertThat(indexes.warnings()).isEmpty();
         assertThat(leader.fatal()).isNull();
     }
@@ -132,6 +136,29 @@ final class KeyIndexesTest implements KeyStoreFiles {
         assertThat(latest(PATIENCE_NANOS).join()).isEqualTo(1);
     }
 
+    /** Each result is a copy, so a few hundred readers of one large value could otherwise fill the heap. */
+    @Test
+    void shouldReleaseAResultBeforeItServesTheNextLookup() {
+        append(Acks.ALL);
+        assertThat(latest(PATIENCE_NANOS).join()).isZero();
+        leader.leased(false);
+        List<WeakReference<KeyLookup>> served = new CopyOnWriteArrayList<>();
+        List<CompletableFuture<Long>> retained = new ArrayList<>();
+        for (int count = 0; count < 5; count++) {
+            KeyLookup lookup = lookup();
+            var reference = new WeakReference<>(lookup);
+            retained.add(run(lookup, PATIENCE_NANOS).thenApply(status -> {
+                System.gc();
+                served.add(reference);
+                return served.stream().filter(each -> each.get() != null).count();
+            }));
+        }
+
+        leader.leased(true);
+
+        assertThat(retained.stream().map(CompletableFuture::join)).allMatch(count -> count <= 2);
+    }
+
     @Test
     void shouldWaitForItsLease() {
         append(Acks.ALL);
@@ -147,13 +174,13 @@ final class KeyIndexesTest implements KeyStoreFiles {
     @Test
     void shouldFollowTheLogWithoutLookupsAndDeleteTheStoreWithTheSetting() {
         append(Acks.ALL);
-        await().until(() -> store.get().rowCount() == 1 && indexes.lag() == 0);
-        MemoryKeyStore used = store.get();
+        await().until(() -> store.rowCount() == 1 && indexes.lag() == 0);
+        MemoryKeyStore used = store;
 
         partition.alter(Map.of("key.index", "false"));
         passImage();
 
-        await().untilAsserted(() -> assertThat(store.get()).isNotSameAs(used));
+        await().untilAsserted(() -> assertThat(store).isNotSameAs(used));
     }
 
     private void append(Acks acks) {
@@ -166,11 +193,18 @@ final class KeyIndexesTest implements KeyStoreFiles {
     }
 
     private CompletableFuture<Long> latest(long patienceNanos) {
-        var lookup = new KeyLookup(KeyQuery.of(KeyQuery.Kind.LATEST, ByteBuffer.wrap(new byte[] {'k'})));
-        return indexes.run(new PartitionUid(partition.log().owner()), lookup, System.nanoTime() + patienceNanos)
-                .thenApply(status -> {
-                    assertThat(status).isEqualTo(KeyLookup.Status.DONE);
-                    return lookup.result().latest().offset();
-                });
+        KeyLookup lookup = lookup();
+        return run(lookup, patienceNanos).thenApply(status -> {
+            assertThat(status).isEqualTo(KeyLookup.Status.DONE);
+            return lookup.result().records().get(0).offset();
+        });
+    }
+
+    private static KeyLookup lookup() {
+        return new KeyLookup(KeyQuery.of(KeyQuery.Kind.LATEST, ByteBuffer.wrap(new byte[] {'k'})));
+    }
+
+    private CompletableFuture<KeyLookup.Status> run(KeyLookup lookup, long patienceNanos) {
+        return indexes.run(new PartitionUid(partition.log().owner()), lookup, System.nanoTime() + patienceNanos);
     }
 }
