@@ -23,6 +23,7 @@ import java.util.concurrent.TimeUnit;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
@@ -35,6 +36,11 @@ final class KeyIndexIT {
     Path directory;
 
     private TestCluster cluster;
+
+    @BeforeEach
+    void prepare() {
+        cluster = TestCluster.unstarted(directory, 1);
+    }
 
     @AfterEach
     void stop() {
@@ -70,7 +76,6 @@ final class KeyIndexIT {
 
     @Test
     void shouldEraseTheHashOfADeletedKeyAndDeleteTheStoreWithTheLastTopic() {
-        cluster = TestCluster.unstarted(directory, 1);
         cluster.set(1, Map.of("storage.erase.after", "2s"));
         cluster.startOrClose();
         RawClient client = new RawClient(cluster.channel(1));

@@ -3,8 +3,8 @@ package io.thalweg.broker.keys;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import java.nio.charset.StandardCharsets;
-import java.util.HashMap;
-import java.util.Map;
+import java.util.Comparator;
+import java.util.List;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 
@@ -94,7 +94,7 @@ final class KeyIndexTest {
             log.appendKeys(200);
             log.startAt(Math.max(0, log.end - retained));
             log.keepUp();
-            assertThat(log.rows.rowCount()).isLessThanOrEqualTo(2 * retained);
+            assertThat(log.rows.rowCount()).isLessThanOrEqualTo(2L * retained);
         }
 
         assertThat(log.indexedRecords).isLessThan(2 * log.end);
@@ -167,16 +167,18 @@ final class KeyIndexTest {
     @Test
     void shouldServeNoLookupWhileTheLogHasAMisplacedRecord() {
         KeyScheme half = KeyScheme.of(0, 2);
-        Map<Boolean, String> keys = new HashMap<>();
-        IntStream.range(0, 20).forEach(key -> keys.put(half.owns(StandardCharsets.UTF_8.encode("k" + key)), "k" + key));
-        log.append(keys.get(false));
-        log.append(keys.get(true));
+        List<String> keys = IntStream.range(0, 20)
+                .mapToObj(key -> "k" + key)
+                .sorted(Comparator.comparing(key -> half.owns(StandardCharsets.UTF_8.encode(key))))
+                .toList();
+        log.append(keys.get(0));
+        log.append(keys.get(19));
         log.keepUp();
 
         log.index = log.open(half);
         assertThat(log.status(KeyQuery.Kind.PLACEMENT, "")).isEqualTo(KeyLookup.Status.MISPLACED);
 
         log.startAt(1);
-        assertThat(log.latest(keys.get(true))).isEqualTo(1);
+        assertThat(log.latest(keys.get(19))).isEqualTo(1);
     }
 }

@@ -1,6 +1,8 @@
 package io.thalweg.broker.keys;
 
 import io.thalweg.broker.log.KeyStore;
+import java.nio.ByteBuffer;
+import java.nio.LongBuffer;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -15,7 +17,7 @@ public final class MemoryKeyStore implements KeyStore {
     private record Row(long generation, long hash) {}
 
     /** A null state drops the generation. */
-    private record Change(long generation, byte @Nullable [] state, long[] rows) {}
+    private record Change(long generation, @Nullable ByteBuffer state, LongBuffer rows) {}
 
     private final List<Change> changes = new ArrayList<>();
     private final Map<Long, byte[]> states = new HashMap<>();
@@ -59,11 +61,11 @@ public final class MemoryKeyStore implements KeyStore {
             states.remove(change.generation());
             rows.keySet().removeIf(row -> row.generation() == change.generation());
         } else {
-            states.put(change.generation(), change.state());
+            states.put(change.generation(), change.state().array());
         }
-        for (int at = 0; at < change.rows().length; at += 2) {
-            rows.computeIfAbsent(new Row(change.generation(), change.rows()[at]), row -> new TreeSet<>())
-                    .add(change.rows()[at + 1]);
+        for (int at = 0; at < change.rows().limit(); at += 2) {
+            rows.computeIfAbsent(new Row(change.generation(), change.rows().get(at)), row -> new TreeSet<>())
+                    .add(change.rows().get(at + 1));
         }
     }
 
@@ -80,7 +82,7 @@ public final class MemoryKeyStore implements KeyStore {
     @Override
     public void write(long generation, byte[] state, long[] added) {
         beforeWrite.run();
-        add(new Change(generation, state, added));
+        add(new Change(generation, ByteBuffer.wrap(state), LongBuffer.wrap(added)));
     }
 
     @Override
@@ -92,7 +94,7 @@ public final class MemoryKeyStore implements KeyStore {
 
     @Override
     public void drop(long generation) {
-        add(new Change(generation, null, new long[0]));
+        add(new Change(generation, null, LongBuffer.allocate(0)));
     }
 
     @Override

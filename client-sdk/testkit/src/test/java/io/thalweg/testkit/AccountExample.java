@@ -5,6 +5,7 @@ import io.thalweg.client.api.KeyConflictException;
 import io.thalweg.client.api.keys.Expected;
 import io.thalweg.client.api.keys.Keys;
 import io.thalweg.client.api.serde.Serdes;
+import java.util.Objects;
 
 /** An account whose state is its history. Two services can never spend the same money. */
 final class AccountExample {
@@ -19,7 +20,7 @@ final class AccountExample {
             long balance = amount;
             Expected version = Expected.absent();
             for (var event : accounts.history(id)) {
-                balance += event.value();
+                balance += Objects.requireNonNull(event.value());
                 version = Expected.last(event.offset());
             }
             if (balance < 0) {
