@@ -12,6 +12,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.stream.IntStream;
 
@@ -19,9 +20,10 @@ import java.util.stream.IntStream;
  * Finds out whether a topic has records in another partition than that of their key. A lookup asks only one partition,
  * and would call such a key absent.
  *
- * <p>The records of a topic can be older than its index, so a broker asks all leaders before it serves the first call.
- * It does not wait for a topic whose settings have never changed. Restores and mirrors may add misplaced records at any
- * time, so it repeats the question while there are calls. Thread-safe, never blocks.
+ * <p>The records of a topic can be older than its index, so a broker needs a confirmation from all leaders before it
+ * serves the first call. Restores and mirrors may add misplaced records at any time, so it repeats the question while
+ * there are calls. Once a topic is confirmed, or if it was never altered, a leader that cannot respond stops no call.
+ * Thread-safe, never blocks.
  */
 public final class PlacementCensus {
     private static final long INTERVAL_NANOS = TimeUnit.SECONDS.toNanos(30);
@@ -29,6 +31,7 @@ public final class PlacementCensus {
     /** After a census that has not confirmed the placement. */
     private static final long RETRY_NANOS = TimeUnit.MILLISECONDS.toNanos(250);
 
+    private static final long MAX_TRUSTING_WAIT_MILLIS = 1_000;
     private static final int PARALLEL_CALLS = 16;
     private static final CompletableFuture<Void> CONFIRMED = CompletableFuture.allOf();
     private static final PeerKeyRequest CHECK = PeerKeyRequest.newBuilder()
@@ -42,13 +45,16 @@ public final class PlacementCensus {
         }
     }
 
-    private final ImageView view;
-    private final KeyLeaders leaders;
+    private final Function<PartitionId, CompletableFuture<Void>> leaders;
     private final LongSupplier nanos;
     private final Map<TopicId, Census> topics = new ConcurrentHashMap<>();
 
     public PlacementCensus(ImageView view, KeyLeaders leaders, LongSupplier nanos) {
-        this.view = view;
+        this(partition -> leaders.send(view.image(), partition, CHECK).thenAccept(placed -> {}), nanos);
+    }
+
+    /** @param leaders asks the leader of a partition */
+    PlacementCensus(Function<PartitionId, CompletableFuture<Void>> leaders, LongSupplier nanos) {
         this.leaders = leaders;
         this.nanos = nanos;
     }
@@ -76,30 +82,38 @@ public final class PlacementCensus {
         }
         boolean trusted = last == null ? topic.version() == topic.createdIndex() : last.isConfirmed();
         var done = new CompletableFuture<Void>();
-        Census next = new Census(trusted ? CONFIRMED : done, done, now);
+        boolean recent = last != null && now - last.beganNanos() < 2 * INTERVAL_NANOS;
+        Census next = new Census(!trusted ? done : recent ? CONFIRMED : briefly(done), done, now);
         if (last == null ? topics.putIfAbsent(topic.id(), next) != null : !topics.replace(topic.id(), last, next)) {
             return confirm(topic);
         }
-        askFrom(topic, 0).whenComplete((placed, problem) -> {
+        askFrom(topic, 0, trusted).whenComplete((placed, problem) -> {
             if (problem == null) {
                 done.complete(null);
-                return;
-            }
-            if (KeyFailures.isMisplaced(Replies.failure(problem))) {
+            } else {
                 topics.replace(topic.id(), next, new Census(done, done, now));
+                done.completeExceptionally(problem);
             }
-            done.completeExceptionally(problem);
         });
         return next.verdict();
     }
 
-    private CompletableFuture<Void> askFrom(Topic topic, int first) {
+    private static CompletableFuture<Void> briefly(CompletableFuture<Void> census) {
+        return census.copy().completeOnTimeout(null, MAX_TRUSTING_WAIT_MILLIS, TimeUnit.MILLISECONDS);
+    }
+
+    /** @param trusted whether to fail only for misplaced records */
+    private CompletableFuture<Void> askFrom(Topic topic, int first, boolean trusted) {
         int count = topic.partitions().size();
         int end = Math.min(count, first + PARALLEL_CALLS);
         var calls = IntStream.range(first, end)
-                .mapToObj(index -> leaders.send(view.image(), new PartitionId(topic.id(), index), CHECK))
+                .mapToObj(index -> leaders.apply(new PartitionId(topic.id(), index)))
+                .map(call -> call.exceptionallyCompose(
+                        problem -> trusted && !KeyFailures.isMisplaced(Replies.failure(problem))
+                                ? CONFIRMED
+                                : CompletableFuture.failedFuture(problem)))
                 .toArray(CompletableFuture<?>[]::new);
         CompletableFuture<Void> all = CompletableFuture.allOf(calls);
-        return end == count ? all : all.thenCompose(placed -> askFrom(topic, end));
+        return end == count ? all : all.thenCompose(placed -> askFrom(topic, end, trusted));
     }
 }
