@@ -8,8 +8,8 @@ import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.broker.transaction.partition.TransactionView;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.OptionalLong;
-import java.util.stream.LongStream;
 
 /**
  * One attempt to index a log: a row for every keyed record from {@code start} to {@code end}. Rows are only added.
@@ -23,7 +23,16 @@ final class Generation {
     /** A generation that is further behind, in offsets, is subject to the {@link BuildLimit}. */
     static final long MAX_UNLIMITED_LAG = 1 << 16;
 
+    /** The same for the records that are older than the generation. It is small, because many may begin together. */
+    private static final long MAX_UNLIMITED_BACKLOG = 256;
+
     private static final int READ_BYTES = 256 << 10;
+    private static final int MAX_DECODED_BYTES = 2 << 20;
+
+    /** What the row of a record counts as, in decoded bytes. */
+    private static final int BYTES_PER_RECORD = 128;
+
+    static final int MAX_ROWS_PER_WRITE = 1 << 14;
     private static final byte FORMAT = 1;
     private static final int STATE_BYTES = 1 + 2 * Integer.BYTES + 10 * Long.BYTES;
     private static final long UNVERIFIED = -1;
@@ -53,6 +62,7 @@ final class Generation {
     private long anchorChain;
     private long rows;
     private long backlogRows;
+    private boolean stored;
 
     /** The end of the last record that no lookup would find: it is in the wrong partition, or cannot be decoded. */
     private long misplacedEnd;
@@ -75,8 +85,9 @@ final class Generation {
     }
 
     /** Continues a stored generation, whose {@link #ownerOf owner} is known. */
-    Generation(KeyStore store, KeyScheme scheme, long id, byte[] stored) {
-        ByteBuffer state = ByteBuffer.wrap(stored).position(1);
+    Generation(KeyStore store, KeyScheme scheme, long id, byte[] storedState) {
+        ByteBuffer state = ByteBuffer.wrap(storedState).position(1);
+        this.stored = true;
         this.store = store;
         this.scheme = scheme;
         this.id = id;
@@ -132,10 +143,10 @@ final class Generation {
         if (end == highWatermark) {
             return verify(log) ? Step.CURRENT : Step.INVALID;
         }
-        boolean far = highWatermark - end > MAX_UNLIMITED_LAG;
         // Pacing new records too would keep the index behind a fast producer forever.
-        boolean paced = far && end < backlogEnd;
-        if ((far && !limit.hasDiskSpace()) || (paced && !limit.isOpen())) {
+        boolean paced = backlogEnd - end > MAX_UNLIMITED_BACKLOG;
+        boolean needsSpace = paced || highWatermark - end > MAX_UNLIMITED_LAG;
+        if ((needsSpace && !limit.hasDiskSpace()) || (paced && !limit.isOpen())) {
             return verify(log) ? Step.BLOCKED : Step.INVALID;
         }
         // If the log is replaced meanwhile, then either the old anchor fails now, or the new one at the next step.
@@ -164,33 +175,62 @@ final class Generation {
         return true;
     }
 
+    /** A few compressed bytes can hold a million records, so a step is bounded by what it decodes. */
     private void write(KeyedLog log, LogSlice slice) {
-        LongStream.Builder pairs = LongStream.builder();
+        var step = new Rows();
+        long next = slice.nextOffset();
         TransactionView transactions = log.log().transactions();
         for (RecordBatch batch : RecordBatches.of(slice.batches())) {
+            if (step.decodedBytes >= MAX_DECODED_BYTES) {
+                next = batch.baseOffset();
+                break;
+            }
             if (!batch.isControl() && (transactions.isOpen(batch) || !transactions.isAborted(batch))) {
-                addRows(batch, pairs);
+                step.addAll(batch);
             }
         }
-        long[] added = pairs.build().toArray();
-        rows += added.length / 2;
         backlogRows = end < backlogEnd ? rows : backlogRows;
-        end = slice.nextOffset();
-        store.write(id, state(), added);
+        end = next;
+        step.write();
     }
 
-    private void addRows(RecordBatch batch, LongStream.Builder pairs) {
-        try (RecordWalk walk = RecordWalk.of(batch)) {
-            while (walk.next()) {
-                ByteBuffer key = walk.key();
-                if (key != null && scheme.owns(key)) {
-                    pairs.add(scheme.hash(key)).add(walk.offset());
-                } else if (key != null) {
-                    misplacedEnd = walk.offset() + 1;
+    /** The rows of one step. Rows above the stored end are harmless, so a large batch is written in parts. */
+    private final class Rows {
+        private long[] pairs = new long[16];
+        private int length;
+        private long decodedBytes;
+
+        void addAll(RecordBatch batch) {
+            try (RecordWalk walk = RecordWalk.of(batch)) {
+                while (walk.next()) {
+                    decodedBytes += walk.recordBytes() + BYTES_PER_RECORD;
+                    ByteBuffer key = walk.key();
+                    if (key != null && scheme.owns(key)) {
+                        add(scheme.hash(key), walk.offset());
+                    } else if (key != null) {
+                        misplacedEnd = walk.offset() + 1;
+                    }
                 }
+            } catch (MalformedBatchException e) {
+                misplacedEnd = batch.nextOffset();
             }
-        } catch (MalformedBatchException e) {
-            misplacedEnd = batch.nextOffset();
+        }
+
+        private void add(long hash, long offset) {
+            if (length == 2 * MAX_ROWS_PER_WRITE) {
+                write();
+            } else if (length == pairs.length) {
+                pairs = Arrays.copyOf(pairs, 2 * length);
+            }
+            pairs[length++] = hash;
+            pairs[length++] = offset;
+            rows++;
+        }
+
+        void write() {
+            stored = true;
+            store.write(id, state(), Arrays.copyOf(pairs, length));
+            length = 0;
         }
     }
 
@@ -234,7 +274,7 @@ final class Generation {
     }
 
     void drop() {
-        if (end > start) {
+        if (stored) {
             store.drop(id);
         }
     }

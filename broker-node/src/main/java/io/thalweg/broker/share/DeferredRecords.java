@@ -17,10 +17,9 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The unfinished records that were never delivered, and wait for their time or for an earlier record of their key.
- * Their keys and times are in the log, so the state has only one bit for each.
- *
- * <p>A block is indexed when one of its records is due. The index also links the deferred records of each key, so all
- * blocks with keys are indexed and linked in offset order. Without a {@link KeyFilter}, no record is added until then.
+ * Their keys and times are in the log, so the state has only one bit for each. A block is indexed when one of its
+ * records is due. The index also links the deferred records of each key, so all blocks with keys are indexed and linked
+ * in offset order. Without a {@link KeyFilter}, no record is added until then.
  */
 final class DeferredRecords {
     private static final int BYTES_PER_BLOCK = 1_200;

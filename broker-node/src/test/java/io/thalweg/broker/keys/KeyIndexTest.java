@@ -2,6 +2,8 @@ package io.thalweg.broker.keys;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.codec.compression.Codec;
 import java.nio.charset.StandardCharsets;
 import java.util.Comparator;
 import java.util.List;
@@ -33,6 +35,22 @@ final class KeyIndexTest {
     }
 
     @Test
+    void shouldBoundTheMemoryOfAStepHoweverWellTheRecordsCompress() {
+        for (int batch = 0; batch < 3; batch++) {
+            BatchBuilder dense = new BatchBuilder(IndexedLog.SEED).codec(Codec.ZSTD);
+            IntStream.range(0, 40_000).forEach(unused -> dense.add(new byte[] {'k'}, new byte[0], 0));
+            log.append(dense.build());
+        }
+
+        log.index.catchUp(log.view(), 0);
+
+        assertThat(log.index.end()).isEqualTo(40_000);
+        assertThat(log.rows.maxRowsPerWrite()).isEqualTo(Generation.MAX_ROWS_PER_WRITE);
+        assertThat(log.latest("k")).isEqualTo(119_999);
+        assertThat(log.rows.rowCount()).isEqualTo(120_000);
+    }
+
+    @Test
     void shouldIndexNoRecordAgainAfterARestartOrAnElection() {
         log.appendKeys(5_000);
         log.keepUp();
@@ -60,7 +78,7 @@ final class KeyIndexTest {
 
     @Test
     void shouldPaceAndPauseABuildAndNeverCallAKeyAbsent() {
-        log.appendKeys(MANY);
+        log.appendKeys(1_000);
 
         log.limit.diskSpace = false;
         assertThat(log.status(KeyQuery.Kind.LATEST, "k0")).isEqualTo(KeyLookup.Status.AWAITS_INDEX);

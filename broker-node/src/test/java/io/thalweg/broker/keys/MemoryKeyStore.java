@@ -47,6 +47,13 @@ public final class MemoryKeyStore implements KeyStore {
         return finds;
     }
 
+    public synchronized int maxRowsPerWrite() {
+        return changes.stream()
+                .mapToInt(change -> change.rows().limit() / 2)
+                .max()
+                .orElse(0);
+    }
+
     public synchronized long rowCount() {
         return rows.values().stream().mapToLong(Set::size).sum();
     }

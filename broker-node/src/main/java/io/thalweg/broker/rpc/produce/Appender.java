@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.produce;
 
+import io.thalweg.broker.record.BatchKeys;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
@@ -196,6 +197,7 @@ public final class Appender {
         private @Nullable CompletableFuture<Boolean> refresh;
         private @Nullable Failure rejection;
         private int growthBytes;
+        private int hashBytes;
         private boolean logAppendTime;
 
         Completion(
@@ -307,6 +309,13 @@ public final class Appender {
             RecordBatch sent = request.batch();
             RecordBatch stored = StoredForm.of(sent, BatchIntake.seed(request.partition()), config);
             logAppendTime = stored.hasLogAppendTime();
+            BatchKeys keys = checked.keys();
+            if (keys != null) {
+                if (!parts.budget().take((long) keys.count() * Long.BYTES)) {
+                    throw new RejectedException(parts.budget().exhausted());
+                }
+                hashBytes = keys.count() * Long.BYTES;
+            }
             int growth = stored.length() - sent.length();
             if (growth > 0) {
                 if (!parts.budget().take(growth)) {
@@ -326,7 +335,7 @@ public final class Appender {
             if (growthBytes > 0) {
                 parts.rewrites().grow(request.partition(), -growthBytes);
             }
-            parts.budget().giveBack((long) request.batch().length() + growthBytes);
+            parts.budget().giveBack((long) request.batch().length() + growthBytes + hashBytes);
         }
 
         private void fail(Failure failure) {

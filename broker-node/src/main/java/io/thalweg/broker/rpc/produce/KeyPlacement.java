@@ -10,30 +10,37 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
+import java.util.Arrays;
 import java.util.Map;
-import java.util.stream.LongStream;
+import org.jspecify.annotations.Nullable;
 
 /** Rejects a batch for an indexed topic if lookups would not find one of its records. Pure. */
 final class KeyPlacement {
     private KeyPlacement() {}
 
-    /** Returns the hashes of the batch's keys. Decompresses the batch if necessary. */
-    static BatchKeys check(Topic topic, int partition, RecordBatch batch) throws RejectedException {
+    /**
+     * Decompresses the batch if necessary.
+     *
+     * @return the hashes of its keys; null if they would take more memory than the batch
+     */
+    static @Nullable BatchKeys check(Topic topic, int partition, RecordBatch batch) throws RejectedException {
         KeyScheme scheme = KeyScheme.of(partition, topic.partitions().size());
-        LongStream.Builder hashes = LongStream.builder();
+        boolean hashed = (long) batch.recordCount() * Long.BYTES <= batch.length();
+        long[] hashes = new long[hashed ? batch.recordCount() : 0];
+        int count = 0;
         try (RecordWalk walk = RecordWalk.of(batch)) {
             for (int index = 0; walk.next(); index++) {
                 ByteBuffer key = walk.key();
                 if (key != null && !scheme.owns(key)) {
                     throw new RejectedException(misplaced(topic, scheme, key, index));
-                } else if (key != null) {
-                    hashes.add(scheme.hash(key));
+                } else if (key != null && hashed) {
+                    hashes[count++] = scheme.hash(key);
                 }
             }
         } catch (MalformedBatchException e) {
             throw new RejectedException(Failure.invalid("The keys of the batch cannot be indexed: " + e.getMessage()));
         }
-        return BatchKeys.of(hashes.build().toArray());
+        return hashed ? BatchKeys.of(count == hashes.length ? hashes : Arrays.copyOf(hashes, count)) : null;
     }
 
     private static Failure misplaced(Topic topic, KeyScheme scheme, ByteBuffer key, int index) {

@@ -90,7 +90,7 @@ public record AppendRequest(
     }
 
     /** The same request with the keys of its batch. */
-    public AppendRequest withKeys(BatchKeys known) {
+    public AppendRequest withKeys(@Nullable BatchKeys known) {
         return new AppendRequest(
                 partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, transaction, known);
     }

@@ -59,7 +59,7 @@ final class IndexedReplica {
     private volatile boolean hasLookups;
     private volatile boolean retired;
     private volatile long indexedEnd;
-    private volatile boolean renewalBlocked;
+    private volatile boolean blocked;
 
     // Of the working thread:
     private final Queue<PendingLookup> lookups = new ArrayDeque<>(0);
@@ -89,9 +89,9 @@ final class IndexedReplica {
         return layout == null ? 0 : Math.max(0, layout.highWatermark() - Math.max(indexedEnd, layout.logStart()));
     }
 
-    /** Whether the removal of obsolete rows waits for disk space or bandwidth. */
-    boolean isRenewalBlocked() {
-        return renewalBlocked;
+    /** Whether a build waits for disk space or bandwidth. */
+    boolean isBlocked() {
+        return blocked;
     }
 
     void submit(PendingLookup lookup) {
@@ -254,7 +254,7 @@ final class IndexedReplica {
             KeyIndex.Progress serving = current.catchUp(partition.keyed(), wallMillis());
             indexedEnd = current.end();
             KeyIndex.Progress next = current.renew(partition.keyed(), wallMillis());
-            renewalBlocked = next == KeyIndex.Progress.BLOCKED;
+            blocked = serving == KeyIndex.Progress.BLOCKED || next == KeyIndex.Progress.BLOCKED;
             return serving == KeyIndex.Progress.CURRENT || next == KeyIndex.Progress.ADVANCED ? next : serving;
         }
         return KeyIndex.Progress.CURRENT;

@@ -179,8 +179,9 @@ public final class KeyIndexes implements AutoCloseable {
                 behind.isEmpty() ? null : parts.hosted().get(behind.get(0).id());
         String paused = " The build is paused until " + (SharedBuildLimit.MIN_FREE_BYTES >> 20) + " MiB are free.";
         if (first == null) {
-            return !limit.hasDiskSpace() && replicas.values().stream().anyMatch(IndexedReplica::isRenewalBlocked)
-                    ? List.of("Broker " + self + " must rebuild a key index to remove deleted keys." + paused)
+            return !limit.hasDiskSpace() && replicas.values().stream().anyMatch(IndexedReplica::isBlocked)
+                    ? List.of("Broker " + self + " must build a key index, for lookups or to erase deleted keys."
+                            + paused)
                     : List.of();
         }
         String others = behind.size() == 1 ? "" : " and " + (behind.size() - 1) + " more partitions";

@@ -1,0 +1,37 @@
+package io.thalweg.broker.rpc.produce;
+
+import static org.assertj.core.api.Assertions.assertThat;
+
+import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.BatchKeys;
+import io.thalweg.broker.record.BatchSeed;
+import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.codec.compression.Codec;
+import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicId;
+import java.util.List;
+import java.util.UUID;
+import java.util.stream.IntStream;
+import org.junit.jupiter.api.Test;
+
+final class KeyPlacementTest {
+    private static final Topic TOPIC = new Topic(
+            new TopicId(new UUID(1, 1)), "accounts", false, TopicConfig.DEFAULT, 0, 0, List.of(new PartitionUid(1)));
+
+    @Test
+    void shouldKeepHashesOnlyIfTheyAreNoLargerThanTheBatch() throws RejectedException {
+        assertThat(KeyPlacement.check(TOPIC, 0, batch(Codec.NONE)))
+                .extracting(BatchKeys::count)
+                .isEqualTo(10_000);
+        assertThat(KeyPlacement.check(TOPIC, 0, batch(Codec.ZSTD))).isNull();
+    }
+
+    private static RecordBatch batch(Codec codec) {
+        BatchBuilder builder = new BatchBuilder(new BatchSeed(1, 1, 0)).codec(codec);
+        IntStream.range(0, 10_000).forEach(unused -> builder.add(new byte[4], new byte[4], 0));
+        return builder.build();
+    }
+}
