@@ -83,7 +83,7 @@ public final class KeyLookup {
     }
 
     private long firstEnd(KeyedLog now) {
-        boolean needsUncommitted = query.kind() == KeyQuery.Kind.SETTLED_VERSION
+        boolean needsUncommitted = query.kind() == KeyQuery.Kind.VERSION_AT_LOG_END
                 || (now.acknowledgesEarly() && query.kind() != KeyQuery.Kind.PLACEMENT);
         return needsUncommitted ? now.logEnd() : now.highWatermark();
     }

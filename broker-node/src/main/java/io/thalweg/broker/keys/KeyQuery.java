@@ -15,7 +15,7 @@ public record KeyQuery(Kind kind, ByteBuffer key, long fromOffset, int maxRecord
         /** The same, but only when no open transaction can change it. */
         VERSION,
         /** As {@link #VERSION}, after the records that are not committed yet. */
-        SETTLED_VERSION,
+        VERSION_AT_LOG_END,
         HISTORY,
         /** No record; only whether the index is complete and usable. */
         PLACEMENT

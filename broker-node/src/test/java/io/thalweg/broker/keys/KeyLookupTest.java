@@ -66,25 +66,25 @@ final class KeyLookupTest {
         Predicate<Write> isOpen = write -> open.contains(write.producerId());
         List<Long> visible =
                 writes.stream().filter(isOpen.negate()).map(Write::offset).toList();
-        List<Long> settled =
+        List<Long> decided =
                 writes.stream().takeWhile(isOpen.negate()).map(Write::offset).toList();
         boolean endsOpen = !writes.isEmpty() && isOpen.test(writes.get(writes.size() - 1));
 
         assertThat(log.latest(key)).isEqualTo(visible.isEmpty() ? -1 : visible.get(visible.size() - 1));
         assertThat(log.status(Kind.VERSION, key)).isEqualTo(endsOpen ? Status.AWAITS_TRANSACTION : Status.DONE);
-        if (settled.isEmpty() && !visible.isEmpty()) {
+        if (decided.isEmpty() && !visible.isEmpty()) {
             assertThat(log.status(Kind.HISTORY, key)).isEqualTo(Status.AWAITS_TRANSACTION);
             return;
         }
         List<Long> read = new ArrayList<>();
         long next = 0;
-        while (next >= 0 && (read.size() < settled.size() || settled.equals(visible))) {
+        while (next >= 0 && (read.size() < decided.size() || decided.equals(visible))) {
             KeyResult page = log.find(Kind.HISTORY, key, next);
             page.records().forEach(record -> read.add(record.offset()));
             next = page.nextOffset();
         }
-        assertThat(read).isEqualTo(settled);
-        assertThat(next >= 0).as("has a further page").isEqualTo(!settled.equals(visible));
+        assertThat(read).isEqualTo(decided);
+        assertThat(next >= 0).as("has a further page").isEqualTo(!decided.equals(visible));
     }
 
     private static long write(IndexedLog log, long producerId, String key) {

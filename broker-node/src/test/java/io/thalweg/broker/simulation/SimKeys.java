@@ -226,7 +226,7 @@ final class SimKeys {
                 later(replica, () -> checkAppend(replica, key, found, appended));
             } else if (answer.rejection() instanceof Rejection.LogEndMismatch && !stopped) {
                 see(Event.APPEND_REPEATED, true);
-                append(replica, key, KeyQuery.Kind.SETTLED_VERSION);
+                append(replica, key, KeyQuery.Kind.VERSION_AT_LOG_END);
             }
         });
         broker.turn().call(replica, core -> core.onAppend(request));

@@ -148,7 +148,7 @@ public final class LocalKeys {
 
         private CompletableFuture<PeerKeyResponse> repeat() {
             return clock.nanos().getAsLong() - target.deadlineNanos() < 0
-                    ? attempt(KeyQuery.Kind.SETTLED_VERSION)
+                    ? attempt(KeyQuery.Kind.VERSION_AT_LOG_END)
                     : KeyFailures.failed(KeyFailures.overloaded("The key index cannot keep up with the partition"));
         }
 
