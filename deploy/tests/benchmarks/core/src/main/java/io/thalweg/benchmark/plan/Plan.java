@@ -48,9 +48,9 @@ public final class Plan {
         plan.add(pair, 1, tries, "latency-1000", "produce-1kb-12p");
         plan.add(withPort, 1, tries, "large-1kb-12p", "consume-hot-1kb");
         plan.add(pair, 1, tries, "large-1kb-12p-zstd", "large-1kb-12p-os", "consume-cold-1000p", "keys-1kb-1000p");
-        plan.add(pair, 1, 1, "stored", "scale-10000p");
+        plan.add(pair, 1, 1, "stored-100b", "scale-10000p");
         plan.add(pair, 1, tries, "idle");
-        plan.add(pair, 2, tries, "scale-10000p", "stored");
+        plan.add(pair, 2, tries, "scale-10000p", "stored-100b");
         plan.add(pair, 3, tries, "first-minute");
         plan.add(List.of(port, kafka), 1, tries, "transactions-32", "transactions-1");
         plan.add(pair, 1, tries, "queue-8");
@@ -59,10 +59,13 @@ public final class Plan {
 
     private void add(List<SystemUnderTest> systems, int firstTry, int lastTry, String... names) {
         for (String name : names) {
-            for (Scenario scenario : catalogue.named(List.of(name))) {
-                for (int attempt = firstTry; attempt <= lastTry; attempt++) {
-                    add(scenario, systems, attempt);
-                }
+            // A name such as "idle" also selects a section, whose other scenarios are not published.
+            Scenario scenario = catalogue.named(List.of(name)).stream()
+                    .filter(each -> each.name().equals(name))
+                    .findFirst()
+                    .orElseThrow();
+            for (int attempt = firstTry; attempt <= lastTry; attempt++) {
+                add(scenario, systems, attempt);
             }
         }
     }

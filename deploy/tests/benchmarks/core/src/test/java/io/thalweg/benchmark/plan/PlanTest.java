@@ -100,8 +100,11 @@ final class PlanTest {
 
         assertThat(steps)
                 .doesNotHaveDuplicates()
-                .allMatch(step -> steps.containsAll(
-                        Plan.of(new Catalogue(false), List.of(step.scenario().name()), List.of(step.system()), 3)));
+                .allSatisfy(step -> assertThat(steps)
+                        .filteredOn(other -> other.scenario().equals(step.scenario())
+                                && other.system().equals(step.system()))
+                        .extracting(Step::attempt)
+                        .containsExactly(1, 2, 3));
         assertThat(steps)
                 .extracting(Step::toString)
                 .containsSubsequence(
@@ -111,6 +114,14 @@ final class PlanTest {
                         "stored-100b on Thalweg, try 1",
                         "scale-10000p on Kafka, try 2");
         assertThat(port.brokers()).isSameAs(thalweg.brokers());
+    }
+
+    @Test
+    void shouldPublishAScenarioWithoutTheSectionOfTheSameName() {
+        assertThat(Plan.published(new Catalogue(false), kafka, 3))
+                .extracting(step -> step.scenario().name())
+                .contains("idle")
+                .doesNotContain("idle-1000p", "idle-10000p");
     }
 
     @Test
