@@ -173,7 +173,7 @@ final class MainTest {
 
         // then
         assertThat(code).isEqualTo(6);
-        assertThat(err()).contains("why: UNREACHABLE", nobody(), "try: check the addresses");
+        assertThat(err()).contains("why: UNREACHABLE", nobody(), "try: check the addresses", "THALWEG_BOOTSTRAP");
     }
 
     @Test

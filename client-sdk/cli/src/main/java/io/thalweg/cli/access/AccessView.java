@@ -122,6 +122,17 @@ final class AccessView {
         return "\nenforce mode would have denied:\n" + table.text();
     }
 
+    /** Only brokers in adjacent modes can communicate, so the lowest mode determines the step for all. */
+    private static String nextTlsStep(AccessStatus status) {
+        List<BrokerSecurity.TlsMode> modes =
+                status.brokers().stream().map(BrokerSecurity::tlsMode).toList();
+        if (modes.contains(BrokerSecurity.TlsMode.OFF)) {
+            return "next, all brokers need certificates and tls.mode = optional";
+        }
+        return "next, all brokers need tls.mode = "
+                + (modes.contains(BrokerSecurity.TlsMode.OPTIONAL) ? "preferred" : "required");
+    }
+
     /** What stands in the way of {@code enforce}, and what the observed refusals lack; each with its remedy. */
     static List<String> warnings(AccessStatus status) {
         List<String> warnings = new ArrayList<>();
@@ -131,9 +142,8 @@ final class AccessView {
         }
         for (BrokerSecurity broker : status.brokers()) {
             if (broker.tlsMode() != BrokerSecurity.TlsMode.REQUIRED) {
-                warnings.add("broker " + broker.brokerId()
-                        + " does not require TLS, which enforce mode needs: start it with certificates and"
-                        + " tls.mode = required");
+                warnings.add("broker " + broker.brokerId() + " does not require TLS, which enforce mode needs: "
+                        + nextTlsStep(status) + "; see docs/operations/security.md#secure-a-running-cluster");
             }
             if (broker.answered() && !broker.adminSecret()) {
                 warnings.add("broker " + broker.brokerId()

@@ -2,6 +2,7 @@ package io.thalweg.cli.backup;
 
 import static java.util.Objects.requireNonNull;
 
+import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.metadata.model.TopicNames;
@@ -217,7 +218,7 @@ public record SourceFinder(
     }
 
     private static String range(TieredCluster tier, List<CutId> ids) {
-        return "tier " + tier.id() + " has " + ids.size() + " cuts from "
+        return "tier " + tier.id() + " has " + Amount.of(ids.size(), "cut") + " from "
                 + ids.get(0).time() + " to " + ids.get(ids.size() - 1).time();
     }
 

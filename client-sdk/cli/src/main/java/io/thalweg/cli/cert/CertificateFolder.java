@@ -71,7 +71,8 @@ public record CertificateFolder(Path path) {
                     ExitCode.NOT_FOUND,
                     "AUTHORITY_NOT_FOUND",
                     certificate(AUTHORITY) + " does not exist",
-                    "run `thalweg cert create ca`, or choose another directory with --dir");
+                    "specify the directory of the cluster's CA with --dir, or run `thalweg cert create ca`"
+                            + " if there is none yet");
         }
         try {
             return new LocalAuthority(IssuedCertificate.read(certificate(AUTHORITY), key(AUTHORITY)));

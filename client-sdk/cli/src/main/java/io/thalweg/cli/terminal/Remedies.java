@@ -14,6 +14,8 @@ final class Remedies {
         return switch (failure.reason()) {
             // Whoever waited in vain does not know for whom; the check does, also where no metadata leader answers.
             case TIMED_OUT -> failure.remedy() + "; run `thalweg cluster health` for details";
+            case UNREACHABLE ->
+                failure.remedy() + "; addresses come from the options, THALWEG_BOOTSTRAP or the profile";
             case INVALID_CONFIG ->
                 cause.equals("wrong_protocol") ? "specify a broker's client port with --bootstrap" : failure.remedy();
             case OFFSET_NOT_YET_AVAILABLE ->
@@ -22,6 +24,7 @@ final class Remedies {
                         : failure.remedy();
             case UNAUTHENTICATED -> credential(cause);
             case TLS_FAILED -> tls(cause, failure.remedy());
+            case BROKER_NOT_SECURED -> "do not skip a TLS mode; `thalweg access status` shows the next one";
             case FORBIDDEN -> rule(failure.details());
             case USER_NOT_FOUND -> "run `thalweg user list` to see the users, or `thalweg user create` to create one";
             case WRONG_GROUP_TYPE -> "use `thalweg queue` for a queue, and `thalweg group` for a consumer group";
