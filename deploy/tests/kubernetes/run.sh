@@ -138,8 +138,8 @@ done
 images=$(mktemp -d)
 trap 'rm -rf "$images"' EXIT
 build_kcat_image "$images/kcat.tar"
-for version in 0.4.0 0.3.0 0.2.0 0.1.0; do
-  [[ ${plan[*]} != *upgrade-$version* ]] || build_released_image $version "$images/$version.tar"
+for version in $(grep -o 'upgrade-[0-9.]*' <<<"${plan[*]}" | cut -d- -f2 | sort -u); do
+  build_released_image "$version" "$images/$version.tar"
 done
 options=(--nodes "$nodes")
 for file in "$archive" "$images"/*.tar; do options+=(--image "$file"); done
