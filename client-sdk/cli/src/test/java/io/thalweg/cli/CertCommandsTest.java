@@ -50,6 +50,12 @@ final class CertCommandsTest {
     }
 
     @Test
+    void shouldSuggestTheExistingCaBeforeANewOne() {
+        shell.run("cert create broker b2 --dir ~/wrong --host b2.example")
+                .ended(3, "AUTHORITY_NOT_FOUND", "try: specify the directory of the cluster's CA");
+    }
+
+    @Test
     void shouldNeverOverwriteTheAuthority() throws IOException {
         String key = Files.readString(home.resolve("ca.key"));
 

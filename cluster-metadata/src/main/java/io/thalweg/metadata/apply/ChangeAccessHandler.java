@@ -214,9 +214,7 @@ final class ChangeAccessHandler implements AccessChange.Handler<CommandReply> {
         if (change.mode() == AccessMode.ENFORCE && !plaintext.isEmpty()) {
             return new CommandReply.Rejected(
                     RejectionReason.BROKER_NOT_SECURED,
-                    "enforce needs tls.mode = required on every broker; restart these brokers with that setting, or"
-                            + " decommission them: "
-                            + plaintext,
+                    "enforce needs tls.mode = required on every broker; secure or decommission these: " + plaintext,
                     Map.of("brokers", plaintext));
         }
         next.mode(change.mode());

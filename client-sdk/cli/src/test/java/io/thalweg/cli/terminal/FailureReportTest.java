@@ -75,6 +75,13 @@ final class FailureReportTest {
     }
 
     @Test
+    void shouldNotAdviseSkippingATlsMode() {
+        FailureReport report = FailureReport.of(ThalwegException.of(ErrorReason.BROKER_NOT_SECURED, "no"), HELP);
+
+        assertThat(report.remedy()).contains("thalweg access status").doesNotContain("required");
+    }
+
+    @Test
     void shouldAskForAReportOfAnUnexpectedException() {
         FailureReport report = FailureReport.of(new IllegalStateException("broken"), HELP);
 

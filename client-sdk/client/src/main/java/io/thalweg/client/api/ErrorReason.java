@@ -80,7 +80,7 @@ public enum ErrorReason {
 
     UNAUTHENTICATED(Kind.FATAL, "give the client a valid credential: a token, a password or a certificate"),
     FORBIDDEN(Kind.REJECTED, "ask a super user for an ACL that allows it"),
-    BROKER_NOT_SECURED(Kind.REJECTED, "restart every broker with certificates and tls.mode = required first"),
+    BROKER_NOT_SECURED(Kind.REJECTED, "restart all brokers with each tls.mode in turn, up to required"),
     USER_NOT_FOUND(Kind.REJECTED, "create the user, or check its name"),
     USER_EXISTS(Kind.REJECTED, "change the existing user, or choose another name"),
     ACCESS_LIMIT_REACHED(Kind.REJECTED, "remove users, tokens, ACLs or quotas that are no longer needed"),
