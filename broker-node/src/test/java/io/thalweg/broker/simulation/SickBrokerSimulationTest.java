@@ -238,10 +238,13 @@ final class SickBrokerSimulationTest {
         return simulation.broker(new BrokerId(sick.id().value() % 3 + 1));
     }
 
-    /** A new producer of each partition must complete this many batches, one at a time. */
+    /**
+     * A new producer of each partition must complete this many batches, one at a time. It uses the newest image, so
+     * that the count does not depend on how often it draws the outdated image of a hung broker.
+     */
     private static void requireProgress(Simulation simulation, int batches) {
         List<SimProducer> producers = simulation.metadata().image().partitions().stream()
-                .map(partition -> new SimProducer(simulation, partition.uid(), Acks.ALL))
+                .map(partition -> new SimProducer(simulation, partition.uid(), Acks.ALL, simulation.metadata()::image))
                 .toList();
         pass(simulation, CHECK_MILLIS);
         for (SimProducer producer : producers) {

@@ -15,6 +15,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.Objects;
+import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -30,6 +31,7 @@ final class SimProducer {
     private final SimClock clock;
     private final PartitionUid uid;
     private final Acks acks;
+    private final Supplier<@Nullable ClusterImage> images;
     private final Deque<Pending> inFlight = new ArrayDeque<>();
     private long producerId;
     private long nextSequence;
@@ -41,10 +43,16 @@ final class SimProducer {
     private boolean stopped;
 
     SimProducer(Simulation simulation, PartitionUid uid, Acks acks) {
+        this(simulation, uid, acks, simulation::someImage);
+    }
+
+    /** Each attempt looks up the leader in the next of {@code images}. An outdated image wastes the attempt. */
+    SimProducer(Simulation simulation, PartitionUid uid, Acks acks, Supplier<@Nullable ClusterImage> images) {
         this.simulation = simulation;
         this.clock = simulation.clock();
         this.uid = uid;
         this.acks = acks;
+        this.images = images;
         this.producerId = simulation.nextProducerId();
         clock.in(clock.between(0, 100), this::produce);
     }
@@ -144,7 +152,7 @@ final class SimProducer {
 
     /** Goes to the leader of some image that a broker has, not always the newest; but never back to an older epoch. */
     private @Nullable SimBroker leader() {
-        ClusterImage image = simulation.someImage();
+        ClusterImage image = images.get();
         Partition partition = image == null ? null : image.partition(uid);
         if (partition == null || partition.leaderEpoch().value() < newestEpoch) {
             return null;
