@@ -29,9 +29,14 @@
     <module>proto/codec</module>
     <module>proto/transport</module>
     <module>proto/object-store</module>
+    <module>client-sdk</module>
     <module>cluster-metadata</module>
     <module>broker-node</module>
-    <module>client-sdk</module>
+    <module>broker-node/terminal</module>
+    <module>broker-node/copy</module>
+    <module>broker-node/console</module>
+    <module>broker-node/testkit</module>
+    <module>deploy/cli</module>
     <module>deploy/package</module>
     <module>deploy/tests/benchmarks/core</module>
     <module>deploy/tests/system</module>
@@ -267,6 +272,21 @@
       <dependency>
         <groupId>io.thalweg</groupId>
         <artifactId>thalweg-testkit</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.thalweg</groupId>
+        <artifactId>thalweg-terminal</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.thalweg</groupId>
+        <artifactId>thalweg-copy</artifactId>
+        <version>${project.version}</version>
+      </dependency>
+      <dependency>
+        <groupId>io.thalweg</groupId>
+        <artifactId>thalweg-console</artifactId>
         <version>${project.version}</version>
       </dependency>
       <dependency>

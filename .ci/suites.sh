@@ -76,7 +76,7 @@ console() ( # NPM_SCRIPT
     echo "skipped: needs npm, chromium, nginx and openssl"
     return
   fi
-  cd client-sdk/cli/console || exit
+  cd deploy/cli/console || exit
   exec 9<package.json && flock 9
   npm ci --no-audit --no-fund
   npm run "$1" 9<&-

@@ -13,7 +13,7 @@
   <artifactId>thalweg-client-sdk</artifactId>
   <packaging>pom</packaging>
   <name>Thalweg :: client sdk</name>
-  <description>What a user of Thalweg depends on: library, serializers, command line, test kit.</description>
+  <description>What applications link: the client, its serializers and the Spring Boot starter.</description>
 
   <modules>
     <module>client</module>
@@ -22,8 +22,6 @@
     <module>serde-protobuf</module>
     <module>serde-avro</module>
     <module>bom</module>
-    <module>cli</module>
-    <module>testkit</module>
     <module>examples</module>
     <module>spring-boot-starter</module>
   </modules>

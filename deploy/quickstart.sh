@@ -9,7 +9,7 @@ set -euo pipefail
 
 home=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 thalweg=$home/deploy/bin/thalweg
-lib=$home/client-sdk/cli/target/thalweg/lib
+lib=$home/deploy/cli/target/thalweg/lib
 topic=jdk-classes
 keep=
 case "${1:-}" in
@@ -27,12 +27,12 @@ build_if_needed() {
   jar=$(find "$lib" -name 'thalweg-cli-*.jar' 2>/dev/null | head -n 1 || true)
   if [ -n "$jar" ]; then
     newer=$(find "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node}/src/main \
-      "$home"/client-sdk/{client,cli}/src/main "$home/client-sdk/cli/console/src" "$home/pom.xml" -newer "$jar" -type f ! -name protos.d.ts -print -quit)
+      "$home"/client-sdk/{client,cli}/src/main "$home/deploy/cli/console/src" "$home/pom.xml" -newer "$jar" -type f ! -name protos.d.ts -print -quit)
     [ -n "$newer" ] || return 0
   fi
   say "building"
   (cd "$home" && mvn -B -ntp -Dmaven.test.skip=true -Dthalweg.shade.skip=true -Dstyle.color=never \
-    -Dorg.slf4j.simpleLogger.defaultLogLevel=error -pl client-sdk/cli -am package)
+    -Dorg.slf4j.simpleLogger.defaultLogLevel=error -pl deploy/cli -am package)
 }
 
 work=

@@ -27,12 +27,12 @@ is_current() { # JAR_PATTERN SOURCE...
 if [ -d "$home/sdk/maven" ]; then
   thalweg=$home/bin/thalweg
   command -v mvn >/dev/null || { say "the tutorial needs Maven 3.8.7 or later, but mvn is not on the PATH"; exit 1; }
-elif ! is_current "$home/client-sdk/cli/target/thalweg/lib/thalweg-cli-*.jar" \
-  "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node,client-sdk/client,client-sdk/cli}/src/main ||
+elif ! is_current "$home/deploy/cli/target/thalweg/lib/thalweg-cli-*.jar" \
+  "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node,client-sdk/client,deploy/cli}/src/main ||
   ! is_current "$examples/thalweg-examples-*.jar" "$home"/client-sdk/{client,serde-json,examples}/src/main; then
   say "building"
   (cd "$home" && mvn -B -ntp -Dmaven.test.skip=true -Dthalweg.shade.skip=true -Dstyle.color=never \
-    -Dorg.slf4j.simpleLogger.defaultLogLevel=error -pl client-sdk/cli,client-sdk/examples -am package >&2)
+    -Dorg.slf4j.simpleLogger.defaultLogLevel=error -pl deploy/cli,client-sdk/examples -am package >&2)
   # Maven leaves a jar untouched if its content is the same, and the next run would build again.
   touch "$examples"/thalweg-examples-*.jar
 fi

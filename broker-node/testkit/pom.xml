@@ -8,6 +8,7 @@
     <groupId>io.thalweg</groupId>
     <artifactId>thalweg-client-sdk</artifactId>
     <version>${revision}</version>
+    <relativePath>../../client-sdk/pom.xml</relativePath>
   </parent>
 
   <artifactId>thalweg-testkit</artifactId>

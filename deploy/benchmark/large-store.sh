@@ -12,7 +12,7 @@
 set -euo pipefail
 
 home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
-lib=$home/client-sdk/cli/target/thalweg/lib
+lib=$home/deploy/cli/target/thalweg/lib
 jdk=${THALWEG_JAVA_HOME:-${JAVA_HOME:-}}
 jdk=${jdk:+$jdk/bin/}
 terabytes=20 partitions=1000 batches=64 families=bounded load=4096 tries=3 heap=512m directory=${TMPDIR:-/tmp}

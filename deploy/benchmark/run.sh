@@ -30,7 +30,7 @@ maven=(mvn -B -ntp -Dstyle.color=never -Dorg.slf4j.simpleLogger.defaultLogLevel=
 if [ "${BENCHMARK_BUILD:-yes}" != no ]; then
   echo "building"
   (cd "$home" && "${maven[@]}" -DskipTests -Pbenchmark \
-    -pl client-sdk/cli,deploy/tests/benchmarks/core,deploy/tests/benchmarks/kafka,deploy/tests/benchmarks/nats,deploy/tests/benchmarks/jmh -am package)
+    -pl deploy/cli,deploy/tests/benchmarks/core,deploy/tests/benchmarks/kafka,deploy/tests/benchmarks/nats,deploy/tests/benchmarks/jmh -am package)
 fi
 
 java=${THALWEG_JAVA_HOME:-${JAVA_HOME:-}}

@@ -6,8 +6,9 @@
 
   <parent>
     <groupId>io.thalweg</groupId>
-    <artifactId>thalweg-client-sdk</artifactId>
+    <artifactId>thalweg</artifactId>
     <version>${revision}</version>
+    <relativePath>../../pom.xml</relativePath>
   </parent>
 
   <artifactId>thalweg-cli</artifactId>
@@ -42,6 +43,18 @@
     <dependency>
       <groupId>io.thalweg</groupId>
       <artifactId>thalweg-broker-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-copy</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-console</artifactId>
     </dependency>
     <dependency>
       <groupId>info.picocli</groupId>
@@ -98,10 +111,6 @@
     <dependency>
       <groupId>com.google.api.grpc</groupId>
       <artifactId>proto-google-common-protos</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>me.tongfei</groupId>
-      <artifactId>progressbar</artifactId>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>

@@ -17,7 +17,7 @@
 
   <properties>
     <checkout>${project.basedir}/../..</checkout>
-    <distribution.lib>${checkout}/client-sdk/cli/target/thalweg/lib</distribution.lib>
+    <distribution.lib>${checkout}/deploy/cli/target/thalweg/lib</distribution.lib>
     <!-- The same jars with the native libraries for Linux on amd64 and arm64 only. -->
     <linux.lib>${project.build.directory}/linux-lib</linux.lib>
     <manual.directory>${project.build.directory}/manual</manual.directory>
@@ -198,7 +198,7 @@
                     <include>client-sdk/examples/**</include>
                     <include>client-sdk/node/**</include>
                     <include>client-sdk/spring-boot-examples/**</include>
-                    <include>client-sdk/testkit/src/test/java/io/thalweg/testkit/JavaDriver.java</include>
+                    <include>broker-node/testkit/src/test/java/io/thalweg/testkit/JavaDriver.java</include>
                   </includes>
                   <excludes>
                     <exclude>**/target/**</exclude>
@@ -513,8 +513,8 @@
                     <argument>${checkout}/pom.xml</argument>
                     <argument>${project.version}</argument>
                     <argument>${settings.localRepository}</argument>
-                    <argument>${checkout}/client-sdk/cli/target/dependencies.txt</argument>
-                    <argument>${checkout}/client-sdk/cli/target/cyclonedx-core-java.jar</argument>
+                    <argument>${checkout}/deploy/cli/target/dependencies.txt</argument>
+                    <argument>${checkout}/deploy/cli/target/cyclonedx-core-java.jar</argument>
                     <argument>${project.build.directory}/offline-bom.json</argument>
                   </arguments>
                 </configuration>
@@ -536,7 +536,7 @@
                     <argument>-cp</argument>
                     <argument>${distribution.lib}/*</argument>
                     <argument>${project.basedir}/BillOfMaterials.java</argument>
-                    <argument>${checkout}/client-sdk/cli/target/bom.json</argument>
+                    <argument>${checkout}/deploy/cli/target/bom.json</argument>
                     <argument>${project.build.directory}/offline-bom.json</argument>
                     <argument>${project.basedir}/bundled.txt</argument>
                     <argument>${distribution.lib}</argument>

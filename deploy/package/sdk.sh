@@ -9,7 +9,7 @@ version=$1 time=$2 offline=$3 npm_required=$4 out=$5
 checkout=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/../.." && pwd)
 group=$out/sdk/maven/io/thalweg
 # The test kit depends on proto/kafka.
-modules=("$checkout"/client-sdk/{bom,client,serde-*,spring-boot-starter,testkit} "$checkout/proto/kafka")
+modules=("$checkout"/client-sdk/{bom,client,serde-*,spring-boot-starter} "$checkout/broker-node/testkit" "$checkout/proto/kafka")
 
 fail() {
   printf '[ERROR] %s\n' "$@" >&2

@@ -62,7 +62,7 @@ final class NodeClientIT {
     final class Scenarios extends ClientScenarios {
         @Override
         List<String> driverCommand() {
-            return List.of("node", "../node/target/test/cluster/driver.js");
+            return List.of("node", "../../client-sdk/node/target/test/cluster/driver.js");
         }
     }
 
@@ -124,7 +124,7 @@ final class NodeClientIT {
 
     /** Derived from the sources, so that no new test is forgotten and no deleted one is run. */
     private static String compiledTests() throws IOException {
-        Path node = Path.of("../node");
+        Path node = Path.of("../../client-sdk/node");
         try (Stream<Path> files = Files.walk(node.resolve("test"))) {
             return files.map(file -> node.relativize(file).toString())
                     .filter(name -> name.endsWith(".test.ts"))

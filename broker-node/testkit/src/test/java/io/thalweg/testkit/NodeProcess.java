@@ -17,7 +17,7 @@ final class NodeProcess implements AutoCloseable {
 
     NodeProcess(String command, Map<String, String> environment) throws IOException {
         ProcessBuilder builder = new ProcessBuilder(command.split(" "))
-                .directory(new File("../node"))
+                .directory(new File("../../client-sdk/node"))
                 .redirectErrorStream(true)
                 .redirectOutput(log.toFile());
         builder.environment().putAll(environment);

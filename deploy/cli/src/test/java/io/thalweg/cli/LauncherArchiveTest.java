@@ -153,7 +153,7 @@ final class LauncherArchiveTest {
                 "HOME=$HOME/missing thalweg/bin/thalweg",
                 "XDG_CACHE_HOME=.cache thalweg/bin/thalweg",
                 "thalweg/bin/thalweg server --config broker.properties",
-                "mkdir -p deploy client-sdk/cli/target; mv thalweg/bin deploy; mv thalweg client-sdk/cli/target;"
+                "mkdir -p deploy deploy/cli/target; mv thalweg/bin deploy; mv thalweg deploy/cli/target;"
                         + " deploy/bin/thalweg"
             })
     void shouldStartNoJobForTheseCommands(String command) throws Exception {

@@ -87,7 +87,7 @@ final class LauncherIT {
                 "io.thalweg.broker.replication.action.ReplicaAction$RejectAppend"
             })
     void shouldHaveTheClassesOfAFailoverInTheArchive(String name) throws Exception {
-        Path distribution = HOME.resolve("client-sdk/cli/target/thalweg");
+        Path distribution = HOME.resolve("deploy/cli/target/thalweg");
 
         Process java = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),

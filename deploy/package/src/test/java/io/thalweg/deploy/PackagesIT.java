@@ -49,7 +49,7 @@ final class PackagesIT {
 
     @Test
     void shouldTellVersionAndCommit() throws Exception {
-        Path commitFile = Path.of("../../client-sdk/cli/target/classes/io/thalweg/cli/commit");
+        Path commitFile = Path.of("../../deploy/cli/target/classes/io/thalweg/cli/commit");
         String commit = Files.exists(commitFile) ? Files.readString(commitFile).strip() : "";
 
         assertThat(bash("thalweg --version"))
@@ -85,7 +85,7 @@ final class PackagesIT {
 
         assertThat(licensesByJar("target/offline-bom.json"))
                 .isNotEmpty()
-                .containsExactlyInAnyOrderEntriesOf(licensesByJar("../../client-sdk/cli/target/bom.json"));
+                .containsExactlyInAnyOrderEntriesOf(licensesByJar("../../deploy/cli/target/bom.json"));
     }
 
     private static Map<String, List<String>> licensesByJar(String bom) {
