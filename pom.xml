@@ -46,7 +46,7 @@
   <!-- Every version of the project is in this file; the modules name none. -->
   <properties>
     <!-- Change it with .ci/set-version. -->
-    <revision>0.6.0-SNAPSHOT</revision>
+    <revision>0.7.0-SNAPSHOT</revision>
     <maven.compiler.release>17</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>

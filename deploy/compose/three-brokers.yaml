@@ -7,7 +7,7 @@
 name: thalweg-three
 
 x-broker: &broker
-  image: thalweg/thalweg:0.6.0-SNAPSHOT
+  image: thalweg/thalweg:0.7.0-SNAPSHOT
   # The image is not published; load it with `docker load`.
   pull_policy: never
   command: [server]

@@ -14,7 +14,7 @@
 
   <groupId>io.thalweg</groupId>
   <artifactId>thalweg-example-boot-3</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <name>Thalweg :: example on Spring Boot 3</name>
   <description>A service that splits baskets. Part of the build, not of the product.</description>
 

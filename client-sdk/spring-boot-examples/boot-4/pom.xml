@@ -14,7 +14,7 @@
 
   <groupId>io.thalweg</groupId>
   <artifactId>thalweg-example-boot-4</artifactId>
-  <version>0.6.0-SNAPSHOT</version>
+  <version>0.7.0-SNAPSHOT</version>
   <name>Thalweg :: example on Spring Boot 4</name>
   <description>An order worker. Part of the build, not of the product.</description>
 

@@ -3,6 +3,6 @@ apiVersion: v2
 name: thalweg
 description: A clustered log broker
 type: application
-version: 0.6.0-SNAPSHOT
-appVersion: 0.6.0-SNAPSHOT
+version: 0.7.0-SNAPSHOT
+appVersion: 0.7.0-SNAPSHOT
 kubeVersion: ">=1.28.0-0"

@@ -28,4 +28,4 @@ labels:
 images:
   - name: thalweg
     newName: thalweg/thalweg
-    newTag: 0.6.0-SNAPSHOT
+    newTag: 0.7.0-SNAPSHOT
