@@ -47,7 +47,7 @@
   <properties>
     <!-- Change it with .ci/set-version. -->
     <revision>0.7.0-SNAPSHOT</revision>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <project.reporting.outputEncoding>UTF-8</project.reporting.outputEncoding>
     <!-- A fixed time stamp in every archive: the same sources give the same bytes. -->
@@ -58,8 +58,9 @@
         processing  javac reports each annotation without a processor, which is all of them
         serial      we never serialise; exceptions need no serialVersionUID
         classfile   complains about annotations missing from the class path of libraries
+        this-escape reports each constructor that passes `this` to a part of the object
     -->
-    <thalweg.lint>-Xlint:all,-processing,-serial,-classfile</thalweg.lint>
+    <thalweg.lint>-Xlint:all,-processing,-serial,-classfile,-this-escape</thalweg.lint>
     <thalweg.doclint>none</thalweg.doclint>
     <thalweg.flatten>resolveCiFriendliesOnly</thalweg.flatten>
     <!-- A regular expression for the paths that Error Prone leaves out. -->
@@ -78,8 +79,8 @@
 
     <!-- Options of the virtual machine that runs the tests. Most end before the optimizing compiler would pay. -->
     <thalweg.test.jvm>-Xmx1g -XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m -XX:+HeapDumpOnOutOfMemoryError -XX:HeapDumpPath=target -Daws.disableEc2Metadata=true ${thalweg.test.jvm.access} ${thalweg.test.jvm.pages}</thalweg.test.jvm>
-    <!-- Access to native code (RocksDB, Netty, codecs); JDK 24 and later ask for the option, 17 does not know it. -->
-    <thalweg.test.jvm.access/>
+    <!-- Access to native code (RocksDB, Netty, codecs). -->
+    <thalweg.test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</thalweg.test.jvm.access>
     <!-- Huge pages, which only Linux has. They save a young virtual machine most of its page faults. -->
     <thalweg.test.jvm.pages/>
     <!-- Virtual machines that share the unit tests of a module. Each must warm up, so more pay only where tests wait. -->
@@ -118,8 +119,8 @@
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
     <hdrhistogram.version>2.2.2</hdrhistogram.version>
-    <!-- Base of the container image: any image with bash and a Java 17 or newer. -->
-    <image.base>eclipse-temurin:17-jre</image.base>
+    <!-- Base of the container image: any image with bash and Java 25 or newer. -->
+    <image.base>eclipse-temurin:25-jre</image.base>
     <jackson.version>3.3.1</jackson.version>
     <jackson2.version>2.23.1</jackson2.version>
     <japicmp.version>0.27.0</japicmp.version>
@@ -940,10 +941,10 @@
               <configuration>
                 <rules>
                   <requireMavenVersion>
-                    <version>[3.8.7,)</version>
+                    <version>[3.10,)</version>
                   </requireMavenVersion>
                   <requireJavaVersion>
-                    <version>[17,)</version>
+                    <version>[25,)</version>
                   </requireJavaVersion>
                   <requirePluginVersions/>
                   <banDuplicatePomDependencyVersions/>
@@ -1294,26 +1295,6 @@
       </activation>
       <properties>
         <thalweg.test.jvm.pages>-XX:+UseTransparentHugePages -Xlog:pagesize=off</thalweg.test.jvm.pages>
-      </properties>
-    </profile>
-    <!-- Chosen by the JDK that runs Maven. The same checks, except for what only the newer compiler reports. -->
-    <profile>
-      <id>jdk-21-and-later</id>
-      <activation>
-        <jdk>[21,)</jdk>
-      </activation>
-      <properties>
-        <!-- Also left out: the warning about constructors that let `this` escape, which 17 does not know. -->
-        <thalweg.lint>-Xlint:all,-processing,-serial,-classfile,-this-escape</thalweg.lint>
-      </properties>
-    </profile>
-    <profile>
-      <id>jdk-24-and-later</id>
-      <activation>
-        <jdk>[24,)</jdk>
-      </activation>
-      <properties>
-        <thalweg.test.jvm.access>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</thalweg.test.jvm.access>
       </properties>
     </profile>
   </profiles>
