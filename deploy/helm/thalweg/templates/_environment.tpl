@@ -84,8 +84,7 @@ metrics.names: true
 {{- if include "thalweg.tlsSecret" . }}
 tls.certificate: /run/thalweg/tls/tls.crt
 tls.key: /run/thalweg/tls/tls.key
-{{- /* Brokers of 0.2.0 do not accept the name tls.ca. */}}
-tls.authorities: /run/thalweg/tls/ca.crt
+tls.ca: /run/thalweg/tls/ca.crt
 admin.secret.file: /run/thalweg/admin/secret
 {{- end }}
 {{- if .Values.serviceAccounts.enabled }}
@@ -97,7 +96,7 @@ oidc.issuer: https://kubernetes.default.svc.cluster.local
 {{- end }}
 oidc.audience: {{ include "thalweg.name" . }}
 oidc.keys: https://kubernetes.default.svc/openid/v1/jwks
-oidc.keys.authorities: /run/thalweg/api-server/ca.crt
+oidc.keys.ca: /run/thalweg/api-server/ca.crt
 oidc.keys.token.file: /run/thalweg/api-server/token
 {{- with .Values.serviceAccounts.rolesClaim }}
 oidc.roles.claim: {{ quote . }}

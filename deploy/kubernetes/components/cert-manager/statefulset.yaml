@@ -12,7 +12,7 @@ spec:
               value: /run/thalweg/tls/tls.crt
             - name: THALWEG_TLS_KEY
               value: /run/thalweg/tls/tls.key
-            - name: THALWEG_TLS_AUTHORITIES
+            - name: THALWEG_TLS_CA
               value: /run/thalweg/tls/ca.crt
             - name: THALWEG_ADMIN_SECRET_FILE
               value: /run/thalweg/admin/secret

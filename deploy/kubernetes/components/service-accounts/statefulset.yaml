@@ -16,7 +16,7 @@ spec:
               value: thalweg
             - name: THALWEG_OIDC_KEYS
               value: https://kubernetes.default.svc/openid/v1/jwks
-            - name: THALWEG_OIDC_KEYS_AUTHORITIES
+            - name: THALWEG_OIDC_KEYS_CA
               value: /run/thalweg/api-server/ca.crt
             - name: THALWEG_OIDC_KEYS_TOKEN_FILE
               value: /run/thalweg/api-server/token
