@@ -11,6 +11,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Set;
 import java.util.TreeSet;
@@ -27,14 +28,15 @@ import org.junit.jupiter.api.Test;
  */
 final class ReleasedJsonMembersTest {
 
+    private static final List<String> MODULES =
+            List.of("broker-node/terminal", "broker-node/copy", "broker-node/console", "deploy/cli");
+
     @Test
     void shouldKeepEveryReleasedMember() throws IOException {
         Set<String> members = new TreeSet<>();
         JavaCompiler compiler = ToolProvider.getSystemJavaCompiler();
-        try (Stream<Path> paths = Files.walk(Path.of("src/main/java"));
-                var files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
-            var sources = files.getJavaFileObjectsFromPaths(
-                    paths.filter(path -> path.toString().endsWith(".java")).toList());
+        try (var files = compiler.getStandardFileManager(null, null, StandardCharsets.UTF_8)) {
+            var sources = files.getJavaFileObjectsFromPaths(sourceFiles());
             var task = (JavacTask) compiler.getTask(null, files, null, List.of("-proc:none"), null, sources);
             for (CompilationUnitTree source : task.parse()) {
                 String file =
@@ -44,6 +46,17 @@ final class ReleasedJsonMembersTest {
         }
 
         ReleasedList.assertKept("json-members", members);
+    }
+
+    private static List<Path> sourceFiles() throws IOException {
+        List<Path> sources = new ArrayList<>();
+        for (String module : MODULES) {
+            try (Stream<Path> paths = Files.walk(Path.of("../..", module))) {
+                paths.filter(path -> path.toString().matches(".*/src/main/java/.*\\.java"))
+                        .forEach(sources::add);
+            }
+        }
+        return sources;
     }
 
     /** Collects the literal names in the calls that build JSON objects. */

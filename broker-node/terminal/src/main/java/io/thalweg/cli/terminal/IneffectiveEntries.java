@@ -1,4 +1,4 @@
-package io.thalweg.cli.acl;
+package io.thalweg.cli.terminal;
 
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessAdmin;

@@ -1,8 +1,5 @@
-package io.thalweg.cli.acl;
+package io.thalweg.cli.terminal;
 
-import io.thalweg.cli.terminal.Json;
-import io.thalweg.cli.terminal.Table;
-import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.AclEntry;
 import io.thalweg.client.api.access.rule.PatternType;
@@ -49,11 +46,11 @@ public final class RuleView {
                 + rule.resource().whyUnmatchable().orElseThrow();
     }
 
-    static List<Object> json(List<AclEntry> rules) {
+    public static List<Object> json(List<AclEntry> rules) {
         return rules.stream().map(RuleView::json).toList();
     }
 
-    static Object json(AclEntry rule) {
+    public static Object json(AclEntry rule) {
         Map<String, @Nullable Object> members = Json.object(
                 "user",
                 rule instanceof AccessRule ofUser ? ofUser.user() : null,
@@ -73,7 +70,7 @@ public final class RuleView {
         return members;
     }
 
-    static String table(List<AclEntry> rules) {
+    public static String table(List<AclEntry> rules) {
         Table table = Table.of(
                 rules.stream().anyMatch(RoleRule.class::isInstance) ? "USER OR ROLE" : "USER",
                 "PERMISSION",
@@ -92,7 +89,7 @@ public final class RuleView {
     }
 
     /** The rules that were, or would be, added or removed. */
-    static String change(List<AclEntry> rules, String verb, boolean dryRun) {
+    public static String change(List<AclEntry> rules, String verb, boolean dryRun) {
         return table(rules) + rules.size() + (rules.size() == 1 ? " ACL " : " ACLs ") + (dryRun ? "would be " : "")
                 + verb + "\n";
     }

@@ -1,7 +1,7 @@
 package io.thalweg.cli.access;
 
-import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.terminal.Json;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.access.AccessMode;

@@ -4,6 +4,7 @@ import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.access.AccessAdmin;

@@ -3,6 +3,8 @@ package io.thalweg.cli.acl;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.option.UserConverter;
+import io.thalweg.cli.terminal.IneffectiveEntries;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.rule.AccessRule;

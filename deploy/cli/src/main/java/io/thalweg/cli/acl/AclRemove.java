@@ -6,6 +6,7 @@ import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.rule.AclEntry;

@@ -1,6 +1,7 @@
 package io.thalweg.cli.acl;
 
 import io.thalweg.cli.option.UserConverter;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.AclEntry;

@@ -1,11 +1,11 @@
 package io.thalweg.cli.apply;
 
-import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
 import io.thalweg.cli.apply.file.Problems;
 import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.cli.quota.QuotaEntity;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.AccessMode;

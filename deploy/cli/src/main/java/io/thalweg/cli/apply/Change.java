@@ -1,6 +1,6 @@
 package io.thalweg.cli.apply;
 
-import io.thalweg.cli.acl.RuleView;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.access.rule.AclEntry;
 import io.thalweg.client.api.access.rule.PatternType;

@@ -1,7 +1,5 @@
 package io.thalweg.cli.apply;
 
-import io.thalweg.cli.acl.IneffectiveEntries;
-import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
 import io.thalweg.cli.copy.ClusterSchemas;
@@ -11,6 +9,8 @@ import io.thalweg.cli.copy.TargetDefaults;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.terminal.IneffectiveEntries;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.access.AccessMode;

@@ -1,8 +1,8 @@
 package io.thalweg.cli.apply;
 
-import io.thalweg.cli.acl.IneffectiveEntries;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.Problems;
+import io.thalweg.cli.terminal.IneffectiveEntries;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;

@@ -1,10 +1,10 @@
 package io.thalweg.cli.copy;
 
 import com.google.protobuf.InvalidProtocolBufferException;
-import io.thalweg.cli.acl.IneffectiveEntries;
-import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.terminal.IneffectiveEntries;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;

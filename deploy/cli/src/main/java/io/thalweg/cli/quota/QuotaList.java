@@ -1,9 +1,9 @@
 package io.thalweg.cli.quota;
 
-import io.thalweg.cli.acl.IneffectiveEntries;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Amount;
+import io.thalweg.cli.terminal.IneffectiveEntries;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;

@@ -1,10 +1,10 @@
 package io.thalweg.cli.user;
 
-import io.thalweg.cli.acl.IneffectiveEntries;
 import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.option.UserConverter;
+import io.thalweg.cli.terminal.IneffectiveEntries;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.Words;

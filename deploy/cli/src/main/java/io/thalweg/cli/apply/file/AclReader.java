@@ -1,7 +1,7 @@
 package io.thalweg.cli.apply.file;
 
 import io.thalweg.cli.acl.OperationConverter;
-import io.thalweg.cli.acl.RuleView;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.AclEntry;

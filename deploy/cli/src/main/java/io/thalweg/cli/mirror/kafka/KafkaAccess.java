@@ -1,12 +1,12 @@
 package io.thalweg.cli.mirror.kafka;
 
-import io.thalweg.cli.acl.IneffectiveEntries;
-import io.thalweg.cli.acl.RuleView;
 import io.thalweg.cli.copy.AccessSync;
 import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.terminal.IneffectiveEntries;
+import io.thalweg.cli.terminal.RuleView;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
