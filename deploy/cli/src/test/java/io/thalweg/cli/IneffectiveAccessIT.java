@@ -17,8 +17,6 @@ import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.io.TempDir;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 /** ACLs and quotas for the subject of a certificate, on a broker that names clients by their common name. */
 @TestInstance(TestInstance.Lifecycle.PER_CLASS)
@@ -60,18 +58,6 @@ final class IneffectiveAccessIT {
         assertThat(access.listRules("CN=new").join()).isEmpty();
 
         apply(file + "users: [{name: 'CN=new'}]").ended(0, "3 changes applied");
-    }
-
-    /** The copies of release 0.5.0 do not send {@code allow_ineffective}. */
-    @ParameterizedTest
-    @ValueSource(strings = {"thalweg-cli-mirror", "thalweg-cli-restore"})
-    void shouldAcceptEntriesFromTheCopiesOfEarlierReleases(String clientId) {
-        List<AccessRule> deny = List.of(AccessRule.deny("CN=copied", Operation.WRITE, Resource.topic("payroll")));
-        try (var copy = cluster.builder().clientId(clientId).connect()) {
-            assertThat(copy.access().addRules(deny).join()).isEqualTo(deny);
-        } finally {
-            access.removeRules(deny).join();
-        }
     }
 
     @Test

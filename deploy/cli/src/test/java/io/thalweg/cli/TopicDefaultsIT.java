@@ -3,8 +3,6 @@ package io.thalweg.cli;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.net.FreePorts;
-import io.thalweg.client.api.admin.NewTopic;
-import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.metadata.model.TopicDefaults;
 import java.io.IOException;
 import java.nio.file.Path;
@@ -146,33 +144,17 @@ final class TopicDefaultsIT {
         assertThat(defaults(target)).containsOnlyKeys(RETENTION);
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"thalweg-cli-restore", "thalweg-cli-mirror"})
-    void shouldLeaveTheCopiesOfAnEarlierReleaseAlone(String clientId) {
-        target.run(
-                        "topic defaults --config retention.ms=1h --config cleanup.policy=compact --config max.message.bytes=1KB")
-                .ended(0);
-        try (var client = target.builder().clientId(clientId).connect()) {
-            client.admin()
-                    .createTopic(NewTopic.named("copy").config(RETENTION, DAY))
-                    .join();
-            client.admin()
-                    .alterTopic(TopicAlteration.of("copy").reset(RETENTION))
-                    .join();
-        }
-
-        assertThat(config(target, "copy")).containsOnlyKeys("min.insync.replicas");
-    }
-
     @Test
-    void shouldKeepTheDeadLettersOfAnEarlierRelease() {
+    void shouldApplyTheDefaultsToATopicThatResemblesADeadLetterTopic() {
         source.run("topic defaults --config retention.bytes=1GB --config cleanup.policy=compact")
                 .ended(0);
 
-        source.run("topic create old.dead --config max.message.bytes=8388608 --config retention.ms=30d")
+        source.run("topic create large --config max.message.bytes=8388608 --config retention.ms=30d")
                 .ended(0);
 
-        assertThat(config(source, "old.dead")).doesNotContainKeys("cleanup.policy", "retention.bytes");
+        assertThat(config(source, "large"))
+                .containsEntry("cleanup.policy", "compact")
+                .containsEntry("retention.bytes", "1000000000");
     }
 
     @Test

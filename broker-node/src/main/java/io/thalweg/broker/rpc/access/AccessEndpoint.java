@@ -12,7 +12,6 @@ import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.broker.rpc.admin.MetadataChanges;
 import io.thalweg.broker.rpc.admin.SecurityCensus;
 import io.thalweg.broker.rpc.authentication.CallerPrincipal;
-import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.security.audit.Actor;
 import io.thalweg.broker.security.audit.AuditEvent;
 import io.thalweg.broker.security.audit.AuditLog;
@@ -189,9 +188,8 @@ public final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBas
     }
 
     private AccessChanges.Preparation checkingNamesUnless(boolean allowIneffective) {
-        boolean checks = !allowIneffective && !NameCheck.COPIES.contains(Caller.currentClientId());
         return (asked, access) -> {
-            if (checks) {
+            if (!allowIneffective) {
                 nameCheck().require(asked, access);
             }
             return asked;

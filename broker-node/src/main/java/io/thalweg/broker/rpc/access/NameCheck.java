@@ -11,7 +11,6 @@ import io.thalweg.metadata.model.access.Quota;
 import io.thalweg.proto.v1.FindIneffectiveRequest;
 import io.thalweg.proto.v1.FindIneffectiveResponse;
 import io.thalweg.proto.v1.IneffectiveEntry;
-import java.util.Set;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -20,9 +19,6 @@ import org.jspecify.annotations.Nullable;
  * script or a file that repeats it keeps working. Pure.
  */
 record NameCheck(ClientNames names) {
-
-    /** The client ids of the mirror and of a restore, which before release 0.6.0 cannot ask to skip the check. */
-    static final Set<String> COPIES = Set.of("thalweg-cli-mirror", "thalweg-cli-restore");
 
     /** Throws {@link RejectedException} if the change stores a new ACL or quota that can match no client. */
     void require(AccessChange change, AccessImage access) throws RejectedException {

@@ -211,17 +211,16 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void createTopic(CreateTopicRequest request, StreamObserver<CreateTopicResponse> client) {
-        CreateTopicRequest topic = OlderClients.complete(request);
         var response = proposals.once(
                 CreateTopicResponse.getDefaultInstance(),
-                marked -> changes.apply(marked).create(topic));
+                marked -> changes.apply(marked).create(request));
         Replies.send(log.tell(response, done -> Deeds.created(request, done)), client);
     }
 
     @Override
     public void attachTopic(AttachTopicRequest request, StreamObserver<CreateTopicResponse> client) {
         var attachment = new TopicAttachment(tiering, request.getSource());
-        CreateTopicRequest topic = OlderClients.complete(request.getTopic());
+        CreateTopicRequest topic = request.getTopic();
         var created = proposals.once(
                 CreateTopicResponse.getDefaultInstance(),
                 marked -> changes.apply(marked).create(topic, attachment));
@@ -230,10 +229,9 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
 
     @Override
     public void alterTopic(AlterTopicRequest request, StreamObserver<AlterTopicResponse> client) {
-        AlterTopicRequest change = OlderClients.complete(request);
         var response = proposals.once(
                 AlterTopicResponse.getDefaultInstance(),
-                marked -> changes.apply(marked).alter(change));
+                marked -> changes.apply(marked).alter(request));
         Replies.send(log.tell(response, done -> Deeds.altered(request, done)), client);
     }
 

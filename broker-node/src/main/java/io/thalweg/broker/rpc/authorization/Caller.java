@@ -76,12 +76,6 @@ public final class Caller {
         return Objects.requireNonNull(KEY.get(), "the call did not pass the AccessGate");
     }
 
-    /** The unverified client id of the call that this thread handles; empty if there is none. */
-    public static String currentClientId() {
-        Caller caller = KEY.get();
-        return caller == null ? "" : caller.clientId;
-    }
-
     /** The caller for the audit log, with the roles that have decided its checks so far. */
     public Actor actor() {
         return Objects.requireNonNull(withDecidingRoles.get());
