@@ -13,7 +13,7 @@ import io.thalweg.cli.deadletter.DeadLetterCommands;
 import io.thalweg.cli.group.GroupCommands;
 import io.thalweg.cli.kubernetes.NodeZone;
 import io.thalweg.cli.local.command.LocalCommands;
-import io.thalweg.cli.mirror.MirrorCommand;
+import io.thalweg.cli.mirror.command.MirrorCommand;
 import io.thalweg.cli.partition.PartitionCommands;
 import io.thalweg.cli.profile.ProfileCommands;
 import io.thalweg.cli.queue.QueueCommands;

@@ -21,7 +21,6 @@ public final class RestoredNumbers {
     private final boolean applies;
 
     public RestoredNumbers(RestoreSource source, String prefix, Numbering numbering) {
-        numbering.validate(false);
         this.source = source;
         this.numbering = numbering;
         this.applies = numbering.applies(prefix.isEmpty());

@@ -1,6 +1,6 @@
 package io.thalweg.cli.broker;
 
-import io.thalweg.cli.mirror.staging.ClusterPromote;
+import io.thalweg.cli.mirror.command.ClusterPromote;
 import io.thalweg.cli.option.CommandGroup;
 import io.thalweg.cli.partition.ClusterRebalance;
 import io.thalweg.cli.terminal.Terminal;

@@ -7,7 +7,6 @@ import io.thalweg.metadata.model.LostNumbers;
 import java.util.Collection;
 import java.util.Locale;
 import java.util.function.Consumer;
-import picocli.CommandLine.Option;
 
 /** The options and the outcome of a restore or a promotion that concern the {@link LostNumbers}. For one run. */
 public final class Numbering {
@@ -21,26 +20,17 @@ public final class Numbering {
         CONTINUED
     }
 
-    @Option(
-            names = "--reuse-offsets",
-            description = "leave no gap after the copied records, so that new records can get the offsets of lost ones")
-    private boolean reuse;
-
-    @Option(
-            names = "--skip-offsets",
-            description = "leave a gap even if no offsets seem to be lost (default: only if some may be)")
-    private boolean skip;
-
+    private final boolean reuse;
+    private final boolean skip;
     private Offsets offsets = Offsets.CONTINUED;
 
-    /** @param undo whether the command only undoes a promotion */
-    public void validate(boolean undo) {
-        if (undo && (reuse || skip)) {
-            throw new IllegalArgumentException("--undo takes neither --reuse-offsets nor --skip-offsets");
-        }
-        if (reuse && skip) {
-            throw new IllegalArgumentException("specify either --reuse-offsets or --skip-offsets");
-        }
+    /**
+     * @param reuse whether to leave no gap even if offsets may be lost
+     * @param skip whether to leave a gap even if no offsets seem to be lost
+     */
+    public Numbering(boolean reuse, boolean skip) {
+        this.reuse = reuse;
+        this.skip = skip;
     }
 
     /** Whether to treat numbers as lost, given what the command itself can tell. */

@@ -3,35 +3,18 @@ package io.thalweg.cli.copy;
 import java.util.HashMap;
 import java.util.Map;
 import java.util.stream.Stream;
-import picocli.CommandLine.Option;
 
-/** The options that make a copy differ from its source. */
-public final class TargetOptions {
+/**
+ * How a copy differs from its source.
+ *
+ * @param replicas of new topics; 0 for as many as the source has
+ * @param config the settings that override those of every topic
+ */
+public record TargetOptions(int replicas, Map<String, String> config, boolean withGroups, boolean withSchemas) {
+
+    public static final TargetOptions NONE = new TargetOptions(0, Map.of(), true, true);
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
-
-    @Option(
-            names = "--replicas",
-            paramLabel = "N",
-            description = "replication factor of new topics (default: same as the source)")
-    private int replicas;
-
-    @Option(names = "--config", paramLabel = "KEY=VALUE", description = "override a setting in all copied topics")
-    private Map<String, String> config = new HashMap<>();
-
-    @Option(names = "--without-groups", description = "do not copy consumer group offsets and queues")
-    private boolean withoutGroups;
-
-    @Option(names = "--without-schemas", description = "do not copy the schema registry")
-    private boolean withoutSchemas;
-
-    public boolean withSchemas() {
-        return !withoutSchemas;
-    }
-
-    public boolean withGroups() {
-        return !withoutGroups;
-    }
 
     public boolean overrides(String setting) {
         return config.containsKey(setting);

@@ -2,29 +2,19 @@ package io.thalweg.cli.copy;
 
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
-import picocli.CommandLine.Option;
 
-/** The options that choose topics. */
-public final class TopicChoice {
+/**
+ * The topics to copy, as patterns in which {@code *} is a wildcard.
+ *
+ * @param included empty for all topics
+ */
+public record TopicChoice(List<String> included, List<String> excluded) {
 
-    @Option(
-            names = "--topic",
-            paramLabel = "NAME",
-            split = ",",
-            description = "include only these topics; * is a wildcard (default: all)")
-    private List<String> included = new ArrayList<>();
-
-    @Option(
-            names = "--exclude",
-            paramLabel = "NAME",
-            split = ",",
-            description = "exclude these topics; * is a wildcard")
-    private List<String> excluded = new ArrayList<>();
+    public static final TopicChoice ALL = new TopicChoice(List.of(), List.of());
 
     public boolean has(String topic) {
         return (included.isEmpty() || included.stream().anyMatch(pattern -> matches(pattern, topic)))

@@ -1,4 +1,4 @@
-/** {@code thalweg mirror}: copies topics and group positions from one running cluster to another. */
+/** Copies topics and group positions from one running cluster to another. */
 @NullMarked
 package io.thalweg.cli.mirror;
 

@@ -74,7 +74,7 @@ final class MirroredSchemasTest {
                         ? reserve((int) arguments[2])
                         : revision((boolean) arguments[0]));
         var report = new CopyReport(status::add, continuous);
-        var target = TargetSchemas.forMirror(registry, new TopicChoice(), report);
+        var target = TargetSchemas.forMirror(registry, TopicChoice.ALL, report);
         return new MirroredSchemas(new ClusterSchemas(registry), target, continuous, report, status::add);
     }
 

@@ -4,7 +4,7 @@ import io.thalweg.cli.backup.Backups;
 import io.thalweg.cli.backup.ClusterBackup;
 import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.store.StoreOptions;
-import io.thalweg.cli.copy.TopicChoice;
+import io.thalweg.cli.copy.command.TopicOptions;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
@@ -34,7 +34,7 @@ final class BackupCreate implements Callable<Integer> {
     private boolean withoutTiered;
 
     @Mixin
-    private final TopicChoice topics = new TopicChoice();
+    private final TopicOptions topics = new TopicOptions();
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
@@ -54,7 +54,7 @@ final class BackupCreate implements Callable<Integer> {
             if (withoutTiered) {
                 backup.omitTiered();
             }
-            Manifest made = backup.run(topics, !withoutAccess, full);
+            Manifest made = backup.run(topics.choice(), !withoutAccess, full);
             BackupView.print(terminal, output, made, "finished");
         }
         return 0;

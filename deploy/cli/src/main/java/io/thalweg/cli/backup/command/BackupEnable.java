@@ -69,7 +69,7 @@ final class BackupEnable implements Callable<Integer> {
                         .forEach(terminal::note);
             }
             TieringState enabled = cluster.await(admin.enableBackup());
-            noteScope(new SourceCluster(client).topics(new TopicChoice()));
+            noteScope(new SourceCluster(client).topics(TopicChoice.ALL));
             Instant after = enabled.now();
             TieringState state = TieringView.await(
                     admin,

@@ -3,8 +3,8 @@ package io.thalweg.cli.backup.command;
 import io.thalweg.cli.backup.ExpiredRecords;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.SourceCluster;
-import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.copy.command.TopicOptions;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
@@ -35,7 +35,7 @@ final class BackupRelease implements Callable<Integer> {
     private boolean dryRun;
 
     @Mixin
-    private final TopicChoice topics = new TopicChoice();
+    private final TopicOptions topics = new TopicOptions();
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
@@ -51,7 +51,7 @@ final class BackupRelease implements Callable<Integer> {
     public Integer call() {
         try (var client = cluster.connect("backup");
                 var report = new CopyReport(terminal::note, false)) {
-            List<TopicShape> selected = new SourceCluster(client).topics(topics);
+            List<TopicShape> selected = new SourceCluster(client).topics(topics.choice());
             Map<String, Map<String, String>> released = new TreeMap<>();
             for (TopicShape topic : selected) {
                 Map<String, String> limits =

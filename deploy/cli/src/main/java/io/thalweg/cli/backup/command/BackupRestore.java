@@ -19,6 +19,9 @@ import io.thalweg.cli.copy.TargetDefaults;
 import io.thalweg.cli.copy.TargetOptions;
 import io.thalweg.cli.copy.TargetSchemas;
 import io.thalweg.cli.copy.TopicChoice;
+import io.thalweg.cli.copy.command.CopyOptions;
+import io.thalweg.cli.copy.command.NumberingOptions;
+import io.thalweg.cli.copy.command.TopicOptions;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.option.PastTimeConverter;
@@ -125,16 +128,16 @@ final class BackupRestore implements Callable<Integer> {
     private boolean allowShift;
 
     @Mixin
-    private final TargetOptions options = new TargetOptions();
+    private final CopyOptions copyOptions = new CopyOptions();
 
     @Option(names = "--without-access", description = "exclude users, tokens, ACLs and quotas")
     private boolean withoutAccess;
 
     @Mixin
-    private final Numbering numbering = new Numbering();
+    private final NumberingOptions numberingOptions = new NumberingOptions();
 
     @Mixin
-    private final TopicChoice topics = new TopicChoice();
+    private final TopicOptions topicOptions = new TopicOptions();
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
@@ -142,13 +145,23 @@ final class BackupRestore implements Callable<Integer> {
     @Mixin
     private final OutputOptions output = new OutputOptions();
 
+    private TopicChoice topics = TopicChoice.ALL;
+    private TargetOptions options = TargetOptions.NONE;
+    private Numbering numbering = new Numbering(false, false);
+
     BackupRestore(Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() throws InterruptedException {
-        var backups = new Backups(store.open(), store.environment());
+        topics = topicOptions.choice();
+        options = copyOptions.target();
+        numbering = numberingOptions.numbering(false);
+        return restore(new Backups(store.open(), store.environment()));
+    }
+
+    private int restore(Backups backups) throws InterruptedException {
         RestoreSource source = find(backups);
         Manifest whole = source.manifest();
         if (id == null && deletedSince == null && !source.isCut()) {

@@ -28,7 +28,7 @@ public final class ClientCluster implements BackedUpCluster {
     /** A restore reports each queue whose state could not be exported. */
     @Override
     public Map<String, QueueCopy> queues(List<TopicShape> topics, Consumer<QueueState> onState) {
-        return source.withStates(source.queues(topics, new TopicChoice()), topics, unused -> {}, onState);
+        return source.withStates(source.queues(topics, TopicChoice.ALL), topics, unused -> {}, onState);
     }
 
     @Override

@@ -1,10 +1,13 @@
-package io.thalweg.cli.mirror.staging;
+package io.thalweg.cli.mirror.command;
 
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.Numbering;
 import io.thalweg.cli.copy.SourceCluster;
-import io.thalweg.cli.copy.TransferSizes;
-import io.thalweg.cli.mirror.standby.MirrorFence;
+import io.thalweg.cli.copy.command.NumberingOptions;
+import io.thalweg.cli.mirror.staging.Failover;
+import io.thalweg.cli.mirror.staging.PromotedNumbers;
+import io.thalweg.cli.mirror.staging.Promotion;
+import io.thalweg.cli.mirror.staging.StoredCut;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Amount;
@@ -40,7 +43,7 @@ public final class ClusterPromote implements Callable<Integer> {
     private boolean undo;
 
     @Mixin
-    private final Numbering numbering = new Numbering();
+    private final NumberingOptions numberingOptions = new NumberingOptions();
 
     @Mixin
     private final ClusterOptions cluster = new ClusterOptions();
@@ -57,7 +60,7 @@ public final class ClusterPromote implements Callable<Integer> {
         if (undo && force) {
             throw new IllegalArgumentException("specify either --undo or --force");
         }
-        numbering.validate(undo);
+        Numbering numbering = numberingOptions.numbering(undo);
         try (var client = cluster.connect("promote");
                 var report = new CopyReport(terminal::note, false)) {
             if (!new SourceCluster(client).hasCuts()) {
@@ -67,47 +70,23 @@ public final class ClusterPromote implements Callable<Integer> {
                         "this cluster is below feature level 5, so it stores no cuts and cannot lock out mirrors",
                         "stop the mirror, and run `thalweg schema config --mode READWRITE` if it has copied schemas");
             }
-            var topics = new ClusterHiddenTopics(client, topic -> false);
-            var register = new CutRegister(client.copying(), topics, System::currentTimeMillis);
-            var standby = new ClusterStandby(client, report, force);
+            var failover = new Failover(client, report, force);
             if (undo) {
-                undo(standby, register, topics);
-                return 0;
+                failover.undo();
+                output.print(
+                        terminal,
+                        () -> Json.object("promoted", false),
+                        () -> Table.of("PROMOTED").row("no").text());
+            } else {
+                List<StoredCut> cuts = failover.promote(numbering);
+                terminal.note(numbering.describe(PromotedNumbers.PLANNED));
+                print(cuts, numbering, report);
             }
-            List<StoredCut> cuts = new Promotion(
-                            client.copying(), topics, register, standby, new TransferSizes(System::nanoTime))
-                    .run(force, published -> PromotedNumbers.skip(published, client, numbering, report));
-            standby.reportUncovered(cuts);
-            standby.open();
-            topics.deleteStaging();
-            terminal.note(numbering.describe(PromotedNumbers.PLANNED));
-            print(cuts, report);
         }
         return 0;
     }
 
-    private void undo(ClusterStandby standby, CutRegister register, ClusterHiddenTopics topics) {
-        StandbyState state = register.known();
-        if (state.sealed()) {
-            if (state.cuts().stream().anyMatch(cut -> cut.state() == StoredCut.State.COMMITTED)) {
-                throw new CommandFailure(
-                        ExitCode.REFUSED,
-                        "TARGET_PROMOTED",
-                        "a promotion of this cluster has begun, but is not complete",
-                        "complete it with `thalweg cluster promote` first");
-            }
-            standby.deleteCheckpoints();
-            topics.deleteStaging();
-            topics.delete(CutRegister.TOPIC);
-        }
-        new MirrorFence(standby.client()).lower();
-        output.print(
-                terminal,
-                () -> Json.object("promoted", false),
-                () -> Table.of("PROMOTED").row("no").text());
-    }
-
-    private void print(List<StoredCut> all, CopyReport report) {
+    private void print(List<StoredCut> all, Numbering numbering, CopyReport report) {
         Optional<String> incomplete = Promotion.incompleteness(all);
         incomplete.ifPresent(
                 cause -> report.note(cause + ", so records, offsets and parts of transactions may be missing"));

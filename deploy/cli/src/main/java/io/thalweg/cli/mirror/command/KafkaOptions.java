@@ -1,9 +1,11 @@
-package io.thalweg.cli.mirror.kafka;
+package io.thalweg.cli.mirror.command;
 
 import static java.util.Objects.requireNonNull;
 import static java.util.Objects.requireNonNullElse;
 
 import io.thalweg.cli.copy.TargetOptions;
+import io.thalweg.cli.mirror.kafka.KafkaCluster;
+import io.thalweg.cli.mirror.kafka.RegistryConnection;
 import io.thalweg.client.api.producer.Compression;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -11,7 +13,7 @@ import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of a mirror whose source is Kafka. */
-public final class KafkaOptions {
+final class KafkaOptions {
 
     @Option(
             names = "--from-kafka",
@@ -55,16 +57,16 @@ public final class KafkaOptions {
                     + " that empties the copy")
     private boolean followDeletions;
 
-    public boolean followsDeletions() {
+    boolean followsDeletions() {
         return followDeletions;
     }
 
-    public boolean isSource() {
+    boolean isSource() {
         return bootstrap != null;
     }
 
     /** Rejects options that would have no effect with another source. */
-    public void requireUnused() {
+    void requireUnused() {
         if (propertiesFile != null || compression != null) {
             throw new IllegalArgumentException("--kafka-config and --compression require --from-kafka");
         }
@@ -81,12 +83,13 @@ public final class KafkaOptions {
         }
     }
 
-    public boolean withoutRules() {
+    boolean withoutRules() {
         return withoutRules;
     }
 
     /** Returns null if no registry is to be copied. */
-    public @Nullable RegistryConnection registry(TargetOptions target, @Nullable Duration timeout) {
+    @Nullable
+    RegistryConnection registry(TargetOptions target, @Nullable Duration timeout) {
         checkWithoutRules();
         if (registryUrl == null) {
             if (registryFile != null) {
@@ -97,17 +100,16 @@ public final class KafkaOptions {
         if (!target.withSchemas()) {
             throw new IllegalArgumentException("specify only one of --from-registry and --without-schemas");
         }
-        return new RegistryConnection(
-                registryUrl, registryFile, requireNonNullElse(timeout, KafkaProperties.DEFAULT_REQUEST_TIMEOUT));
+        return new RegistryConnection(registryUrl, registryFile, timeout);
     }
 
     /** The default is gzip because it is the only codec that every Kafka client can read. */
-    public Compression compression() {
+    Compression compression() {
         return requireNonNullElse(compression, Compression.GZIP);
     }
 
     /** @param timeout null for the defaults */
-    public KafkaCluster connect(@Nullable Duration timeout) {
-        return KafkaCluster.connect(KafkaProperties.of(requireNonNull(bootstrap), propertiesFile, timeout));
+    KafkaCluster connect(@Nullable Duration timeout) {
+        return KafkaCluster.connect(requireNonNull(bootstrap), propertiesFile, timeout);
     }
 }

@@ -1,32 +1,18 @@
-package io.thalweg.cli.mirror;
+package io.thalweg.cli.mirror.command;
 
 import io.thalweg.cli.connection.Connection;
 import io.thalweg.cli.connection.Invocation;
-import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.copy.CopyReport;
-import io.thalweg.cli.copy.CopyRunner;
-import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.RetryNotes;
-import io.thalweg.cli.copy.SourceCluster;
-import io.thalweg.cli.copy.TargetAccess;
-import io.thalweg.cli.copy.TargetCluster;
-import io.thalweg.cli.copy.TargetDefaults;
-import io.thalweg.cli.copy.TargetOptions;
-import io.thalweg.cli.copy.TargetSchemas;
-import io.thalweg.cli.copy.TopicChoice;
-import io.thalweg.cli.copy.TransferSizes;
-import io.thalweg.cli.copy.schedule.CopyMode;
-import io.thalweg.cli.mirror.kafka.KafkaAccess;
+import io.thalweg.cli.copy.command.CopyOptions;
+import io.thalweg.cli.copy.command.TopicOptions;
+import io.thalweg.cli.mirror.MirrorRun;
+import io.thalweg.cli.mirror.MirrorRun.Outcome;
 import io.thalweg.cli.mirror.kafka.KafkaCluster;
-import io.thalweg.cli.mirror.kafka.KafkaMirror;
-import io.thalweg.cli.mirror.kafka.KafkaOptions;
-import io.thalweg.cli.mirror.staging.MirrorTarget;
-import io.thalweg.cli.mirror.staging.RetentionGuard;
-import io.thalweg.cli.mirror.standby.AccessFollower;
+import io.thalweg.cli.mirror.kafka.RegistryConnection;
 import io.thalweg.cli.mirror.standby.MirrorFence;
 import io.thalweg.cli.mirror.standby.MirrorMetrics;
 import io.thalweg.cli.mirror.standby.MirrorTally;
-import io.thalweg.cli.mirror.standby.StandbyOptions;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
@@ -35,13 +21,10 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.ThalwegClientBuilder;
 import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.security.Profile;
-import io.thalweg.metadata.model.TopicDefaults;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.Callable;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -55,8 +38,6 @@ import picocli.CommandLine.Spec;
 public final class MirrorCommand implements Callable<Integer> {
 
     public static final String DESCRIPTION = "Continuously copy topics and consumer group offsets to another cluster.";
-
-    private static final String WITHOUT_ACCESS = "omit --with-access";
 
     private final Terminal terminal;
 
@@ -101,10 +82,10 @@ public final class MirrorCommand implements Callable<Integer> {
     private @Nullable Duration timeout;
 
     @Mixin
-    private final TopicChoice topics = new TopicChoice();
+    private final TopicOptions topics = new TopicOptions();
 
     @Mixin
-    private final TargetOptions options = new TargetOptions();
+    private final CopyOptions options = new CopyOptions();
 
     @Mixin
     private final StandbyOptions standby = new StandbyOptions();
@@ -130,9 +111,8 @@ public final class MirrorCommand implements Callable<Integer> {
             RetryNotes retries = metrics.retryNotes(terminal::note);
             Outcome outcome;
             try (var tally = new MirrorTally(terminal, metrics, !untilEnd)) {
-                outcome = from == null
-                        ? mirrorKafka(report, tally, retries)
-                        : mirrorThalweg(from, report, tally, retries);
+                var run = new MirrorRun(rules(), terminal, report, tally, retries);
+                outcome = from == null ? mirrorKafka(run) : mirrorThalweg(from, run);
             }
             print(outcome, report);
         } catch (ThalwegException e) {
@@ -141,126 +121,31 @@ public final class MirrorCommand implements Callable<Integer> {
         return 0;
     }
 
-    /** What a run with {@code --until-end} has done. */
-    private record Outcome(long topics, long records, int groups, long shifted) {
-        static Outcome of(Cut cut, MirrorTally tally, MirrorTarget target) {
-            long topics = cut.logs().keySet().stream()
-                    .map(log -> log.partition().topic())
-                    .distinct()
-                    .count();
-            return new Outcome(
-                    topics,
-                    tally.records(),
-                    cut.positions().size(),
-                    target.cluster().shifted());
-        }
-    }
-
-    private MirrorTarget target(ThalwegClient writer, CopyReport report, MirrorTally tally) {
-        var job = new TargetCluster.Job(MirrorTarget.JOB, "", !kafka.isSource());
-        var cluster = new TargetCluster(writer, options, job, report::note);
-        if (!untilEnd) {
-            cluster.disableLogRetries();
-        }
-        return new MirrorTarget(writer, cluster, topics, report, tally::completed);
-    }
-
-    private void followDefaults(
-            MirrorTarget target, ThalwegClient writer, CopyReport report, Supplier<TopicDefaults> source) {
-        var defaults = new TargetDefaults(writer.admin(), options, report);
-        target.followDefaults(() -> defaults.copy(source.get(), topics.named().isEmpty()));
-    }
-
-    private Outcome mirrorKafka(CopyReport report, MirrorTally tally, RetryNotes retries) throws InterruptedException {
-        var rules = new KafkaMirror.Rules(
-                topics,
-                options,
-                losses(report),
-                kafka.compression(),
-                kafka.registry(options, timeout),
-                kafka.withoutRules(),
-                kafka.followsDeletions(),
+    private MirrorRun.Rules rules() {
+        return new MirrorRun.Rules(
+                topics.choice(),
+                options.target(),
+                standby.access(withAccess),
                 !untilEnd,
-                output.json());
+                skipLost,
+                !noCompaction,
+                kafka.followsDeletions());
+    }
+
+    private Outcome mirrorKafka(MirrorRun run) throws InterruptedException {
+        RegistryConnection registry = kafka.registry(options.target(), timeout);
         try (KafkaCluster source = kafka.connect(timeout);
-                ThalwegClient writer = connect(RetryNotes.Side.TARGET, to, retries)) {
-            MirrorTarget target = target(writer, report, tally);
-            followDefaults(target, writer, report, () -> source.topicDefaults(report));
-            try (var mirror = new KafkaMirror(source, writer, target, rules, report, tally, terminal)) {
-                var access = new KafkaAccess(source, writer, report::note);
-                if (withAccess && !standby.followsAccess()) {
-                    access.copy(WITHOUT_ACCESS);
-                } else if (!standby.followsAccess()) {
-                    access.reportOmitted();
-                }
-                AccessFollower follower = standby.followAccess(access, tally, untilEnd, retries, terminal::note);
-                try (follower) {
-                    return Outcome.of(
-                            CopyRunner.run(new CopyMode(!untilEnd, 1), mirror, target, retries), tally, target);
-                }
-            }
+                ThalwegClient writer = connect(RetryNotes.Side.TARGET, to, run.retries())) {
+            return run.fromKafka(source, writer, kafka.compression(), registry, kafka.withoutRules(), output.json());
         }
     }
 
-    private Outcome mirrorThalweg(String cluster, CopyReport report, MirrorTally tally, RetryNotes retries)
-            throws InterruptedException {
+    private Outcome mirrorThalweg(String cluster, MirrorRun run) throws InterruptedException {
         kafka.requireUnused();
-        try (ThalwegClient reader = connect(RetryNotes.Side.SOURCE, cluster, retries);
-                ThalwegClient writer = connect(RetryNotes.Side.TARGET, to, retries)) {
-            var source = new SourceCluster(reader);
-            MirrorTarget target = target(writer, report, tally);
-            followDefaults(
-                    target,
-                    writer,
-                    report,
-                    () -> new TopicDefaults(TargetDefaults.read(reader.admin()).effective()));
-            if (withAccess && !standby.followsAccess()) {
-                ExportedAccess access = source.access(WITHOUT_ACCESS);
-                TargetAccess.check(writer, access, WITHOUT_ACCESS);
-                TargetAccess.copy(writer, access, report::note);
-            }
-            var rules = new MirroredLog.Rules(
-                    losses(report),
-                    !noCompaction,
-                    System::currentTimeMillis,
-                    terminal::note,
-                    new TransferSizes(System::nanoTime),
-                    !untilEnd,
-                    tally::copied);
-            MirroredSchemas schemas = options.withSchemas()
-                    ? new MirroredSchemas(
-                            new ClusterSchemas(reader.schemas()),
-                            TargetSchemas.forMirror(writer.schemas(), topics, report),
-                            !untilEnd,
-                            report,
-                            terminal::note)
-                    : null;
-            var mirror = new Mirror(
-                    source,
-                    target,
-                    options.withGroups(),
-                    schemas,
-                    topics,
-                    rules,
-                    report,
-                    tally,
-                    new RetentionGuard(writer.admin(), options, kafka.followsDeletions()));
-            CopyMode mode = untilEnd ? CopyMode.ONCE : CopyMode.CONTINUOUS;
-            AccessFollower follower = standby.followAccess(reader, writer, tally, untilEnd, retries, terminal::note);
-            try (follower) {
-                return Outcome.of(CopyRunner.run(mode, mirror, target, retries), tally, target);
-            }
+        try (ThalwegClient reader = connect(RetryNotes.Side.SOURCE, cluster, run.retries());
+                ThalwegClient writer = connect(RetryNotes.Side.TARGET, to, run.retries())) {
+            return run.fromThalweg(reader, writer);
         }
-    }
-
-    /** A loss is also printed at once, because a run that resumes an interrupted one does not see it again. */
-    private LossReport losses(CopyReport report) {
-        return new LossReport(skipLost, text -> {
-            if (untilEnd) {
-                terminal.note(text);
-            }
-            report.note(text);
-        });
     }
 
     /** Variables and the current profile do not count: they cannot mean both clusters. */

@@ -1,21 +1,19 @@
-package io.thalweg.cli.mirror.standby;
+package io.thalweg.cli.mirror.command;
 
 import io.thalweg.broker.config.HostPort;
-import io.thalweg.cli.copy.AccessSync;
-import io.thalweg.cli.copy.RetryNotes;
+import io.thalweg.cli.mirror.standby.AccessRules;
+import io.thalweg.cli.mirror.standby.MirrorMetrics;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import io.thalweg.client.ThalwegClient;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 
 /** The options of a mirror that keeps a standby. */
-public final class StandbyOptions {
+final class StandbyOptions {
     @Option(
             names = "--metrics-address",
             paramLabel = "HOST:PORT",
@@ -39,10 +37,8 @@ public final class StandbyOptions {
             description = "let --follow-access start although the target's access is unrelated to the source's")
     private boolean replaceAccess;
 
-    private final MirrorMetrics metrics = new MirrorMetrics(System::currentTimeMillis);
-
     /** Checks the options, and opens the port for metrics if one is requested. */
-    public MirrorMetrics metrics(boolean untilEnd) {
+    MirrorMetrics metrics(boolean untilEnd) {
         if (!keptUsers.isEmpty() && !followAccess) {
             throw new IllegalArgumentException("--keep-user requires --follow-access");
         }
@@ -52,6 +48,7 @@ public final class StandbyOptions {
         if (keptUsers.contains("*") || keptUsers.contains("")) {
             throw new IllegalArgumentException("--keep-user takes the name of one user");
         }
+        var metrics = new MirrorMetrics(System::currentTimeMillis);
         if (metricsAddress == null) {
             return metrics;
         }
@@ -77,37 +74,8 @@ public final class StandbyOptions {
         return metrics;
     }
 
-    public boolean followsAccess() {
-        return followAccess;
-    }
-
-    /** Does nothing without {@code --follow-access}. */
-    public AccessFollower followAccess(
-            ThalwegClient source,
-            ThalwegClient target,
-            MirrorTally tally,
-            boolean untilEnd,
-            RetryNotes retries,
-            Consumer<String> notes) {
-        return followAccess(new ClusterAccessSync(source, target, notes), tally, untilEnd, retries, notes);
-    }
-
-    /** The same for any source. */
-    public AccessFollower followAccess(
-            AccessSync sync, MirrorTally tally, boolean untilEnd, RetryNotes retries, Consumer<String> notes) {
-        var follower = new AccessFollower(
-                round -> {
-                    sync.sync(keptUsers, round);
-                    metrics.accessFollowed();
-                },
-                retries,
-                notes);
-        if (followAccess) {
-            sync.check();
-            // Not before the target has accepted the topics, which it does not if the clusters are swapped.
-            tally.onStart(() ->
-                    follower.start(replaceAccess ? AccessSync.Round.THOROUGH : AccessSync.Round.FIRST, !untilEnd));
-        }
-        return follower;
+    /** @param copies whether to copy the access once, if it is not followed */
+    AccessRules access(boolean copies) {
+        return new AccessRules(copies && !followAccess, followAccess, keptUsers, replaceAccess);
     }
 }

@@ -18,6 +18,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.metadata.model.TopicDefaults;
+import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -92,7 +93,8 @@ public final class KafkaCluster implements AutoCloseable {
         this.admin = admin;
     }
 
-    static KafkaCluster connect(KafkaProperties properties) {
+    public static KafkaCluster connect(String bootstrap, @Nullable Path propertiesFile, @Nullable Duration timeout) {
+        var properties = KafkaProperties.of(bootstrap, propertiesFile, timeout);
         Admin admin;
         try {
             admin = properties.logIn(() -> Admin.create(properties.forAdmin()));

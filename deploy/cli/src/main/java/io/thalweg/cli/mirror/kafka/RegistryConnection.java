@@ -21,6 +21,7 @@ import java.time.Duration;
 import java.util.Base64;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Properties;
 import java.util.concurrent.locks.LockSupport;
 import javax.net.ssl.HttpsURLConnection;
@@ -48,7 +49,8 @@ public final class RegistryConnection {
     private final @Nullable SSLSocketFactory sockets;
 
     /** @param file has the properties of Confluent's serializers, with or without their prefix */
-    RegistryConnection(String url, @Nullable Path file, Duration timeout) {
+    public RegistryConnection(String url, @Nullable Path file, @Nullable Duration requestTimeout) {
+        Duration timeout = Objects.requireNonNullElse(requestTimeout, KafkaProperties.DEFAULT_REQUEST_TIMEOUT);
         if (!url.matches("https?://([\\w.-]+|\\[[\\p{XDigit}:.]+])(:\\d{1,5})?(/[\\w.~/-]*)?")) {
             throw new IllegalArgumentException(
                     "--from-registry must be one URL, http[s]://HOST[:PORT][/PATH]; put a login in --registry-config");

@@ -21,8 +21,9 @@ import java.util.stream.Collectors;
  */
 public final class PromotedNumbers {
     /** Why a promotion has skipped nothing. */
-    static final String PLANNED = "the last cut was already applied, as after `mirror --until-end`; if the source"
-            + " accepted records after it, run the command again with --skip-offsets before applications write";
+    public static final String PLANNED =
+            "the last cut was already applied, as after `mirror --until-end`; if the source"
+                    + " accepted records after it, run the command again with --skip-offsets before applications write";
 
     private PromotedNumbers() {}
 

@@ -96,7 +96,7 @@ public final class Promotion {
         });
     }
 
-    static Optional<String> incompleteness(List<StoredCut> cuts) {
+    public static Optional<String> incompleteness(List<StoredCut> cuts) {
         if (cuts.isEmpty()) {
             return Optional.of("no mirror has completed a cut in this cluster");
         }

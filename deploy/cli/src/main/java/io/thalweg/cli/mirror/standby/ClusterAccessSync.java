@@ -15,7 +15,7 @@ import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
 /** Follows the users, tokens, ACLs and quotas of a Thalweg cluster. */
-final class ClusterAccessSync implements AccessSync {
+public final class ClusterAccessSync implements AccessSync {
     private static final int MAX_REMEMBERED_NOTES = 10_000;
 
     private final ThalwegClient source;
@@ -32,7 +32,7 @@ final class ClusterAccessSync implements AccessSync {
     /** The export that the target is known to have. */
     private @Nullable ExportedAccess applied;
 
-    ClusterAccessSync(ThalwegClient source, ThalwegClient target, Consumer<String> notes) {
+    public ClusterAccessSync(ThalwegClient source, ThalwegClient target, Consumer<String> notes) {
         this.source = source;
         this.target = target;
         this.notes = notes;

@@ -33,7 +33,7 @@ public final class MirrorMetrics implements AutoCloseable {
         this.wallMillis = wallMillis;
     }
 
-    void serve(InetSocketAddress address) throws IOException {
+    public void serve(InetSocketAddress address) throws IOException {
         port = HttpEndpoints.start(address, null, Readiness::serving, this::page);
     }
 

@@ -26,6 +26,10 @@ public final class MirrorTally implements AutoCloseable {
         this.progress = continuous ? null : terminal.progress("mirror", -1);
     }
 
+    void accessFollowed() {
+        metrics.accessFollowed();
+    }
+
     /** Runs the action once, after the topics are prepared and before any record is copied. */
     void onStart(Runnable action) {
         onStart = action;

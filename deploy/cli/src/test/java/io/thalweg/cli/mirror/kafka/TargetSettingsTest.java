@@ -22,7 +22,7 @@ final class TargetSettingsTest {
                 new Class<?>[] {Admin.class},
                 (proxy, method, arguments) -> CompletableFuture.failedFuture(rejection));
         List<String> notes = new ArrayList<>();
-        var settings = new TargetSettings(target, new TargetOptions(), false, notes::add);
+        var settings = new TargetSettings(target, TargetOptions.NONE, false, notes::add);
 
         var chosen =
                 settings.choose("t", new KafkaSettings(Map.of(), Map.of("remote.storage.enable", "true"), Map.of()));
