@@ -2,13 +2,13 @@
 # Runs the programs in applications/, which do what the command line cannot. They use the libraries of the release.
 
 compile_applications() {
-  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$released/$lib/*" \
+  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$(lib_of "$released")/*" \
     -d "$work/classes" "$home"/deploy/compatibility/applications/*.java
 }
 
 exec_application() { # CLASS ARGUMENT...
   exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
-    -XX:SharedArchiveFile="$released/$lib/../classes.jsa" -cp "$released/$lib/*:$work/classes" \
+    -XX:SharedArchiveFile="$(lib_of "$released")/../classes.jsa" -cp "$(lib_of "$released")/*:$work/classes" \
     -Dtimeout="$timeout_seconds" -Dround="$round" \
     -Dcluster="$cluster" -Dbootstrap="$THALWEG_BOOTSTRAP" -Dkafka="$(kafka_bootstrap)" "$@"
 }

@@ -1,12 +1,22 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
 # Builds a release from git, and this checkout if it has not been built.
 
-lib=client-sdk/cli/target/thalweg/lib
+# Prints the path of a module within a tree. In 0.6.0, the command line and the test kit are below client-sdk.
+module_path() { # TREE MODULE
+  local parent
+  for parent in deploy broker-node; do
+    [ ! -f "$1/$parent/$2/pom.xml" ] || { say "$parent/$2"; return; }
+  done
+  say "client-sdk/$2"
+}
+
+# Prints the directory with the jars of the distribution.
+lib_of() { say "$1/$(module_path "$1" cli)/target/thalweg/lib"; } # TREE
 
 # Prints the published modules that exist in a source tree.
 published_modules() { # SOURCES
   local module
-  for module in "$1"/client-sdk/{client,serde-*,testkit,spring-boot-starter}; do
+  for module in "$1"/client-sdk/{client,serde-*,spring-boot-starter} "$1/$(module_path "$1" testkit)"; do
     [ ! -f "$module/pom.xml" ] || say "${module##*/}"
   done
 }
@@ -19,16 +29,16 @@ version_of() { # SOURCES
 }
 
 # Prints the path of the jar that a module publishes.
-artifact() { say "$1/client-sdk/$2/target/thalweg-$2-$(version_of "$1").jar"; } # SOURCES MODULE
+artifact() { say "$1/$(module_path "$1" "$2")/target/thalweg-$2-$(version_of "$1").jar"; } # SOURCES MODULE
 
 # Builds the distribution and the published artifacts, without tests, lint and packages.
 build() { # SOURCES [MAVEN_OPTION...]
-  local modules
-  modules=$(published_modules "$1" | sed 's|^|client-sdk/|' | paste -sd, -)
+  local module modules
+  modules=$(for module in cli $(published_modules "$1"); do module_path "$1" "$module"; done | paste -sd, -)
   (cd "$1" && MAVEN_OPTS="-XX:TieredStopAtLevel=1 -XX:ReservedCodeCacheSize=240m ${MAVEN_OPTS:-}" mvn -B -ntp \
     -Dstyle.color=never -Dorg.slf4j.simpleLogger.defaultLogLevel=error \
     -D{maven.test,packages,enforcer,checkstyle,spotless.check,mdep.analyze,maven.source}.skip=true \
-    -Dthalweg.errorprone.checks=-XepDisableAllChecks "${@:2}" -pl "client-sdk/cli,$modules" -am package)
+    -Dthalweg.errorprone.checks=-XepDisableAllChecks "${@:2}" -pl "$modules" -am package)
 }
 
 # Leaves deploy/, the jars of the distribution and artifacts/MODULE.jar in $released.
@@ -46,9 +56,10 @@ build_release() {
   # The caller holds the lock of the release.
   built=$released.partial
   rm -rf "$built" "$released"
-  mkdir -p "$built/$lib" "$built/artifacts"
-  cp -R "$sources/$lib/." "$built/$lib"
-  cp -R "$sources/deploy" "$built/deploy"
+  mkdir -p "$built/artifacts"
+  git -C "$home" archive "$commit" deploy | tar -x -C "$built"
+  mkdir -p "$(lib_of "$built")"
+  cp -R "$(lib_of "$sources")/." "$(lib_of "$built")"
   for module in $(published_modules "$sources"); do
     cp "$(artifact "$sources" "$module")" "$built/artifacts/$module.jar"
   done
@@ -58,12 +69,12 @@ build_release() {
 
 # The checks start many JVMs. An older release gets its class archive from its first command.
 archive_release_classes() {
-  if since 0.2.0 && [ ! -f "$released/$lib/../classes.jsa" ]; then quietly "$released/deploy/bin/thalweg" archive-classes; fi
+  if since 0.2.0 && [ ! -f "$(lib_of "$released")/../classes.jsa" ]; then quietly "$released/deploy/bin/thalweg" archive-classes; fi
 }
 
 checkout_is_built() {
   local module
-  compgen -G "$home/$lib/thalweg-cli-*.jar" >/dev/null || return 1
+  compgen -G "$(lib_of "$home")/thalweg-cli-*.jar" >/dev/null || return 1
   for module in $(published_modules "$home"); do
     [ -f "$(artifact "$home" "$module")" ] || return 1
   done
@@ -76,5 +87,5 @@ build_checkout() {
     build "$home"
   fi
   # The checks only take longer without the archive.
-  [ -f "$home/$lib/../classes.jsa" ] || "$home/deploy/bin/thalweg" archive-classes >/dev/null || true
+  [ -f "$(lib_of "$home")/../classes.jsa" ] || "$home/deploy/bin/thalweg" archive-classes >/dev/null || true
 }

@@ -8,7 +8,7 @@ old_on_new_client() { server=mixed THALWEG_CLASSPATH=$mixed_classpath old "$@"; 
 mix_classpath() {
   local jar
   mixed_classpath=$(artifact "$home" client)
-  for jar in "$released/$lib"/*.jar; do
+  for jar in "$(lib_of "$released")"/*.jar; do
     [[ ${jar##*/} = thalweg-client-* ]] || mixed_classpath+=:$jar
   done
 }

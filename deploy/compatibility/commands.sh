@@ -9,7 +9,7 @@ own_process=
 server=
 
 compile_tools() { # HOME FILE...
-  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$1/$lib/*" -d "$scratch/tools" "${@:2}"
+  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$(lib_of "$1")/*" -d "$scratch/tools" "${@:2}"
 }
 
 # The brokers do not run long enough to benefit from the optimizing compiler.
@@ -20,7 +20,7 @@ start_command_server() { # NAME HOME [CLASS_PATH]
   mkfifo "$work/$1.calls"
   env -u THALWEG_PROFILE -u THALWEG_BOOTSTRAP THALWEG_JAVA_OPTS="$(broker_options)" \
     "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable -Dfile.encoding=UTF-8 \
-    -XX:SharedArchiveFile="$2/$lib/../classes.jsa" -Dthalweg.home="$2" -cp "${3:-$2/$lib/*}:$scratch/tools" CommandServer \
+    -XX:SharedArchiveFile="$(lib_of "$2")/../classes.jsa" -Dthalweg.home="$2" -cp "${3:-$(lib_of "$2")/*}:$scratch/tools" CommandServer \
     <>"$work/$1.calls" >"$work/$1.log" 2>&1 &
   say $! >"$scratch/$1.server"
 }

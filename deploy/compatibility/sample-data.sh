@@ -22,7 +22,7 @@ values() { "$1" consume "$2" --until-end | paste -sd' ' -; } # BUILD TOPIC
 # Topic history: the sample records in every codec, of which the group readers has read 70%.
 write_history() {
   local codec archive=()
-  since 0.2.0 || archive=(archiving "$released/$lib/../classes.jsa")
+  since 0.2.0 || archive=(archiving "$(lib_of "$released")/../classes.jsa")
   quietly ${archive[@]+"${archive[@]}"} old topic create history --partitions 3 --config retention.ms=30d
   for codec in "${codecs[@]}"; do
     sample_records "$codec" | quietly old produce history --key-separator = --compression "$codec"

@@ -21,7 +21,7 @@ read_through_abort() {
 check_transactions() {
   quietly old topic create ledger --partitions 1
   quietly "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
-    -XX:SharedArchiveFile="$home/$lib/../classes.jsa" -cp "$home/$lib/*:$scratch/tools" \
+    -XX:SharedArchiveFile="$(lib_of "$home")/../classes.jsa" -cp "$(lib_of "$home")/*:$scratch/tools" \
     SampleTransactions "$THALWEG_BOOTSTRAP" ledger
   say plain | quietly old produce ledger
   if since 0.3.0; then

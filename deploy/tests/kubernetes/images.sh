@@ -29,5 +29,5 @@ build_released_image() { # VERSION FILE
   mkdir "$root"
   cp -R "$release"/deploy/{bin,local} "$(released "$packer")/deploy/package" "$root"
   java_home=${JAVA_HOME:-$(dirname "$(realpath "$(command -v java)")")/..}
-  "$root/package/image.sh" "$java_home" "$release/client-sdk/cli/target/thalweg/lib" "$1" 2000-01-01T00:00:00Z "$2" >/dev/null
+  "$root/package/image.sh" "$java_home" "$release"/*/cli/target/thalweg/lib "$1" 2000-01-01T00:00:00Z "$2" >/dev/null
 }

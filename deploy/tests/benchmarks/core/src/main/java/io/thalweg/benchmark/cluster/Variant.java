@@ -20,7 +20,7 @@ public record Variant(@Nullable Path build, boolean ownClient, Map<String, Strin
     /** This checkout with its defaults. */
     public static final Variant DEFAULT = new Variant(null, false, Map.of(), List.of());
 
-    private static final String LIBRARIES = "client-sdk/cli/target/thalweg/lib";
+    private static final String LIBRARIES = "cli/target/thalweg/lib";
 
     /** The brokers of a release, with the client of this checkout. */
     public static Variant release(Path build) {
@@ -52,10 +52,17 @@ public record Variant(@Nullable Path build, boolean ownClient, Map<String, Strin
             throw new IllegalArgumentException("'" + text + "' names more than one directory: " + builds);
         }
         Path build = (builds.isEmpty() ? home : builds.get(0)).toAbsolutePath().normalize();
-        if (!Files.isDirectory(build.resolve(LIBRARIES))) {
-            throw new IllegalArgumentException(build + " has no " + LIBRARIES + "; run mvn -DskipTests package there");
+        if (!Files.isDirectory(libraries(build))) {
+            throw new IllegalArgumentException(
+                    libraries(build) + " does not exist; run mvn -DskipTests package in " + build);
         }
         return new Variant(build, true, settings, jvmOptions);
+    }
+
+    /** In 0.6.0, the command line is below client-sdk. */
+    private static Path libraries(Path build) {
+        return build.resolve(Files.isDirectory(build.resolve("deploy/cli")) ? "deploy" : "client-sdk")
+                .resolve(LIBRARIES);
     }
 
     Path launcher(Site site) {
@@ -64,7 +71,7 @@ public record Variant(@Nullable Path build, boolean ownClient, Map<String, Strin
 
     String loadClassPath(Site site) {
         Path target = site.modules().resolve("benchmarks/core/target");
-        String client = ownClient && build != null ? build.resolve(LIBRARIES) + "/*:" : "";
+        String client = ownClient && build != null ? libraries(build) + "/*:" : "";
         return target.resolve("classes") + ":" + client + target.resolve("lib") + "/*";
     }
 }

@@ -10,14 +10,17 @@ import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class VariantTest {
     @TempDir
     Path build;
 
-    @Test
-    void shouldTellBuildSettingsAndJvmOptionsApart() throws IOException {
-        Files.createDirectories(build.resolve("client-sdk/cli/target/thalweg/lib"));
+    @ParameterizedTest
+    @ValueSource(strings = {"deploy/cli", "client-sdk/cli"})
+    void shouldTellBuildSettingsAndJvmOptionsApart(String module) throws IOException {
+        Files.createDirectories(build.resolve(module + "/target/thalweg/lib"));
 
         assertThat(Variant.parse("a.b=1,2  -Dc=d " + build, Path.of("elsewhere")))
                 .isEqualTo(new Variant(build, true, Map.of("a.b", "1,2"), List.of("-Dc=d")));
