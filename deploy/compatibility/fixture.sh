@@ -1,11 +1,14 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
 # Lets the release write fixtures/RELEASE.zip, which ReleasedDataIT reads. Only programs of the release run.
 #
-#   data/               the data directory of a killed broker, without tiering, because it would name the bucket's path
-#   backup/             a full and an incremental backup
-#   bucket/, tier-id    a tier and a continuous backup
-#   credentials/        the password of ann and the token of shop
-#   expected/SOURCE/*   a command with tabs between its words, followed by what it printed on the release
+#   cluster/broker-N/data   three killed brokers, with tiered records, open transactions and a rejected command
+#   standby/broker-1/data   a killed standby of that cluster
+#   backup/                 a full and an incremental backup
+#   bucket/                 the tier and the continuous backup of the cluster
+#   credentials/            the password of ann and the token of shop
+#   expected/SCOPE/*        a command with tabs between its words, followed by what it printed on the release
+#
+# The scope tier is what a catalog restores, copy is what every other copy has, and cluster is what came after the copies.
 
 # Stores what a command prints. A jq filter selects the members that depend neither on the time nor on the cluster.
 expect() { # NAME FILTER COMMAND...
@@ -49,13 +52,18 @@ expect_access_and_schemas() {
   expect_json schema . schema get orders-value
 }
 
-expect_everything() { # SOURCE
-  local directory=$content/expected/$1
+expect_copy() {
+  local directory=$content/expected/copy
   mkdir -p "$directory"
-  expect_topics "${topics[@]}"
-  expect_groups
-  expect_access_and_schemas
+  together expect_sample_topics expect_groups expect_access_and_schemas
+  if since 0.6.0; then expect lookup '' get indexed k1; fi
+  since 0.4.0 || return 0
+  directory=$content/expected/tier
+  mkdir "$directory"
+  cp "$content"/expected/copy/{*-of-tiered-old*,users.json,acls.json,quotas.json,subjects.json,versions.json,schema.json} "$directory"
 }
+
+expect_sample_topics() { expect_topics "${topics[@]}"; }
 
 # Neither retention nor compaction may change a fixture, however old it is.
 keep_forever() { # TOPIC...
@@ -63,71 +71,124 @@ keep_forever() { # TOPIC...
   for name in "$@"; do quietly old topic alter "$name" --config retention.ms=-1; done
 }
 
+write_fixture_tier() {
+  quietly old cluster tiering enable "$fixture_bucket"
+  write_tiered old "$fixture_bucket" --config retention.ms=-1
+}
+
 # The stop leaves a snapshot and flushed tables, and the kill a Raft log and a journal with later changes.
-write_fixture_directory() {
-  write_sample_data
+write_before_snapshot() {
+  write_sample_data write_fixture_tier
   if since 0.3.0; then topics+=(ordered unordered); fi
+  if since 0.4.0; then topics+=(tiered-old); fi
   if since 0.2.0; then
     quietly old topic alter accounts --config delete.retention.ms=-1 --config min.compaction.lag.ms=36500d
     quietly old backup create "$content/backup"
   fi
-  quietly old local stop 1
-  quietly old local start 1
+  quietly old local down
+  quietly old local up "${cluster_options[@]}"
+  await "the cluster is healthy" old cluster health >/dev/null 2>&1
+}
+
+write_copies() {
   keep_forever "${topics[@]}"
   quietly old consume history --group readers --until-end
   sample_records last | quietly old produce history --key-separator =
-  if since 0.2.0; then
-    quietly old backup create "$content/backup"
-    expect_everything backup
-    mkdir "$content/credentials"
-    cp "$work"/{ann.password,shop.token} "$content/credentials"
-  fi
-  expect_everything data
-  quietly old local kill 1
-  cp -R "$cluster/broker-1/data" "$content/data"
-  # RocksDB's diagnostic logs name the directory.
-  find "$content/data" \( -name LOG -o -name 'LOG.old.*' \) -delete
+  expect_copy
+  since 0.2.0 || return 0
+  quietly old backup create "$content/backup"
+  mkdir "$content/credentials"
+  cp "$work"/{ann.password,shop.token} "$content/credentials"
+  since 0.5.0 || return 0
+  store_cut old
+  write_fixture_standby
 }
 
-write_fixture_bucket() {
-  local directory=$content/expected/tier
-  # Catalogs name their location, which must not reveal a path of this user.
-  fixture_bucket=$(mktemp -d /tmp/thalweg-fixture.XXXXXX)
-  quietly old local start 1
-  quietly old cluster tiering enable "$fixture_bucket"
-  write_tiered old "$fixture_bucket" --config retention.ms=-1
-  mkdir -p "$directory"
-  expect_topics tiered-old
-  expect_access_and_schemas
-  if since 0.5.0; then
-    topics+=(tiered-old)
-    store_cut old
-    expect_everything continuous-backup
+write_fixture_standby() {
+  up_standby
+  THALWEG_BOOTSTRAP='' quietly old mirror "${mirror_options[@]}" --until-end
+  keep_killed_brokers standby
+  down_standby old
+}
+
+# If a replay accepts the rejected command, the topic after-rejection gets other partition uids, and loses its records.
+write_after_copies() {
+  local directory=$content/expected/cluster race=duplicate
+  mkdir "$directory"
+  since 0.4.0 || race=drain
+  quietly application Rejection "$race"
+  passed "$(tail -n 1 "$tmp/out")"
+  quietly old topic create after-rejection --partitions 3 --config retention.ms=-1
+  sample_records after-rejection | quietly old produce after-rejection --key-separator =
+  expect_topics after-rejection
+  if since 0.6.0; then expect_json topic-defaults . topic defaults; fi
+  if since 0.3.0; then
+    # The timeout has passed by the time that the fixture is opened, so the brokers must then abort the transactions.
+    transaction_timeout_seconds=120 open_transactions
+    keep_forever open
+    say behind | quietly old produce open
+    expect records-of-open '' consume open --until-end --read-uncommitted --format '%p %o %T %k=%v%n'
   fi
-  quietly old local kill 1
-  tier_id "$fixture_bucket" >"$content/tier-id"
+  expect_json topics '[.[] | {name}]' topic list
+  if since 0.3.0; then prints '"blocksFrom":0' old transaction describe kafka || fail "the transaction is not open"; fi
+}
+
+snapshots() { find "$cluster" -name 'snapshot.*' | sort; }
+
+# All brokers die at once, so that none of them sees the others leave.
+keep_killed_brokers() { # NAME
+  local broker pids
+  pids=$(for broker in "$cluster"/broker-*; do head -n 1 "$broker/process"; done)
+  # shellcheck disable=SC2086  # One word for each process.
+  kill -KILL $pids
+  for broker in "$cluster"/broker-*; do
+    mkdir -p "$content/$1/${broker##*/}"
+    await "${broker##*/} has exited" has_exited "$(head -n 1 "$broker/process")"
+    cp -R "$broker/data" "$content/$1/${broker##*/}"
+  done
+  # RocksDB's diagnostic logs name the directory.
+  find "$content/$1" \( -name LOG -o -name 'LOG.old.*' \) -delete
+}
+
+has_exited() { [[ $(ps -o stat= -p "$1") != [^Z]* ]]; } # PID
+
+write_fixture_content() {
+  local cluster_options=(--kafka)
+  since 0.2.0 || cluster_options=(--brokers 3)
+  if since 0.2.0; then up old fixture-cluster 3 --secure --kafka; else up old fixture-cluster 3; fi
+  write_before_snapshot
+  snapshots >"$work/snapshots"
+  [ -s "$work/snapshots" ] || fail "the stop has left no snapshot"
+  write_copies
+  write_after_copies
+  keep_killed_brokers cluster
+  same "snapshots, which must precede the rejected command" "$work/snapshots" <(snapshots)
+  stop_applications
+  down old
+  since 0.4.0 || return 0
   mv "$fixture_bucket" "$content/bucket"
+  say "$fixture_bucket" >"$content/bucket-path"
 }
 
 write_fixture() {
   local content=$work/fixture sample_size=400 archive=$home/deploy/compatibility/fixtures/$release.zip
-  # The directory stores its ports, so it gets the range that the checks take last.
-  local first_port=64000
-  # The broker that opens the directory must behave the same before and after a reboot of this machine.
+  local primary_bootstrap mirror_options
+  # The directories store their ports, so they get the ranges that the checks take last.
+  local first_port=63100
+  # The brokers that open the directories must behave the same before and after a reboot of this machine.
   local THALWEG_JAVA_OPTS="-Dthalweg.boot.id=fixture ${THALWEG_JAVA_OPTS:-}"
   command -v jq >/dev/null || fail "jq is not installed"
   mkdir -p "$content" "${archive%/*}"
+  # The metadata and the catalogs name this location, which must not reveal a path of this user.
+  fixture_bucket=$(mktemp -d /tmp/thalweg-fixture.XXXXXX)
   compile_tools "$released" "$home/deploy/compatibility/CommandServer.java"
-  if since 0.3.0; then compile_applications; fi
+  compile_applications
   start_command_server old "$released"
-  if since 0.2.0; then up old fixture-cluster 1 --secure --kafka; else up old fixture-cluster 1; fi
-  write_fixture_directory
-  if since 0.4.0; then write_fixture_bucket; fi
-  down old
+  write_fixture_content
   stop_command_servers
   ! grep -r -l -F -e "$scratch" -e "$home/" -e "$cache" "$content" >"$tmp/out" || fail "these files name a local path:" "$(cat "$tmp/out")"
   quietly "${JAVA_HOME:+$JAVA_HOME/bin/}jar" --create --no-manifest --file "$work/fixture.zip" -C "$content" .
-  [ "$(wc -c <"$work/fixture.zip")" -lt 1000000 ] || fail "the fixture exceeds 1 MB"
+  [ "$(wc -c <"$work/fixture.zip")" -lt 1500000 ] || fail "the fixture exceeds 1.5 MB"
   mv "$work/fixture.zip" "$archive"
   passed "wrote ${archive#"$home"/}"
 }

@@ -85,6 +85,12 @@ write_level_3() {
   write_ended_transactions
 }
 
+write_indexed() {
+  since 0.6.0 || return 0
+  quietly old topic create indexed --partitions 2 --config key.index=true
+  sample_records indexed | quietly old produce indexed --key-separator =
+}
+
 write_compacted_topic() {
   write_accounts
   update_accounts
@@ -115,5 +121,7 @@ write_sample_data() { # [FUNCTION...]
   together write_level_3 write_queues
   since 0.4.0 || return 0
   quietly old quota set --client-id importer --produce 5MiB
-  together "$@" write_schemas write_roles
+  if since 0.6.0; then topics+=(indexed); fi
+  together "$@" write_schemas write_roles write_indexed
+  if since 0.6.0; then quietly old topic defaults --config max.message.bytes=2000000; fi
 }

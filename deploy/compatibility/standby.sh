@@ -5,7 +5,8 @@ on_primary() { cluster=$primary profile=$primary/security/admin.properties THALW
 
 # The mirror is started without a function in between, so that a signal to its process id reaches it.
 start_mirror() { # HOME
-  env -u THALWEG_BOOTSTRAP THALWEG_PROFILE=none "$1/deploy/bin/thalweg" mirror "${mirror_options[@]}" >>"$cluster/mirror.log" 2>&1 &
+  env -u THALWEG_BOOTSTRAP THALWEG_PROFILE=none "$1/deploy/bin/thalweg" mirror "${mirror_options[@]}" \
+    --timeout "${timeout_seconds}s" >>"$cluster/mirror.log" 2>&1 &
   background=($!)
 }
 
@@ -32,15 +33,26 @@ standby_has_caught_up() {
   [ "$(access_and_offsets 2>&1)" = "$(on_primary access_and_offsets)" ]
 }
 
-check_standby() {
-  [ -z "$quick" ] && since 0.5.0 || return 0
-  local primary_bootstrap=$THALWEG_BOOTSTRAP mirror_options
-  local topics=("${topics[@]}" ended-old ended-new) groups=("${groups[@]}" ended-old ended-new)
-  primary=$cluster
+# Later commands go to the standby. The caller declares primary_bootstrap and mirror_options.
+up_standby() {
+  primary=$cluster primary_bootstrap=$THALWEG_BOOTSTRAP
   # Keeps the lock on the ports of the primary.
   exec 6>&8
   up old standby 1 --secure
-  mirror_options=(--from "$primary/security/admin.properties" --to "$profile" --follow-access --timeout "${timeout_seconds}s")
+  mirror_options=(--from "$primary/security/admin.properties" --to "$profile" --follow-access)
+}
+
+down_standby() { # BUILD
+  down "$1"
+  cluster=$primary profile=$primary/security/admin.properties THALWEG_BOOTSTRAP=$primary_bootstrap primary=
+  exec 8>&6 6>&-
+}
+
+check_standby() {
+  [ -z "$quick" ] && since 0.5.0 || return 0
+  local primary_bootstrap mirror_options
+  local topics=("${topics[@]}" ended-old ended-new) groups=("${groups[@]}" ended-old ended-new)
+  up_standby
 
   start_mirror "$released"
   on_primary write_to_primary old
@@ -63,9 +75,6 @@ check_standby() {
     fail "the mirror of the release writes to a promoted cluster"
   grep -q -i promoted "$tmp/out" || fail "the mirror of the release failed for another reason:" "$(cat "$tmp/out")"
   check_no_damage
-  down
-
-  cluster=$primary profile=$primary/security/admin.properties THALWEG_BOOTSTRAP=$primary_bootstrap primary=
-  exec 8>&6 6>&-
+  down_standby new
   passed "this build continues and promotes a standby of the release, with its transactions, offsets, schemas and access"
 }

@@ -15,7 +15,7 @@ import org.apache.kafka.common.TopicPartition;
  * Kafka's producer, because Thalweg's sends them only when it commits.
  */
 final class Transactions {
-    private static final Duration TIMEOUT = Duration.ofMinutes(30);
+    private static final Duration TIMEOUT = Duration.ofSeconds(Long.getLong("transaction.timeout"));
 
     public static void main(String[] args) throws Exception {
         String topic = args[0] + Cluster.ROUND;
