@@ -116,7 +116,7 @@ networkPolicy:
 # Lets pods authenticate with their service accounts. Requires TLS.
 serviceAccounts:
   enabled: false
-  # If empty, the issuer of the brokers' own tokens. With image.tag or image.digest: https://kubernetes.default.svc.cluster.local.
+  # If empty, the issuer of the brokers' own tokens.
   issuer: ""
   # With /kubernetes.io/namespace, the namespace of a pod is its role.
   rolesClaim: ""

@@ -71,7 +71,7 @@
 {{- with .Values.clusterId }}
 cluster.id: {{ quote . }}
 {{- end }}
-{{- $grace := .Values.terminationGracePeriodSeconds | default 3600 | int }}
+{{- $grace := .Values.terminationGracePeriodSeconds | int }}
 {{- if ne $grace 3600 }}
 shutdown.timeout: {{ sub $grace 15 }}s
 {{- end }}
@@ -88,11 +88,8 @@ tls.ca: /run/thalweg/tls/ca.crt
 admin.secret.file: /run/thalweg/admin/secret
 {{- end }}
 {{- if .Values.serviceAccounts.enabled }}
-{{- if .Values.serviceAccounts.issuer }}
-oidc.issuer: {{ quote .Values.serviceAccounts.issuer }}
-{{- else if or .Values.image.tag .Values.image.digest }}
-{{- /* The image may be older than 0.5.0, and then requires the setting. */}}
-oidc.issuer: https://kubernetes.default.svc.cluster.local
+{{- with .Values.serviceAccounts.issuer }}
+oidc.issuer: {{ quote . }}
 {{- end }}
 oidc.audience: {{ include "thalweg.name" . }}
 oidc.keys: https://kubernetes.default.svc/openid/v1/jwks
@@ -102,7 +99,7 @@ oidc.keys.token.file: /run/thalweg/api-server/token
 oidc.roles.claim: {{ quote . }}
 {{- end }}
 {{- end }}
-{{- if (.Values.ciJobs).issuer }}
+{{- if .Values.ciJobs.issuer }}
 {{- range $value, $key := dict "issuer" "issuer" "audience" "audience" "userClaim" "user.claim" "rolesClaim" "roles.claim" }}
 {{- with get $.Values.ciJobs $value }}
 oidc.ci.{{ $key }}: {{ quote . }}
@@ -112,7 +109,7 @@ oidc.ci.{{ $key }}: {{ quote . }}
 oidc.ci.required.claims: {{ join "," . | quote }}
 {{- end }}
 {{- end }}
-{{- if (.Values.sso).issuer }}
+{{- if .Values.sso.issuer }}
 {{- $keys := dict "issuer" "issuer" "clientId" "client.id" "cliClientId" "cli.client.id" "userClaim" "user.claim" "rolesClaim" "roles.claim" }}
 {{- $keys = merge $keys (dict "cliClientSecret" "cli.client.secret" "cliRedirectPort" "cli.redirect.port" "trustEmail" "trust.email") }}
 {{- range $value, $key := $keys }}
@@ -150,10 +147,10 @@ listener.kafka.internal.advertised: $(POD_NAME).$(SERVICE_NAME).$(POD_NAMESPACE)
 listener.kafka.advertised: $(POD_NAME).$(SERVICE_NAME).$(POD_NAMESPACE).svc:9092
 {{- end }}
 {{- end }}
-{{- if include "thalweg.schemaRegistry" . }}
+{{- if .Values.schemaRegistry.enabled }}
 listener.registry.bind: 0.0.0.0:8081
 {{- end }}
-{{- if (.Values.rest).enabled }}
+{{- if .Values.rest.enabled }}
 listener.rest.bind: 0.0.0.0:8082
 {{- end }}
 {{- if and .Values.console.service.enabled (not (include "thalweg.https" .)) }}

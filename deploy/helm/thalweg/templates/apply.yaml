@@ -3,16 +3,11 @@ A rollback, which may be automatic, must not prune newer topics, shorten retenti
 of its own, because the cluster may reject an earlier queue setting or schema.
 */}}
 {{- define "thalweg.revertScript" -}}
-if [[ $(thalweg apply --help) != *--keep-records* ]]; then
-  echo "An image before 0.5.0 cannot roll back the document. Run helm upgrade to apply it."
-  exit 0
-fi
 for option in --access-only --keep-records; do
   thalweg apply -f /apply/document.yaml --yes "$@" $([[ $* == *$option* ]] || echo $option)
 done
 {{- end }}
 
-{{- include "thalweg.defaults" . }}
 {{- $document := .Values.apply.document }}
 {{- if and $document (int .Values.replicas) }}
 {{- $name := printf "%s-apply" (include "thalweg.name" .) }}

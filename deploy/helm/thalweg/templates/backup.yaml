@@ -1,4 +1,3 @@
-{{- include "thalweg.defaults" . }}
 {{- $backup := .Values.backup }}
 {{- if $backup.enabled }}
 {{- $name := printf "%s-backup" (include "thalweg.name" .) }}
@@ -37,8 +36,7 @@ spec:
   concurrencyPolicy: Forbid
   jobTemplate:
     spec:
-      {{- /* With --reuse-values, a release of an older chart lacks the value. */}}
-      activeDeadlineSeconds: {{ $backup.activeDeadlineSeconds | default 82800 | int }}
+      activeDeadlineSeconds: {{ $backup.activeDeadlineSeconds | int }}
       backoffLimit: 2
       template:
         metadata:

@@ -1,4 +1,3 @@
-{{- include "thalweg.defaults" . }}
 {{- if .Values.certManager.enabled }}
 {{- $name := include "thalweg.name" . }}
 {{- if not .Values.certManager.issuerRef }}

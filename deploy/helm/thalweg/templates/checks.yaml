@@ -1,5 +1,4 @@
 {{- /* The rules that values.schema.json cannot express. Renders nothing. */}}
-{{- include "thalweg.defaults" . }}
 {{- $tls := include "thalweg.tlsSecret" . }}
 {{- $enableTls := "set certManager.enabled or tls.secretName." }}
 {{- if lt 52 (len (include "thalweg.name" .)) }}
@@ -49,7 +48,7 @@
 {{- fail "serviceAccounts.rolesClaim has no effect on its own: set serviceAccounts.enabled." }}
 {{- end }}
 
-{{- $ciJobs := .Values.ciJobs | default dict }}
+{{- $ciJobs := .Values.ciJobs }}
 {{- if $ciJobs.issuer }}
 {{- if not $tls }}
 {{- fail (print "ciJobs requires TLS: " $enableTls) }}
@@ -59,7 +58,7 @@
 {{- fail "The other values of ciJobs have no effect on their own: set ciJobs.issuer." }}
 {{- end }}
 
-{{- $sso := .Values.sso | default dict }}
+{{- $sso := .Values.sso }}
 {{- if $sso.issuer }}
 {{- if not $tls }}
 {{- fail (print "sso requires TLS: " $enableTls) }}
@@ -131,10 +130,10 @@
 {{- fail "kafka.external would expose listener.kafka without TLS. For clients inside Kubernetes, set listener.kafka.internal.security.protocol instead." }}
 {{- end }}
 {{- end }}
-{{- if include "thalweg.schemaRegistry" . }}
+{{- if .Values.schemaRegistry.enabled }}
 {{- $own = append $own "listener.registry.bind" }}
 {{- end }}
-{{- if (.Values.rest).enabled }}
+{{- if .Values.rest.enabled }}
 {{- $own = append $own "listener.rest.bind" }}
 {{- end }}
 {{- range concat $own (list "listener.client.bind" "listener.client.advertised" "listener.peer.bind" "listener.peer.advertised") }}

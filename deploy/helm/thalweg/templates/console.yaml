@@ -1,4 +1,3 @@
-{{- include "thalweg.defaults" . }}
 {{- $name := printf "%s-console" (include "thalweg.name" .) }}
 {{- $service := .Values.console.service }}
 {{- $ingress := .Values.console.ingress }}

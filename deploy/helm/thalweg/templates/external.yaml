@@ -1,4 +1,3 @@
-{{- include "thalweg.defaults" . }}
 {{- $external := .Values.external }}
 {{- if ne $external.type "none" }}
 {{- /* Index 0 is the bootstrap Service. With replicas set to 0, the voters keep their Services and addresses. */}}

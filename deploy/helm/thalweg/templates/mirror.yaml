@@ -1,13 +1,11 @@
-{{- include "thalweg.defaults" . }}
-{{- /* With --reuse-values, a release of an older chart lacks these values. */}}
-{{- $mirror := .Values.mirror | default dict }}
+{{- $mirror := .Values.mirror }}
 {{- if $mirror.enabled }}
 {{- $name := printf "%s-mirror" (include "thalweg.name" .) }}
-{{- $source := $mirror.source | default dict }}
+{{- $source := $mirror.source }}
 {{- $tls := include "thalweg.tlsSecret" . }}
 {{- $port := 7490 }}
 {{- $args := list "--to=/run/thalweg/target/client.properties" (printf "--metrics-address=*:%d" $port) }}
-{{- if eq ($source.type | default "thalweg") "kafka" }}
+{{- if eq $source.type "kafka" }}
 {{- $args = append $args (print "--from-kafka=" (required "mirror.source.bootstrap is required for Kafka." $source.bootstrap)) }}
 {{- if $source.secretName }}
 {{- $args = append $args "--kafka-config=/mirror/client.properties" }}

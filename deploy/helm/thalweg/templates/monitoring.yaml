@@ -1,4 +1,3 @@
-{{- include "thalweg.defaults" . }}
 {{- $name := include "thalweg.name" . }}
 {{- if .Values.monitoring.podMonitor }}
 ---

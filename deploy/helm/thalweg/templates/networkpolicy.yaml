@@ -1,4 +1,3 @@
-{{- include "thalweg.defaults" . }}
 {{- if .Values.networkPolicy.enabled }}
 apiVersion: networking.k8s.io/v1
 kind: NetworkPolicy
@@ -19,7 +18,7 @@ spec:
             matchLabels: {thalweg-client: "true"}
         - namespaceSelector:
             matchLabels: {thalweg-client: "true"}
-      ports: [{port: 7400}, {port: 9092}, {port: 19092}{{ if include "thalweg.schemaRegistry" . }}, {port: 8081}{{ end }}{{ if (.Values.rest).enabled }}, {port: 8082}{{ end }}]
+      ports: [{port: 7400}, {port: 9092}, {port: 19092}{{ if .Values.schemaRegistry.enabled }}, {port: 8081}{{ end }}{{ if .Values.rest.enabled }}, {port: 8082}{{ end }}]
     - from:
         - namespaceSelector:
             matchLabels:

@@ -1,4 +1,3 @@
-{{- include "thalweg.defaults" . }}
 {{- $budget := .Values.podDisruptionBudget }}
 {{- if $budget.enabled }}
 apiVersion: policy/v1

@@ -24,7 +24,6 @@ done
 Rejects an upgrade or a rollback that would remove the pod of a registered broker. Argo CD runs neither Job. That is intended: with
 a PreSync hook, a sync would not end while a broker is down, and would block the next one. It has the admission policies instead.
 */}}
-{{- include "thalweg.defaults" . }}
 {{- $name := include "thalweg.name" . }}
 {{- $replicas := int .Values.replicas }}
 {{- if and $replicas (include "thalweg.hooksRun" .) }}

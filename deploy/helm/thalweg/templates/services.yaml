@@ -1,4 +1,3 @@
-{{- include "thalweg.defaults" . }}
 {{- $labels := include "thalweg.labels" . }}
 apiVersion: v1
 kind: Service
@@ -17,10 +16,10 @@ spec:
     {{- if .Values.kafka.external }}
     - {name: kafka-internal, port: 19092, targetPort: kafka-internal, appProtocol: tcp}
     {{- end }}
-    {{- if include "thalweg.schemaRegistry" . }}
+    {{- if .Values.schemaRegistry.enabled }}
     - {name: registry, port: 8081, targetPort: registry, appProtocol: tcp}
     {{- end }}
-    {{- if (.Values.rest).enabled }}
+    {{- if .Values.rest.enabled }}
     - {name: rest, port: 8082, targetPort: rest, appProtocol: tcp}
     {{- end }}
 ---

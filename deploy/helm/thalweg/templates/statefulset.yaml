@@ -1,5 +1,4 @@
 {{- /* The comments in deploy/kubernetes explain these fields. */}}
-{{- include "thalweg.defaults" . }}
 {{- $name := include "thalweg.name" . }}
 {{- $labels := include "thalweg.labels" . }}
 {{- $tlsSecret := include "thalweg.tlsSecret" . }}
@@ -29,7 +28,7 @@ spec:
       annotations: {{- mergeOverwrite $scrape $evict .Values.podAnnotations | toYaml | nindent 8 }}
     spec:
       serviceAccountName: {{ $name }}
-      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | default 3600 | int }}
+      terminationGracePeriodSeconds: {{ .Values.terminationGracePeriodSeconds | int }}
       {{- include "thalweg.podFields" . | nindent 6 }}
       {{- range $field, $value := pick .Values "nodeSelector" "tolerations" "priorityClassName" }}
       {{- if $value }}
@@ -94,7 +93,7 @@ spec:
           {{- include "thalweg.containerFields" . | nindent 10 }}
           args: [server, --config, /etc/thalweg/thalweg.properties]
           env: {{- include "thalweg.environment" . | nindent 12 }}
-          {{- with (.Values.tiering | default dict).secretName }}
+          {{- with .Values.tiering.secretName }}
           envFrom:
             - secretRef: {name: {{ quote . }}}
           {{- end }}
@@ -112,10 +111,10 @@ spec:
             {{- if .Values.kafka.external }}
             - {name: kafka-internal, containerPort: 19092}
             {{- end }}
-            {{- if include "thalweg.schemaRegistry" . }}
+            {{- if .Values.schemaRegistry.enabled }}
             - {name: registry, containerPort: 8081}
             {{- end }}
-            {{- if (.Values.rest).enabled }}
+            {{- if .Values.rest.enabled }}
             - {name: rest, containerPort: 8082}
             {{- end }}
           lifecycle:
@@ -147,10 +146,10 @@ spec:
             {{- if .Values.serviceAccounts.enabled }}
             - {name: api-server, mountPath: /run/thalweg/api-server, readOnly: true}
             {{- end }}
-            {{- if (.Values.sso).clientSecretName }}
+            {{- if .Values.sso.clientSecretName }}
             - {name: sso, mountPath: /run/thalweg/sso, readOnly: true}
             {{- end }}
-            {{- if (.Values.sso).caConfigMapName }}
+            {{- if .Values.sso.caConfigMapName }}
             - {name: sso-ca, mountPath: /run/thalweg/sso-ca, readOnly: true}
             {{- end }}
             {{- if .Values.rackFromZone }}
@@ -183,11 +182,11 @@ spec:
                   name: kube-root-ca.crt
                   items: [{key: ca.crt, path: ca.crt}]
         {{- end }}
-        {{- with (.Values.sso).clientSecretName }}
+        {{- with .Values.sso.clientSecretName }}
         - name: sso
           secret: {secretName: {{ quote . }}, defaultMode: 288}
         {{- end }}
-        {{- with (.Values.sso).caConfigMapName }}
+        {{- with .Values.sso.caConfigMapName }}
         - name: sso-ca
           configMap: {name: {{ quote . }}}
         {{- end }}

@@ -1,6 +1,4 @@
-{{- include "thalweg.defaults" . }}
-{{- /* With --reuse-values, a release of an older chart lacks the value. */}}
-{{- $tiering := .Values.tiering | default dict }}
+{{- $tiering := .Values.tiering }}
 {{- if and $tiering.s3Url (int .Values.replicas) }}
 {{- $name := printf "%s-tiering" (include "thalweg.name" .) }}
 {{- $jobName := include "thalweg.hookName" (dict "root" . "job" "tiering") }}
@@ -12,8 +10,7 @@
 {{- $arguments = append $arguments (print "--s3-region=" .) }}
 {{- end }}
 {{- /* The command fails until every pod has restarted with the credentials, so the Job retries for most of its deadline. */}}
-{{- /* The image may be that of 0.4.0, which lacks the option. */}}
-{{- $enable := `thalweg cluster tiering enable "$@" $(thalweg cluster tiering enable --help | grep -om1 -e --if-not-enabled)` }}
+{{- $enable := `thalweg cluster tiering enable "$@" --if-not-enabled` }}
 {{- $latest := dict "root" . "job" "tiering" "name" $jobName }}
 {{- $script := list (include "thalweg.awaitBrokers" .) (include "thalweg.requireLatest" $latest) $enable | join "\n" }}
 {{- if $tiering.move }}

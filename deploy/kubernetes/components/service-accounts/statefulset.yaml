@@ -8,7 +8,7 @@ spec:
       containers:
         - name: broker
           env:
-            # The default issuer of kubeadm. With an empty value, images from 0.5.0 on use the issuer of the broker's own token.
+            # The default issuer of kubeadm. With an empty value, a broker uses the issuer of its own token.
             - name: THALWEG_OIDC_ISSUER
               value: https://kubernetes.default.svc.cluster.local
             # The name of the StatefulSet; kustomize adds an overlay's prefix and suffix.

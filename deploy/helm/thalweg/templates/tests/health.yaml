@@ -7,7 +7,6 @@ done
 exec thalweg cluster health
 {{- end }}
 
-{{- include "thalweg.defaults" . }}
 {{- /* `kubectl apply` would fail to change the finished pod. */}}
 {{- if include "thalweg.hooksRun" . }}
 {{- $job := dict "root" . "job" "test" "script" (include "thalweg.testScript" .) "options" dict }}

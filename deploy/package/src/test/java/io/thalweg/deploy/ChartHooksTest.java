@@ -76,9 +76,8 @@ final class ChartHooksTest {
         String health = "{\"brokers\":3}";
 
         assertThat(job.findValuesAsString("helm.sh/hook")).containsExactly("post-rollback");
-        assertThat(run(job, health + " --keep-records", 0).succeeded())
+        assertThat(run(job, health, 0).succeeded())
                 .containsSubsequence("--yes --access-only\n", "--yes --keep-records\n");
-        assertThat(run(job, health, 0).succeeded()).startsWith("An image before 0.5.0");
         assertThat(run(undone, health, 0).out()).contains("superseded");
     }
 

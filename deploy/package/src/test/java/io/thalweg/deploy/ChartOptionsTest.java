@@ -87,11 +87,15 @@ final class ChartOptionsTest {
     }
 
     @Test
-    void shouldNameAnIssuerOnlyForAnImageThatMayRequireOne() throws Exception {
+    void shouldNameAnIssuerOnlyIfTheValuesDo() throws Exception {
         String values = "{certManager: {enabled: true}, serviceAccounts: {enabled: true}}";
 
-        assertThat(render(values).container().getEnv()).extracting("name").doesNotContain("THALWEG_OIDC_ISSUER");
-        assertThat(render(values, "--set=image.tag=0.4.0").container().getEnv())
+        assertThat(render(values, "--set=image.tag=own").container().getEnv())
+                .extracting("name")
+                .doesNotContain("THALWEG_OIDC_ISSUER");
+        assertThat(render(values, "--set=serviceAccounts.issuer=https://issuer.example")
+                        .container()
+                        .getEnv())
                 .extracting("name")
                 .contains("THALWEG_OIDC_ISSUER");
     }
@@ -124,8 +128,8 @@ final class ChartOptionsTest {
 
     @Test
     void shouldChangeTheBackupAndMoveTheTierOnlyOnRequest() throws Exception {
-        assertThat(tieringScript("")).endsWith("--if-not-enabled)");
-        assertThat(tieringScript("continuousBackup: true")).endsWith("--if-not-enabled)\nthalweg backup enable");
+        assertThat(tieringScript("")).endsWith("--if-not-enabled");
+        assertThat(tieringScript("continuousBackup: true")).endsWith("--if-not-enabled\nthalweg backup enable");
         assertThat(tieringScript("continuousBackup: false, move: true, envPrefix: NEW_"))
                 .endsWith("tiering move \"$@\" --s3-env-prefix 'NEW_'\nthalweg backup disable");
     }
@@ -135,11 +139,6 @@ final class ChartOptionsTest {
                         render("tiering: {s3Url: 's3://logs', " + values + "}").object("Job", "thalweg-tiering"),
                         "/spec/template/spec/containers/0/command/2")
                 .strip();
-    }
-
-    @Test
-    void shouldRenderTheValuesOfAChartWithoutTiering() throws Exception {
-        assertThat(render("tiering: null").objects("Job")).asString().doesNotContain("tiering");
     }
 
     @Test
@@ -275,11 +274,6 @@ final class ChartOptionsTest {
 
         assertThat(mirrorPod(release).getSpec().getContainers().get(0).getArgs())
                 .endsWith("--from-kafka=a:9092,b:9092", "--kafka-config=/mirror/client.properties", "--topic=shop.*");
-    }
-
-    @Test
-    void shouldRenderTheValuesOfAChartWithoutAMirror() throws Exception {
-        assertThat(render("mirror: null").objects("Deployment")).isEmpty();
     }
 
     private static PodTemplateSpec mirrorPod(RenderedOverlay release) throws Exception {
