@@ -23,7 +23,51 @@
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-proto</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-codec</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-streams</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-object-store</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-cluster-metadata</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-broker-node</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
       <artifactId>thalweg-terminal</artifactId>
+    </dependency>
+    <dependency>
+      <groupId>com.google.protobuf</groupId>
+      <artifactId>protobuf-java</artifactId>
+    </dependency>
+    <!-- For the mirror from Kafka. Not relocated, so that Kafka's properties files and login plugins work. -->
+    <dependency>
+      <groupId>org.apache.kafka</groupId>
+      <artifactId>kafka-clients</artifactId>
+    </dependency>
+    <!-- The OAuth login of kafka-clients needs these two, but does not declare them. -->
+    <dependency>
+      <groupId>org.bitbucket.b_c</groupId>
+      <artifactId>jose4j</artifactId>
+      <scope>runtime</scope>
+    </dependency>
+    <dependency>
+      <groupId>com.fasterxml.jackson.core</groupId>
+      <artifactId>jackson-databind</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>org.jspecify</groupId>
@@ -40,6 +84,11 @@
       <scope>test</scope>
     </dependency>
     <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-fuzzing</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
       <groupId>org.junit.jupiter</groupId>
       <artifactId>junit-jupiter-api</artifactId>
       <scope>test</scope>
@@ -52,6 +101,11 @@
     <dependency>
       <groupId>org.assertj</groupId>
       <artifactId>assertj-core</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>org.awaitility</groupId>
+      <artifactId>awaitility</artifactId>
       <scope>test</scope>
     </dependency>
   </dependencies>

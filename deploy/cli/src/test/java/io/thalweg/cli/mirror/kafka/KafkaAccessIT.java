@@ -16,6 +16,15 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
+import java.util.stream.Stream;
+import org.apache.kafka.common.acl.AccessControlEntry;
+import org.apache.kafka.common.acl.AclBinding;
+import org.apache.kafka.common.acl.AclOperation;
+import org.apache.kafka.common.acl.AclPermissionType;
+import org.apache.kafka.common.resource.PatternType;
+import org.apache.kafka.common.resource.ResourcePattern;
+import org.apache.kafka.common.resource.ResourceType;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -31,20 +40,19 @@ final class KafkaAccessIT {
         try (var broker = new EmbeddedBroker(directory, true);
                 ThalwegClient target = connect(directory, broker)) {
             List<String> notes = new ArrayList<>();
-            KafkaAcls denying = KafkaAclsTest.translate(ALLOW, "DENY User:app * READ GROUP PREFIXED *");
+            KafkaAcls denying = translate(ALLOW, "DENY User:app * READ GROUP PREFIXED *");
 
             assertThatThrownBy(() -> KafkaAccess.copy(denying, target, notes::add))
                     .isInstanceOf(CommandFailure.class)
                     .hasMessageContaining("no allow ACL was copied");
             assertThat(target.access().listRules().join()).isEmpty();
 
-            KafkaAccess.copy(
-                    KafkaAclsTest.translate(ALLOW, "ALLOW User:app * READ GROUP PREFIXED *"), target, notes::add);
+            KafkaAccess.copy(translate(ALLOW, "ALLOW User:app * READ GROUP PREFIXED *"), target, notes::add);
             assertThat(target.access().listRules().join())
                     .containsExactly(AccessRule.allow("*", READ, Resource.group("*")));
             assertThat(notes).singleElement().asString().startsWith("not copied: ");
 
-            KafkaAccess.copy(KafkaAclsTest.translate(), target, notes::add);
+            KafkaAccess.copy(translate(), target, notes::add);
             assertThat(notes).last().asString().contains("exists in the target, but not in Kafka");
         }
     }
@@ -63,7 +71,7 @@ final class KafkaAccessIT {
             List<String> notes = new ArrayList<>();
 
             KafkaAccess.checkAndCopy(
-                    KafkaAclsTest.bindings(
+                    bindings(
                             ALLOW,
                             "ALLOW User:CN=app * READ TOPIC LITERAL orders",
                             "ALLOW User:ANONYMOUS * READ TOPIC LITERAL orders",
@@ -88,10 +96,7 @@ final class KafkaAccessIT {
             target.access().createUser(NewUser.named("CN=intern")).join();
 
             KafkaAccess.checkAndCopy(
-                    KafkaAclsTest.bindings(ALLOW, "DENY User:CN=intern * READ TOPIC LITERAL payroll"),
-                    target,
-                    "omit it",
-                    note -> {});
+                    bindings(ALLOW, "DENY User:CN=intern * READ TOPIC LITERAL payroll"), target, "omit it", note -> {});
 
             assertThat(target.access().listRules("intern").join()).hasSize(1);
         }
@@ -104,5 +109,23 @@ final class KafkaAccessIT {
                 .connectTimeout(PATIENCE)
                 .requestTimeout(PATIENCE)
                 .connect();
+    }
+
+    private static KafkaAcls translate(String... lines) {
+        return new KafkaAcls(bindings(lines), Set.of());
+    }
+
+    private static List<AclBinding> bindings(String... lines) {
+        return Stream.of(lines)
+                .map(line -> List.of(line.split(" ", -1)))
+                .map(words -> new AclBinding(
+                        new ResourcePattern(
+                                ResourceType.valueOf(words.get(4)), words.get(6), PatternType.valueOf(words.get(5))),
+                        new AccessControlEntry(
+                                words.get(1),
+                                words.get(2),
+                                AclOperation.valueOf(words.get(3)),
+                                AclPermissionType.valueOf(words.get(0)))))
+                .toList();
     }
 }
