@@ -1,29 +1,39 @@
 # shellcheck shell=bash disable=SC2034  # The caller uses releases.
-# Finds what has changed since the latest release, including uncommitted work.
+# Finds what has changed since a base commit, including uncommitted work. The base is the latest release at first.
 
 mapfile -t releases < <(awk '!/^#/ { print $1 }' deploy/compatibility/releases.txt)
-released_commit=$(awk 'END { print $2 }' deploy/compatibility/releases.txt)
+base=$(awk 'END { print $2 }' deploy/compatibility/releases.txt)
 
 # Without the release's commit, as in a shallow clone, every file counts as changed.
-git cat-file -e "$released_commit" 2>/dev/null || released_commit=$(git hash-object -t tree /dev/null)
+git cat-file -e "$base" 2>/dev/null || base=$(git hash-object -t tree /dev/null)
 
+# Moves the base to where this branch left origin/main. A commit of main is its own merge base, which would leave
+# nothing to check. It is compared with the commit in .ci/passed instead.
+use_merge_base() {
+  local commit
+  commit=$(git merge-base HEAD origin/main 2>/dev/null) && [ "$commit" != "$(git rev-parse HEAD)" ] ||
+    commit=$(grep -sv '^#' .ci/passed) || return 0
+  ! git merge-base --is-ancestor "$commit" HEAD 2>/dev/null || base=$commit
+}
+
+# Leaves out the files that have only moved.
 changed_files() { # PATHSPEC...
-  git diff --name-only --no-renames "$released_commit" -- "$@"
+  git diff --name-only --find-renames=100% --diff-filter=r "$base" -- "$@"
   git ls-files --others --exclude-standard -- "$@"
 }
 
 # Ignores the lines that each release changes: the project's version and the time of its build.
 has_changed() { # PATHSPEC...
   local versions patch
-  versions=$({ git show "$released_commit:pom.xml" 2>/dev/null; cat pom.xml; } | sed -n 's|.*<revision>\(.*\)</revision>|\1|p' | paste -sd'|' -)
+  versions=$({ git show "$base:pom.xml" 2>/dev/null; cat pom.xml; } | sed -n 's|.*<revision>\(.*\)</revision>|\1|p' | paste -sd'|' -)
   # If git fails, as before 2.30, the paths count as changed.
-  patch=$(git diff -U0 "$released_commit" -I 'build\.outputTimestamp>' \
+  patch=$(git diff -U0 "$base" -I 'build\.outputTimestamp>' \
     -I "(<revision>|^  <version>|\"version\": \"|^version: |^appVersion: |newTag: |thalweg/thalweg:)($versions)" -- "$@") || return 0
   grep -qE '^(@@|Binary|(new|deleted) file|new mode|rename)' <<<"$patch" || [ -n "$(git ls-files --others --exclude-standard -- "$@")" ]
 }
 
 # Whether a line of the root pom that matches has changed.
-has_changed_setting() { [ -n "$(git diff --name-only -G "$1" "$released_commit" -- pom.xml)" ]; } # REGEX
+has_changed_setting() { [ -n "$(git diff --name-only -G "$1" "$base" -- pom.xml)" ]; } # REGEX
 
 # Reads paths, and prints a regular expression for the Java files of those names. A command line cannot hold all names.
 java_files_regex() {
