@@ -14,7 +14,7 @@ final class WorkMeter {
     private static final ThreadMXBean THREADS = ManagementFactory.getPlatformMXBean(ThreadMXBean.class);
 
     private final Set<Long> others = Arrays.stream(THREADS.getAllThreadIds())
-            .filter(id -> id != Thread.currentThread().getId())
+            .filter(id -> id != Thread.currentThread().threadId())
             .boxed()
             .collect(Collectors.toSet());
     private final PerfContext rows;
