@@ -45,8 +45,10 @@ final class AccountExampleIT {
         String test = source("AccountExampleIT").replaceAll("(?m)^ +", "");
         int start = test.indexOf("var accounts");
 
-        assertThat(Path.of("../../docs/keys.md")).content().contains(example.substring(example.indexOf("/**")));
-        assertThat(Path.of("../../README.md")).content().contains(test.substring(start, test.indexOf("\n\n", start)));
+        assertThat(Path.of("../../docs/keys.md"))
+                .content()
+                .contains(
+                        example.substring(example.indexOf("/**")), test.substring(start, test.indexOf("\n\n", start)));
     }
 
     private static String source(String name) throws IOException {

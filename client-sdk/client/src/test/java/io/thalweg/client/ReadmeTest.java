@@ -21,7 +21,7 @@ final class ReadmeTest {
     @Test
     void shouldShowTheExamplesAsTheyAreCompiled() throws IOException {
         // given
-        List<String> examples = List.of(example("ProducerExample"), example("GroupConsumerExample"));
+        List<String> examples = List.of(example("ProducerExample"));
 
         // when
         List<String> shown = JAVA_BLOCK
@@ -33,6 +33,11 @@ final class ReadmeTest {
 
         // then
         assertThat(shown).isEqualTo(examples);
+    }
+
+    @Test
+    void shouldShowTheConsumerExampleInTheGuideAsItIsCompiled() throws IOException {
+        assertThat(Files.readString(Path.of("../../docs/client.md"))).contains(example("GroupConsumerExample"));
     }
 
     @Test

@@ -17,7 +17,6 @@ import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.chaos.cluster.Patience;
 import io.thalweg.system.doors.rig.Timing;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -113,9 +112,7 @@ final class HttpRecordsPageIT {
 
     @Test
     @Order(1)
-    void shouldRunTheLinesOfTheReadme() throws IOException {
-        assertThat(Files.readString(Path.of("../../../README.md"))).contains(Page.block("curl", Map.of()));
-
+    void shouldRunTheFirstExample() throws IOException {
         String output =
                 cluster.programs.run(Page.block("curl", Map.of("localhost:8082", "https://" + cluster.address())));
 

@@ -80,10 +80,8 @@ public final class Page {
             order, and do no other work. Thalweg's workers belong to one listener, and each of Kafka's is a share
             consumer. The method is that of the [benchmarks](#benchmarks).""";
     private static final String README = """
-            These figures compare Thalweg with Apache Kafka. Each system ran three brokers with three replicas on the
-            same machine. With its defaults, Thalweg syncs a record to disk before it acknowledges it, whereas Kafka
-            acknowledges from the page cache.
-            The brokers and the client shared the CPUs, and most measurements last only seconds.""";
+            Thalweg and Apache Kafka each ran three brokers with three replicas on one machine. With their defaults,
+            Thalweg syncs a record to disk before it acknowledges it, and Kafka does not.""";
 
     private static final String README_LINK = """
             The idle cluster of the other system also ran, which favors Thalweg.
@@ -125,7 +123,6 @@ public final class Page {
                 Markdown.blocks(
                         "## Performance",
                         Markdown.paragraph(README),
-                        "![Wins and losses of Thalweg against Kafka](docs/performance/chart.svg)",
                         PageTable.README.text(results),
                         Markdown.paragraph(tries() + " " + README_LINK)));
     }

@@ -46,8 +46,7 @@ record PageTable(List<Row> rows) {
             new Row("10,000 partitions, idle CPU ms per second", MANY, Metric.BROKER_CPU_MILLIS);
     private static final Row MANY_FAILOVER = new Row("10,000 partitions, failover in s", MANY, Metric.FAILOVER);
 
-    static final PageTable README =
-            of(SINGLE_COST, SINGLE_DISK, SMALL_RATE, LARGE_RATE, PACED_P50, HOT_COST, MANY_FAILOVER);
+    static final PageTable README = of(SMALL_RATE, MANY_FAILOVER, SINGLE_DISK);
 
     static final PageTable CHART = of(
             SINGLE_COST,

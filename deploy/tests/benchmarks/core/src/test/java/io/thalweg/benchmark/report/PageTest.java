@@ -137,7 +137,7 @@ final class PageTest {
         assertThat(page()).contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |");
         assertThat(Files.readString(readme))
                 .contains("| Writes with 16 KB batches, records/s | 2.00 (1.00–3.00) | 2.00 (1.00–3.00) |")
-                .contains("| no clear difference |", "favors Thalweg", "(docs/performance/chart.svg)")
+                .contains("| no clear difference |", "favors Thalweg", "(docs/performance.md)")
                 .doesNotContain("Stale.")
                 .endsWith("\n\n## Limits\n");
     }
