@@ -9,7 +9,7 @@ import io.thalweg.cli.bench.BenchCommands;
 import io.thalweg.cli.broker.BrokerCommands;
 import io.thalweg.cli.bundle.BundleCommands;
 import io.thalweg.cli.cert.CertCommands;
-import io.thalweg.cli.deadletter.DeadLetterCommands;
+import io.thalweg.cli.deadletter.command.DeadLetterCommands;
 import io.thalweg.cli.group.GroupCommands;
 import io.thalweg.cli.kubernetes.NodeZone;
 import io.thalweg.cli.local.command.LocalCommands;

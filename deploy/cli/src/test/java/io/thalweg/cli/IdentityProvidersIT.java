@@ -5,8 +5,6 @@ import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.net.FreePorts;
 import io.thalweg.cli.local.EmbeddedBroker;
-import io.thalweg.cli.sso.ProfiledProvider;
-import io.thalweg.cli.sso.ProviderProfile;
 import io.thalweg.cli.terminal.Json;
 import java.io.IOException;
 import java.io.StringReader;

@@ -2,8 +2,6 @@ package io.thalweg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.cli.sso.MockProvider;
-import io.thalweg.cli.sso.SavedLogin;
 import io.thalweg.client.api.security.Profile;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -23,12 +21,12 @@ final class ProfileCommandsTest {
     }
 
     @Test
-    void shouldLeaveNoSecretOfSingleSignOnBehind() {
+    void shouldLeaveNoSecretOfSingleSignOnBehind() throws Exception {
         shell.export("THALWEG_PROFILE_DIR", "~/profiles");
-        try (var provider = new MockProvider()) {
+        try (var provider = new ProfiledProvider(ProviderProfile.DEX, 0)) {
             for (String name : new String[] {"p", "q"}) {
                 Path token = home.resolve("profiles/" + name + ".login-token");
-                new SavedLogin(token).save(provider.client(), provider.loggedIn(), 0);
+                provider.saveLogin(token);
                 shell.ok("profile create " + name + " -b a.invalid:1 --token-file " + token);
             }
 

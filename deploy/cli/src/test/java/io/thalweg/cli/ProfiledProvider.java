@@ -1,4 +1,4 @@
-package io.thalweg.cli.sso;
+package io.thalweg.cli;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
@@ -12,12 +12,19 @@ import com.nimbusds.jose.jwk.Curve;
 import com.nimbusds.jose.jwk.ECKey;
 import com.nimbusds.jose.jwk.JWKSet;
 import com.nimbusds.jose.jwk.gen.ECKeyGenerator;
+import com.nimbusds.oauth2.sdk.util.URLUtils;
 import com.sun.net.httpserver.HttpExchange;
 import com.sun.net.httpserver.HttpServer;
-import io.thalweg.cli.sso.ProviderProfile.Habit;
+import io.thalweg.broker.config.SsoRequests;
+import io.thalweg.cli.ProviderProfile.Habit;
+import io.thalweg.cli.sso.SavedLogin;
+import io.thalweg.cli.sso.SsoClient;
+import io.thalweg.cli.sso.SsoTokens;
 import io.thalweg.cli.terminal.Json;
 import java.io.IOException;
 import java.net.InetSocketAddress;
+import java.nio.file.Path;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.Base64;
 import java.util.HashMap;
@@ -42,7 +49,7 @@ public final class ProfiledProvider implements AutoCloseable {
     private final int registeredPort;
     private final ECKey key = new ECKeyGenerator(Curve.P_256).keyID("k").generate();
     /** The request of the login, by code or refresh token. */
-    private final Map<String, Map<String, String>> grants = new HashMap<>();
+    private final Map<String, Map<String, String>> grants = new ConcurrentHashMap<>();
 
     private final HttpServer server = HttpServer.create(new InetSocketAddress("127.0.0.1", 0), 0);
     private final String origin = "http://127.0.0.1:" + server.getAddress().getPort();
@@ -71,6 +78,18 @@ public final class ProfiledProvider implements AutoCloseable {
 
     public String issuer() {
         return origin + profile.issuerPath;
+    }
+
+    /** Saves a login of the command line that has just ended. */
+    SavedLogin saveLogin(Path tokenFile) {
+        var client = new SsoClient(issuer(), "CLI_ID", List.of(), null, null, new SsoRequests(Map.of(), null, 0));
+        var login = new SavedLogin(tokenFile);
+        login.save(client, new SsoTokens("first", grant(Map.of("client_id", "CLI_ID")), Duration.ofHours(1)), 0);
+        return login;
+    }
+
+    boolean hasValidGrants() {
+        return !grants.isEmpty();
     }
 
     /** From now on, it closes each connection without a response. */
@@ -103,7 +122,7 @@ public final class ProfiledProvider implements AutoCloseable {
             if (down) {
                 return;
             }
-            Map<String, String> form = MockProvider.parameters(Objects.requireNonNullElse(
+            Map<String, String> form = parameters(Objects.requireNonNullElse(
                     exchange.getRequestURI().getRawQuery(),
                     new String(exchange.getRequestBody().readAllBytes(), UTF_8)));
             String basic = exchange.getRequestHeaders().getFirst("Authorization");
@@ -117,6 +136,7 @@ public final class ProfiledProvider implements AutoCloseable {
                 case "/authorization" -> authorize(form);
                 case "/device_authorization" -> device(form);
                 case "/token" -> token(form);
+                case "/revocation" -> new Reply(grants.remove(form.get("token")) == null ? 400 : 200, "");
                 default -> discovery(path);
             };
             if (reply.status() == 302) {
@@ -140,6 +160,8 @@ public final class ProfiledProvider implements AutoCloseable {
                 origin + "/authorization",
                 "token_endpoint",
                 origin + "/token",
+                "revocation_endpoint",
+                origin + "/revocation",
                 "token_endpoint_auth_methods_supported",
                 List.of("client_secret_basic", "client_secret_post"),
                 "subject_types_supported",
@@ -209,6 +231,12 @@ public final class ProfiledProvider implements AutoCloseable {
         String code = UUID.randomUUID().toString();
         grants.put(code, login);
         return code;
+    }
+
+    private static Map<String, String> parameters(String query) {
+        Map<String, String> values = new HashMap<>();
+        URLUtils.parseParameters(query).forEach((name, list) -> values.put(name, list.getFirst()));
+        return values;
     }
 
     private static boolean isConsole(Map<String, String> request) {

@@ -1,4 +1,4 @@
-package io.thalweg.cli.sso;
+package io.thalweg.cli;
 
 import java.util.List;
 import java.util.Map;

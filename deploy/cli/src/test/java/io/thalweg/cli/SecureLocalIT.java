@@ -2,8 +2,6 @@ package io.thalweg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
-import io.thalweg.cli.sso.MockProvider;
-import io.thalweg.cli.sso.SavedLogin;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
@@ -138,7 +136,7 @@ final class SecureLocalIT {
     }
 
     @Test
-    void shouldKeepOneTokenForAPersonWhoLogsIn() throws IOException {
+    void shouldKeepOneTokenForAPersonWhoLogsIn() throws Exception {
         shell.answering("user create ann --ask-password", "long enough", "long enuogh")
                 .ended(4, "do not match");
         shell.answering("user create ann --ask-password", "long enough", "long enough")
@@ -146,9 +144,8 @@ final class SecureLocalIT {
         shell.run("login --user ann").ended(4, "has another credential");
         shell.run("login --user ann --save-as ann").ended(2, "--password-file");
 
-        try (var provider = new MockProvider()) {
-            var replaced = new SavedLogin(home.resolve(".thalweg/profiles/ann.login-token"));
-            replaced.save(provider.client(), provider.loggedIn(), 0);
+        try (var provider = new ProfiledProvider(ProviderProfile.DEX, 0)) {
+            var replaced = provider.saveLogin(home.resolve(".thalweg/profiles/ann.login-token"));
             shell.answering("login --user ann --save-as ann", "long enough").ended(0);
             assertThat(provider.hasValidGrants()).isFalse();
             assertThat(replaced.exists()).isFalse();

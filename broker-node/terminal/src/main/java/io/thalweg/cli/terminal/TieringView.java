@@ -1,7 +1,5 @@
-package io.thalweg.cli.broker;
+package io.thalweg.cli.terminal;
 
-import io.thalweg.cli.terminal.Json;
-import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.TieringState;
 import java.time.Duration;
@@ -21,7 +19,7 @@ public final class TieringView {
     private TieringView() {}
 
     /** Empty if the broker runs an older release or does not respond; the caller's main request reports an outage. */
-    static Optional<TieringState> find(Admin admin) {
+    public static Optional<TieringState> find(Admin admin) {
         return admin.describeTiering()
                 .orTimeout(FIND_SECONDS, TimeUnit.SECONDS)
                 .handle((state, failure) -> Optional.ofNullable(state))
@@ -70,11 +68,11 @@ public final class TieringView {
                 backupJson(state));
     }
 
-    static @Nullable String movingTo(TieringState state) {
+    public static @Nullable String movingTo(TieringState state) {
         return state.nextLocation().isEmpty() ? null : name(state.nextLocation(), state.nextEndpoint());
     }
 
-    static Object backupJson(TieringState state) {
+    public static Object backupJson(TieringState state) {
         return Json.object(
                 "enabled",
                 state.backupEnabled(),
@@ -86,7 +84,7 @@ public final class TieringView {
                 state.backupAge().map(Duration::toMillis).orElse(null));
     }
 
-    static String name(String location, String endpoint) {
+    public static String name(String location, String endpoint) {
         return location + (endpoint.isEmpty() ? "" : " at " + endpoint);
     }
 }

@@ -5,6 +5,7 @@ import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.option.TierOptions;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.cli.terminal.TieringView;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.EnabledTiering;
 import io.thalweg.client.api.admin.TieringState;

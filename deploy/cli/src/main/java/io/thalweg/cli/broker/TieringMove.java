@@ -6,6 +6,7 @@ import io.thalweg.cli.option.TierOptions;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.cli.terminal.TieringView;
 import io.thalweg.client.api.admin.TieringState;
 import java.util.Objects;
 import java.util.concurrent.Callable;

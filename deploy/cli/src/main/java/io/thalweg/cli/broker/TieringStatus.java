@@ -6,6 +6,7 @@ import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.cli.terminal.TieringView;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.TieringState;

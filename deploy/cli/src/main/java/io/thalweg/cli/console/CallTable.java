@@ -2,9 +2,9 @@ package io.thalweg.cli.console;
 
 import com.google.protobuf.Internal;
 import com.google.protobuf.Message;
+import io.thalweg.cli.grantee.DisabledUsers;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import io.thalweg.cli.user.DisabledUsers;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.internal.rpc.WireCalls;
 import io.thalweg.proto.console.LetterOrder;

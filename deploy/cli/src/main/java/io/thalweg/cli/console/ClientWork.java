@@ -2,13 +2,13 @@ package io.thalweg.cli.console;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.Message;
-import io.thalweg.cli.broker.HealthCheck;
 import io.thalweg.cli.console.scan.ScanStep;
-import io.thalweg.cli.option.LifetimeConverter;
-import io.thalweg.cli.option.PositionConverter;
-import io.thalweg.cli.quota.Limits;
+import io.thalweg.cli.health.HealthFindings;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.cli.value.Lifetimes;
+import io.thalweg.cli.value.Limits;
+import io.thalweg.cli.value.Positions;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
@@ -50,10 +50,8 @@ import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
-import java.util.function.Function;
 import java.util.function.Supplier;
 import java.util.stream.Collectors;
-import picocli.CommandLine.TypeConversionException;
 
 /** The calls for which the client library or the command line does more than to send one request. */
 final class ClientWork {
@@ -65,10 +63,10 @@ final class ClientWork {
     private ClientWork() {}
 
     static HealthSentences checkHealth(ThalwegClient client) {
-        HealthCheck.Findings found =
-                HealthCheck.look(client.admin(), client.admin().checkHealth().join());
+        HealthFindings found =
+                HealthFindings.look(client.admin(), client.admin().checkHealth().join());
         return HealthSentences.newBuilder()
-                .setSummary(HealthCheck.summary(found.health().cluster()))
+                .setSummary(HealthFindings.summary(found.health().cluster()))
                 .addAllProblems(found.problems())
                 .addAllWarnings(found.health().warnings())
                 .addAllNotes(found.notes())
@@ -139,7 +137,7 @@ final class ClientWork {
             requireFewPartitions(client, group);
         }
         OffsetPlan plan = client.admin()
-                .planReset(request.getGroup(), topics, convert(new PositionConverter()::convert, request.getPosition()))
+                .planReset(request.getGroup(), topics, Positions.parse(request.getPosition()))
                 .join();
         ResetPlan.Builder shown = ResetPlan.newBuilder()
                 .setGroup(plan.group())
@@ -193,8 +191,7 @@ final class ClientWork {
     }
 
     static IssuedToken issueToken(ThalwegClient client, TokenOrder order) {
-        Duration lifetime =
-                order.getLifetime().isEmpty() ? null : convert(new LifetimeConverter()::convert, order.getLifetime());
+        Duration lifetime = order.getLifetime().isEmpty() ? null : Lifetimes.parse(order.getLifetime());
         CreatedToken created = client.access()
                 .createToken(NewToken.of(order.getUser()).lifetime(lifetime).description(order.getDescription()))
                 .join();
@@ -216,14 +213,6 @@ final class ClientWork {
 
     static ByteString bytesOf(UUID topicId) {
         return ByteString.copyFrom(Serdes.uuids().serialize("", topicId));
-    }
-
-    private static <T> T convert(Function<String, T> converter, String text) {
-        try {
-            return converter.apply(text);
-        } catch (TypeConversionException e) {
-            throw new IllegalArgumentException(e.getMessage(), e);
-        }
     }
 
     /** A client keeps the names that it was asked about. */

@@ -121,7 +121,7 @@ public final class LetterLog implements AutoCloseable {
         return true;
     }
 
-    Optional<DeadLetter> find(LetterId id) {
+    public Optional<DeadLetter> find(LetterId id) {
         List<ConsumerRecord<byte[], byte[]>> first = new ArrayList<>();
         read(new TopicPartition(topic, id.partition()), id.offset(), records -> {
             first.add(records.get(0));

@@ -1,17 +1,10 @@
 package io.thalweg.cli.deadletter;
 
 import io.thalweg.cli.deadletter.RedeliveryCheck.Rejected;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.ExitCode;
-import io.thalweg.cli.terminal.Json;
-import io.thalweg.cli.terminal.Table;
 import io.thalweg.client.api.listener.DeadLetter;
-import java.util.ArrayList;
 import java.util.Collections;
 import java.util.LinkedHashMap;
-import java.util.List;
 import java.util.Map;
-import org.jspecify.annotations.Nullable;
 
 /** The letters that one pass of {@code redeliver} or {@code discard} resolves, and those that it leaves waiting. */
 public final class ResolveReport {
@@ -50,50 +43,5 @@ public final class ResolveReport {
 
     public long letters() {
         return resolved.values().stream().mapToLong(Long::longValue).sum();
-    }
-
-    Map<String, @Nullable Object> json(boolean applied) {
-        List<Object> sources = new ArrayList<>();
-        resolved.forEach((source, letters) ->
-                sources.add(Json.object("topic", source.topic(), "group", source.group(), "letters", letters)));
-        List<Object> listed = new ArrayList<>();
-        rejections.forEach((id, why) -> listed.add(Json.object(
-                "id", id.toString(), "reason", why.reason(), "message", why.message(), "remedy", why.remedy())));
-        return Json.object(
-                "applied",
-                applied,
-                "letters",
-                letters(),
-                "sources",
-                sources,
-                "rejected",
-                rejected,
-                "rejections",
-                listed);
-    }
-
-    String text() {
-        Table table = Table.of("TOPIC", "GROUP", "LETTERS");
-        resolved.forEach((source, letters) -> table.row(source.topic(), source.group(), letters));
-        StringBuilder text = new StringBuilder(table.text());
-        rejections.forEach((id, why) -> text.append(id + " cannot be redelivered: " + why.message() + "\n"));
-        if (rejected > rejections.size()) {
-            text.append((rejected - rejections.size()) + " more cannot be redelivered\n");
-        }
-        return LetterView.printable(text.toString());
-    }
-
-    /** Fails the command with the first rejection, if there is one. */
-    void requireNoRejection() {
-        rejections.entrySet().stream().findFirst().ifPresent(first -> {
-            Rejected why = first.getValue();
-            String others = rejected == 1 ? "" : " (and " + (rejected - 1) + " more)";
-            throw new CommandFailure(
-                    ExitCode.REFUSED,
-                    why.reason(),
-                    LetterView.printable(
-                            "dead letter " + first.getKey() + others + " was not redelivered: " + why.message()),
-                    why.remedy());
-        });
     }
 }

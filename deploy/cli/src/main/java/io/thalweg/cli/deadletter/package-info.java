@@ -1,4 +1,4 @@
-/** {@code thalweg dead-letter}: list, show, send back and discard what listeners have given up. */
+/** Reads, redelivers and discards dead letters, for {@code thalweg dead-letter} and the console. */
 @NullMarked
 package io.thalweg.cli.deadletter;
 

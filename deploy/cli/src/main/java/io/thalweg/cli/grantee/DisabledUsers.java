@@ -1,6 +1,5 @@
-package io.thalweg.cli.user;
+package io.thalweg.cli.grantee;
 
-import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.ThalwegException;
@@ -30,7 +29,7 @@ public final class DisabledUsers {
     }
 
     /** The same, but a user with a password or tokens passes, so that scripts can disable an account and delete it. */
-    static void checkDeletionUnlessLocal(AccessAdmin access, String name) {
+    public static void checkDeletionUnlessLocal(AccessAdmin access, String name) {
         boolean hasProvider = name.startsWith(SsoPrefix.TEXT) || name.startsWith("ci:");
         checkDeletion(access, name, user -> hasProvider || (!user.hasPassword() && user.tokens() == 0));
     }

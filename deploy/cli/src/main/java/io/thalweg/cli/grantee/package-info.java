@@ -1,4 +1,4 @@
-/** Detects user and role names that miss the people who log in with single sign-on. */
+/** Checks of user and role names: a missing prefix of single sign-on, and disabled users. */
 @NullMarked
 package io.thalweg.cli.grantee;
 

@@ -1,4 +1,4 @@
-package io.thalweg.cli.broker;
+package io.thalweg.cli.health;
 
 import io.thalweg.client.api.admin.BrokerDescription;
 import io.thalweg.client.api.admin.BrokerState;

@@ -1,4 +1,4 @@
-package io.thalweg.cli.queue;
+package io.thalweg.cli.health;
 
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
@@ -7,6 +7,7 @@ import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.TimeoutException;
@@ -34,7 +35,7 @@ public final class QueueHealth {
         }
     }
 
-    static List<String> warnings(List<QueueStatus<QueueSummary>> queues) {
+    public static List<String> warnings(List<QueueStatus<QueueSummary>> queues) {
         List<QueueStatus<QueueSummary>> troubled =
                 queues.stream().filter(queue -> !queue.problems().isEmpty()).toList();
         List<String> warnings = new ArrayList<>();
@@ -45,8 +46,19 @@ public final class QueueHealth {
         return warnings;
     }
 
-    static String warning(QueueStatus<QueueSummary> status) {
+    public static String warning(QueueStatus<QueueSummary> status) {
         return "queue " + status.queue().group() + ": " + String.join(" ", status.problems()) + " ("
-                + QueueView.deliveries(status) + ")";
+                + deliveries(status) + ")";
+    }
+
+    public static String deliveries(QueueStatus<?> status) {
+        return "failed attempts: " + status.attempts() + "; last Receive: "
+                + Objects.toString(status.lastReceive(), "unknown")
+                + (status.lastError().isEmpty() ? "" : "; last error: " + printable(status.lastError()));
+    }
+
+    /** Keys and error messages come from clients, and must not control the terminal. */
+    public static String printable(String text) {
+        return text.replaceAll("\\p{Cc}", " ");
     }
 }

@@ -1,4 +1,4 @@
-package io.thalweg.cli.broker;
+package io.thalweg.cli.health;
 
 import io.thalweg.client.api.admin.BrokerDescription;
 import io.thalweg.client.api.admin.BrokerState;
@@ -12,11 +12,11 @@ import java.util.List;
  * What is wrong with the voters of the metadata. Works with a broker of any release: it rests on what each tells of its
  * voters.
  */
-final class VoterHealth {
+public final class VoterHealth {
     private VoterHealth() {}
 
     /** A sentence with its remedy for each problem; empty if every voter is live. */
-    static List<String> problems(QuorumDescription quorum, ClusterDescription cluster) {
+    public static List<String> problems(QuorumDescription quorum, ClusterDescription cluster) {
         List<String> problems = new ArrayList<>();
         int live = 0;
         for (VoterDescription voter : quorum.voters()) {

@@ -1,32 +1,18 @@
 package io.thalweg.cli.option;
 
+import io.thalweg.cli.value.Lifetimes;
 import java.time.Duration;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import picocli.CommandLine.ITypeConverter;
 import picocli.CommandLine.TypeConversionException;
 
-/** Reads {@code 30s}, {@code 15m}, {@code 12h}, {@code 90d}. A bare number is refused: other tools take it for days. */
+/** Reads an option with {@link Lifetimes}. */
 public final class LifetimeConverter implements ITypeConverter<Duration> {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,10})([smhd])");
-    private static final Duration LONGEST = Duration.ofDays(36_500);
-
     @Override
     public Duration convert(String text) {
-        Matcher matcher = FORM.matcher(text);
-        if (!matcher.matches()) {
-            throw new TypeConversionException("'" + text + "' is not a duration such as 15m, 12h or 90d");
+        try {
+            return Lifetimes.parse(text);
+        } catch (IllegalArgumentException e) {
+            throw new TypeConversionException(e.getMessage());
         }
-        long number = Long.parseLong(matcher.group(1));
-        Duration lifetime = switch (matcher.group(2)) {
-            case "s" -> Duration.ofSeconds(number);
-            case "m" -> Duration.ofMinutes(number);
-            case "h" -> Duration.ofHours(number);
-            default -> Duration.ofDays(number);
-        };
-        if (lifetime.isZero() || lifetime.compareTo(LONGEST) > 0) {
-            throw new TypeConversionException("the duration must be between 1s and " + LONGEST.toDays() + "d");
-        }
-        return lifetime;
     }
 }

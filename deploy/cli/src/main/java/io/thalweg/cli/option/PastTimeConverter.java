@@ -1,5 +1,6 @@
 package io.thalweg.cli.option;
 
+import io.thalweg.cli.value.Positions;
 import java.time.Duration;
 import java.time.Instant;
 import picocli.CommandLine.ITypeConverter;
@@ -17,8 +18,8 @@ public final class PastTimeConverter implements ITypeConverter<Instant> {
         }
         Instant time;
         try {
-            time = PositionConverter.time(text);
-        } catch (TypeConversionException e) {
+            time = Positions.time(text);
+        } catch (IllegalArgumentException e) {
             throw new TypeConversionException(
                     "'" + text + "' is not an age such as 2h, or a time such as 2026-11-22T08:00:00Z");
         }

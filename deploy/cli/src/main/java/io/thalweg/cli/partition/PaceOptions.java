@@ -1,6 +1,6 @@
 package io.thalweg.cli.partition;
 
-import io.thalweg.cli.option.ByteRates;
+import io.thalweg.cli.value.ByteRates;
 import io.thalweg.client.api.admin.reassignment.MoveBatch;
 import io.thalweg.client.api.admin.reassignment.PartitionMove;
 import java.util.List;

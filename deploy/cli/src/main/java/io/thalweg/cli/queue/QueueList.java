@@ -1,5 +1,6 @@
 package io.thalweg.cli.queue;
 
+import io.thalweg.cli.health.QueueHealth;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;

@@ -1,5 +1,6 @@
 package io.thalweg.cli.queue;
 
+import io.thalweg.cli.health.QueueHealth;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.record.DataFormat;
@@ -135,7 +136,7 @@ final class QueueScheduled implements Callable<Integer> {
                     job.partition().partition(),
                     job.offset(),
                     job.due(),
-                    key == null ? null : QueueView.printable(key));
+                    key == null ? null : QueueHealth.printable(key));
         }
         return table.text();
     }

@@ -1,5 +1,6 @@
 package io.thalweg.cli.queue;
 
+import io.thalweg.cli.health.QueueHealth;
 import io.thalweg.cli.terminal.Amount;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
@@ -15,7 +16,6 @@ import java.util.Arrays;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.TreeMap;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
@@ -48,21 +48,10 @@ final class QueueView {
     }
 
     static String status(QueueStatus<?> status) {
-        var text = new StringBuilder("\n" + deliveries(status) + "\n");
+        var text = new StringBuilder("\n" + QueueHealth.deliveries(status) + "\n");
         status.problems()
                 .forEach(problem -> text.append("WARNING: ").append(problem).append('\n'));
         return text.toString();
-    }
-
-    static String deliveries(QueueStatus<?> status) {
-        return "failed attempts: " + status.attempts() + "; last Receive: "
-                + Objects.toString(status.lastReceive(), "unknown")
-                + (status.lastError().isEmpty() ? "" : "; last error: " + printable(status.lastError()));
-    }
-
-    /** Keys and error messages come from clients, and must not control the terminal. */
-    static String printable(String text) {
-        return text.replaceAll("\\p{Cc}", " ");
     }
 
     static Map<String, @Nullable Object> json(QueueDescription queue) {

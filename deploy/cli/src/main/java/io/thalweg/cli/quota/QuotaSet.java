@@ -4,6 +4,7 @@ import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.cli.value.Limits;
 import io.thalweg.client.api.access.Quota;
 import java.util.List;
 import java.util.concurrent.Callable;

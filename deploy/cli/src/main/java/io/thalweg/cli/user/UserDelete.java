@@ -1,5 +1,6 @@
 package io.thalweg.cli.user;
 
+import io.thalweg.cli.grantee.DisabledUsers;
 import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;

@@ -1,4 +1,4 @@
-package io.thalweg.cli.option;
+package io.thalweg.cli.value;
 
 import java.util.Locale;
 import java.util.regex.Matcher;

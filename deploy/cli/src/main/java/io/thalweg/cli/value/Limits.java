@@ -1,6 +1,4 @@
-package io.thalweg.cli.quota;
-
-import io.thalweg.cli.option.ByteRates;
+package io.thalweg.cli.value;
 
 /**
  * Reads the limits of a quota. To the cluster 0 is no limit; a person who types 0 means the opposite, so it is

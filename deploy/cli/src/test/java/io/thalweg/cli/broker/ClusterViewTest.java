@@ -2,6 +2,8 @@ package io.thalweg.cli.broker;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.cli.health.HealthFindings;
+import io.thalweg.cli.health.VoterHealth;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.client.api.BrokerAddress;
@@ -96,7 +98,7 @@ final class ClusterViewTest {
 
     @Test
     void shouldFindNothingWrongWithABrokerThatDrains() {
-        assertThat(HealthCheck.problems(metadataOnly(BrokerState.DRAINING, 1, 0, 0)))
+        assertThat(HealthFindings.problems(metadataOnly(BrokerState.DRAINING, 1, 0, 0)))
                 .isEmpty();
     }
 
@@ -124,13 +126,13 @@ final class ClusterViewTest {
     void shouldTellWhatTheBrokersSufferFrom() {
         var full = new ClusterHealth(cluster(BrokerState.ACTIVE, 1, 0, 0), List.of("broker 1 is full"), true);
 
-        assertThat(HealthCheck.problems(full)).containsExactly("broker 1 is full");
-        assertThat(HealthCheck.notes(full)).isEmpty();
+        assertThat(HealthFindings.problems(full)).containsExactly("broker 1 is full");
+        assertThat(HealthFindings.notes(full)).isEmpty();
     }
 
     @Test
     void shouldSayWhatAnOlderBrokerDidNotLookAt() {
-        assertThat(HealthCheck.notes(metadataOnly(BrokerState.ACTIVE, 1, 0, 0)))
+        assertThat(HealthFindings.notes(metadataOnly(BrokerState.ACTIVE, 1, 0, 0)))
                 .singleElement()
                 .satisfies(note -> assertThat(note).startsWith("the broker that responded runs an older version"));
     }
@@ -155,7 +157,7 @@ final class ClusterViewTest {
         var insecure = new ClusterHealth(well.cluster(), List.of(), true, List.of("not secured"));
 
         assertThat(HealthCheck.warnings(insecure)).isEqualTo("WARNING: not secured\n");
-        assertThat(Json.text(HealthCheck.json(insecure, HealthCheck.problems(insecure), List.of())))
+        assertThat(Json.text(HealthCheck.json(insecure, HealthFindings.problems(insecure), List.of())))
                 .contains("\"healthy\":true", "\"warnings\":[\"not secured\"]");
         assertThat(HealthCheck.exitCode(insecure, List.of(), false)).isEqualTo(ExitCode.OK);
         assertThat(HealthCheck.exitCode(insecure, List.of(), true)).isEqualTo(ExitCode.UNHEALTHY);
@@ -164,7 +166,7 @@ final class ClusterViewTest {
 
     @Test
     void shouldNameEverythingThatIsWrong() {
-        assertThat(HealthCheck.problems(metadataOnly(BrokerState.FENCED, 0, 2, 6)))
+        assertThat(HealthFindings.problems(metadataOnly(BrokerState.FENCED, 0, 2, 6)))
                 .containsExactly(
                         "no metadata leader: a majority of the voters must be running",
                         "broker 2 is not responding (127.0.0.1:7500): start it, or check its log",

@@ -1,4 +1,4 @@
-package io.thalweg.cli.broker;
+package io.thalweg.cli.health;
 
 import static org.assertj.core.api.Assertions.assertThat;
 

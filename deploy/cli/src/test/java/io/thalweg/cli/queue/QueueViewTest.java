@@ -2,6 +2,7 @@ package io.thalweg.cli.queue;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.cli.health.QueueHealth;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.queue.QueueDescription;

@@ -6,6 +6,8 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.config.SsoRequests;
+import io.thalweg.cli.ProfiledProvider;
+import io.thalweg.cli.ProviderProfile;
 import io.thalweg.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;

@@ -81,10 +81,6 @@ public final class MockProvider implements AutoCloseable {
         return new SsoTokens("first", "refresh-0", LIFETIME);
     }
 
-    public boolean hasValidGrants() {
-        return !grants.isEmpty();
-    }
-
     /** Queues a response of the token endpoint. Status 0 closes the connection. */
     void respond(int status, String body) {
         scripted.add(new Reply(status, body));

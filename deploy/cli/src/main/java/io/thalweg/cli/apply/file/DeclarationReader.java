@@ -2,9 +2,9 @@ package io.thalweg.cli.apply.file;
 
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareSettingCatalogue;
-import io.thalweg.cli.quota.Limits;
 import io.thalweg.cli.quota.QuotaEntity;
 import io.thalweg.cli.terminal.RuleView;
+import io.thalweg.cli.value.Limits;
 import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.AclEntry;

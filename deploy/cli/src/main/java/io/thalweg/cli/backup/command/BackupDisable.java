@@ -1,9 +1,9 @@
 package io.thalweg.cli.backup.command;
 
-import io.thalweg.cli.broker.TieringView;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.cli.terminal.TieringView;
 import io.thalweg.client.api.admin.TieringState;
 import java.util.concurrent.Callable;
 import picocli.CommandLine.Command;

@@ -1,6 +1,5 @@
 package io.thalweg.cli.backup.command;
 
-import io.thalweg.cli.broker.TieringView;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
@@ -10,6 +9,7 @@ import io.thalweg.cli.option.TierOptions;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Terminal;
+import io.thalweg.cli.terminal.TieringView;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.TieringState;
 import io.thalweg.metadata.model.FeatureLevel;

@@ -1,5 +1,6 @@
-package io.thalweg.cli.deadletter;
+package io.thalweg.cli.deadletter.command;
 
+import io.thalweg.cli.deadletter.PartitionReader;
 import io.thalweg.cli.terminal.Amount;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;

@@ -1,4 +1,4 @@
-package io.thalweg.cli.deadletter;
+package io.thalweg.cli.deadletter.command;
 
 import io.thalweg.cli.option.CommandGroup;
 import io.thalweg.cli.terminal.Terminal;

@@ -1,5 +1,7 @@
-package io.thalweg.cli.deadletter;
+package io.thalweg.cli.deadletter.command;
 
+import io.thalweg.cli.deadletter.LetterId;
+import io.thalweg.cli.deadletter.LetterLog;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.record.DataFormat;

@@ -1,5 +1,12 @@
-package io.thalweg.cli.deadletter;
+package io.thalweg.cli.deadletter.command;
 
+import io.thalweg.cli.deadletter.LetterId;
+import io.thalweg.cli.deadletter.LetterLog;
+import io.thalweg.cli.deadletter.LetterResolver;
+import io.thalweg.cli.deadletter.LetterSelection;
+import io.thalweg.cli.deadletter.RedeliveryCheck;
+import io.thalweg.cli.deadletter.RedeliveryProducer;
+import io.thalweg.cli.deadletter.ResolveReport;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Terminal;
@@ -33,7 +40,7 @@ abstract class DeadLetterResolve implements Callable<Integer> {
     @Parameters(
             index = "1..*",
             paramLabel = "ID",
-            converter = LetterId.Converter.class,
+            converter = LetterIdConverter.class,
             description = "dead letter IDs, as shown by list (default: all pending)")
     private Set<LetterId> ids = new HashSet<>();
 
@@ -101,14 +108,14 @@ abstract class DeadLetterResolve implements Callable<Integer> {
             ResolveReport report = yes && plan.letters() > 0 ? resolver.apply() : plan;
             print(report);
             if (yes) {
-                report.requireNoRejection();
+                ResolveView.requireNoRejection(report);
             }
         }
         return 0;
     }
 
     private void print(ResolveReport report) {
-        output.print(terminal, () -> report.json(yes), report::text);
+        output.print(terminal, () -> ResolveView.json(report, yes), () -> ResolveView.text(report));
         if (!output.json()) {
             terminal.err()
                     .println(

@@ -1,5 +1,7 @@
-package io.thalweg.cli.deadletter;
+package io.thalweg.cli.deadletter.command;
 
+import io.thalweg.cli.deadletter.LetterId;
+import io.thalweg.cli.deadletter.LetterLog;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.record.FormatOptions;
@@ -30,7 +32,7 @@ final class DeadLetterShow implements Callable<Integer> {
     @Parameters(
             index = "1",
             paramLabel = "ID",
-            converter = LetterId.Converter.class,
+            converter = LetterIdConverter.class,
             description = "the dead letter ID, as shown by list")
     private LetterId id = new LetterId(0, 0);
 

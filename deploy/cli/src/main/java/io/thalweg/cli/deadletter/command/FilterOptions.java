@@ -1,5 +1,6 @@
-package io.thalweg.cli.deadletter;
+package io.thalweg.cli.deadletter.command;
 
+import io.thalweg.cli.deadletter.LetterFilter;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Option;
 

@@ -1,5 +1,6 @@
-package io.thalweg.cli.deadletter;
+package io.thalweg.cli.deadletter.command;
 
+import io.thalweg.cli.deadletter.LetterId;
 import io.thalweg.cli.record.FieldFormat;
 import io.thalweg.cli.record.RecordFormats;
 import io.thalweg.cli.terminal.Json;
