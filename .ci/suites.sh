@@ -76,7 +76,7 @@ console() ( # NPM_SCRIPT
     echo "skipped: needs npm, chromium, nginx and openssl"
     return
   fi
-  cd deploy/cli/console || exit
+  cd broker-node/console/web || exit
   exec 9<package.json && flock 9
   npm ci --no-audit --no-fund
   npm run "$1" 9<&-

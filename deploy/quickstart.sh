@@ -27,7 +27,8 @@ build_if_needed() {
   jar=$(find "$lib" -name 'thalweg-cli-*.jar' 2>/dev/null | head -n 1 || true)
   if [ -n "$jar" ]; then
     newer=$(find "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node}/src/main \
-      "$home"/client-sdk/{client,cli}/src/main "$home/deploy/cli/console/src" "$home/pom.xml" -newer "$jar" -type f ! -name protos.d.ts -print -quit)
+      "$home"/{client-sdk/client,broker-node/{terminal,copy,console},deploy/cli}/src/main \
+      "$home/broker-node/console/web/src" "$home/pom.xml" -newer "$jar" -type f ! -name protos.d.ts -print -quit)
     [ -n "$newer" ] || return 0
   fi
   say "building"

@@ -13,7 +13,7 @@
 
   <artifactId>thalweg-terminal</artifactId>
   <name>Thalweg :: terminal</name>
-  <description>Tables, progress and failure reports of the commands, the copies and the console.</description>
+  <description>Tables, progress, failure reports, secrets and typed values of the commands, the copies and the console.</description>
 
   <dependencies>
     <dependency>

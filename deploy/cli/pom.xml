@@ -15,13 +15,6 @@
   <name>Thalweg :: cli</name>
   <description>The thalweg command and the runnable distribution.</description>
 
-  <properties>
-    <!-- The machine that builds, for the bundler of the web console; see the profiles. -->
-    <esbuild.os>linux</esbuild.os>
-    <esbuild.arch>x64</esbuild.arch>
-    <console.packages>${project.build.directory}/console/META-INF/resources</console.packages>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.thalweg</groupId>
@@ -67,14 +60,6 @@
       <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>oauth2-oidc-sdk</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>com.nimbusds</groupId>
-      <artifactId>nimbus-jose-jwt</artifactId>
-    </dependency>
-    <dependency>
       <groupId>org.snakeyaml</groupId>
       <artifactId>snakeyaml-engine</artifactId>
     </dependency>
@@ -94,31 +79,21 @@
       <groupId>com.google.protobuf</groupId>
       <artifactId>protobuf-java</artifactId>
     </dependency>
+    <!-- Only tests use these three directly, but the scope test would remove them from the distribution. -->
     <dependency>
-      <groupId>com.google.protobuf</groupId>
-      <artifactId>protobuf-java-util</artifactId>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>oauth2-oidc-sdk</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
-      <groupId>com.google.api.grpc</groupId>
-      <artifactId>proto-google-common-protos</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>tools.jackson.core</groupId>
-      <artifactId>jackson-core</artifactId>
+      <groupId>com.nimbusds</groupId>
+      <artifactId>nimbus-jose-jwt</artifactId>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>tools.jackson.core</groupId>
       <artifactId>jackson-databind</artifactId>
-    </dependency>
-    <dependency>
-      <groupId>org.apache.avro</groupId>
-      <artifactId>avro</artifactId>
-      <exclusions>
-        <exclusion>
-          <groupId>org.apache.commons</groupId>
-          <artifactId>commons-compress</artifactId>
-        </exclusion>
-      </exclusions>
+      <scope>runtime</scope>
     </dependency>
     <dependency>
       <groupId>ch.qos.logback</groupId>
@@ -196,33 +171,6 @@
         <artifactId>maven-dependency-plugin</artifactId>
         <executions>
           <execution>
-            <id>console-packages</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.mvnpm.at.esbuild</groupId>
-                  <artifactId>${esbuild.os}-${esbuild.arch}</artifactId>
-                  <version>${esbuild.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>preact</artifactId>
-                  <version>${preact.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>uplot</artifactId>
-                  <version>${uplot.version}</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/console</outputDirectory>
-            </configuration>
-          </execution>
-          <execution>
             <id>distribution-libraries</id>
             <phase>package</phase>
             <goals>
@@ -276,24 +224,6 @@
                 <THALWEG_JAVA_HOME>${java.home}</THALWEG_JAVA_HOME>
                 <THALWEG_LIB>${project.build.directory}/thalweg/lib</THALWEG_LIB>
               </environmentVariables>
-            </configuration>
-          </execution>
-          <execution>
-            <!-- The page of the web console. -->
-            <id>console-bundle</id>
-            <phase>process-resources</phase>
-            <goals>
-              <goal>exec</goal>
-            </goals>
-            <configuration>
-              <executable>bash</executable>
-              <arguments>
-                <argument>${project.basedir}/console/bundle.sh</argument>
-                <argument>${console.packages}/_static/${esbuild.os}-${esbuild.arch}/${esbuild.version}/bin/esbuild</argument>
-                <argument>${console.packages}/webjars/preact/${preact.version}</argument>
-                <argument>${console.packages}/webjars/uplot/${uplot.version}</argument>
-                <argument>${project.build.outputDirectory}/io/thalweg/cli/console</argument>
-              </arguments>
             </configuration>
           </execution>
         </executions>
@@ -367,28 +297,6 @@
           </plugin>
         </plugins>
       </build>
-    </profile>
-    <profile>
-      <id>on-mac</id>
-      <activation>
-        <os>
-          <family>mac</family>
-        </os>
-      </activation>
-      <properties>
-        <esbuild.os>darwin</esbuild.os>
-      </properties>
-    </profile>
-    <profile>
-      <id>on-arm</id>
-      <activation>
-        <os>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <esbuild.arch>arm64</esbuild.arch>
-      </properties>
     </profile>
     <!-- In a checkout the command line names the commit as well; an archive of the sources builds without git. -->
     <profile>

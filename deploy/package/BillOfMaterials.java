@@ -91,7 +91,7 @@ final class BillOfMaterials {
     }
 
     private void complete(JsonNode bom, Path jars) throws IOException {
-        // Scanners read only the list of components, and the jar of the main component contains the console.
+        // Scanners read only the list of components, which lacks the jar of the main component.
         ObjectNode main = (ObjectNode) bom.at("/metadata/component");
         bom.withArrayProperty("components").add(main.deepCopy().put("bom-ref", fileOf(main)));
         main.remove(List.of("hashes", "licenses"));

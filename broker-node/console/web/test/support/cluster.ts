@@ -126,7 +126,7 @@ export class Cluster {
   /** Runs a Java program of this directory until the cluster stops. Its first argument is the bootstrap list. */
   application(name: string, ...args: string[]) {
     const program = [resolve(`test/support/${name}.java`), this.env.THALWEG_BOOTSTRAP ?? "", ...args];
-    const child = spawn("java", ["-XX:TieredStopAtLevel=1", "-cp", resolve("../target/thalweg/lib/*"), ...program], {
+    const child = spawn("java", ["-XX:TieredStopAtLevel=1", "-cp", resolve("../../../deploy/cli/target/thalweg/lib/*"), ...program], {
       stdio: ["pipe", "pipe", "inherit"],
     });
     child.stdout.resume();

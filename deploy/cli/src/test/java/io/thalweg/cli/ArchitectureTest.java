@@ -31,19 +31,9 @@ final class ArchitectureTest implements ArchitectureRules {
         REST, "io.thalweg.client", "io.thalweg.client.api..", "io.thalweg.client.internal.rpc", "io.thalweg.proto.."
     };
 
-    /** It asks the cluster whether it has single sign-on. */
-    private static final String[] GRANTEE = {
-        "io.thalweg.client",
-        "io.thalweg.client.api..",
-        "io.thalweg.client.internal.rpc",
-        "io.thalweg.metadata.model.access",
-        "io.thalweg.proto.."
-    };
-
     /** It validates a file with the brokers' own rules, and compares passwords with their verifiers. */
     private static final String[] APPLY = {
         REST,
-        "grantee",
         "io.thalweg.client",
         "io.thalweg.client.api..",
         "io.thalweg.broker.config",
@@ -56,13 +46,8 @@ final class ArchitectureTest implements ArchitectureRules {
     @Override
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.cli")
-                // It parses registered schemas with the brokers' own code.
-                .row("payload", "io.thalweg.client.api..", "io.thalweg.broker.schema..")
-                .row("grantee", GRANTEE)
                 .row(
                         REST,
-                        "grantee",
-                        "payload",
                         "io.thalweg.client",
                         "io.thalweg.client.api..",
                         "io.thalweg.broker.app",
@@ -93,17 +78,7 @@ final class ArchitectureTest implements ArchitectureRules {
                         "io.thalweg.broker.app",
                         "io.thalweg.broker.config",
                         "io.thalweg.broker.net")
-                // It speaks the wire protocol for browsers, and unpacks batches within a broker's bounds.
-                .row(
-                        "console",
-                        REST,
-                        "payload",
-                        "io.thalweg.client",
-                        "io.thalweg.client.api..",
-                        "io.thalweg.client.internal.batching",
-                        "io.thalweg.client.internal.rpc",
-                        "io.thalweg.broker.config",
-                        "io.thalweg.broker.net.http",
-                        "io.thalweg.proto..");
+                // A row that no other names: a broker finds the console as a service.
+                .row("console");
     }
 }

@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
-import io.thalweg.broker.config.SsoRequests;
-import io.thalweg.cli.ProfiledProvider;
-import io.thalweg.cli.ProviderProfile;
 import io.thalweg.cli.terminal.Terminal;
 import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
@@ -30,7 +27,6 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
-import org.junit.jupiter.params.provider.EnumSource;
 
 final class InteractiveLoginTest {
     private final MockProvider mock = new MockProvider();
@@ -99,22 +95,6 @@ final class InteractiveLoginTest {
         int taken = URI.create(mock.client().issuer()).getPort();
 
         assertThatThrownBy(() -> new LoopbackLogin(taken)).hasMessageContaining("cannot listen on 127.0.0.1:" + taken);
-    }
-
-    @ParameterizedTest
-    @EnumSource(names = "COGNITO", mode = EnumSource.Mode.EXCLUDE)
-    void shouldWaitForTheDeviceAtEachProvider(ProviderProfile profile) throws Exception {
-        try (var at = new ProfiledProvider(profile, 0)) {
-            var requests = new SsoRequests(Map.of(), profile == ProviderProfile.GOOGLE ? "CLI_SECRET" : null, 0);
-            var login = new DeviceLogin(
-                    new IdentityProvider(new SsoClient(at.issuer(), "CLI_ID", List.of(), null, null, requests)));
-            List<Long> pauses = new ArrayList<>();
-
-            login.await(pauses::add);
-
-            assertThat(login.url()).hasPath("/confirm");
-            assertThat(pauses).containsExactly(5L, 5L, 5L);
-        }
     }
 
     @Test

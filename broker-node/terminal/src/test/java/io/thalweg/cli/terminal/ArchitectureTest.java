@@ -7,7 +7,9 @@ final class ArchitectureTest implements ArchitectureRules {
 
     @Override
     public ImportTable imports() {
-        return ImportTable.of("io.thalweg.cli.terminal")
-                .row(ImportTable.ROOT, "io.thalweg.client.api..", "io.thalweg.objectstore");
+        return ImportTable.of("io.thalweg.cli")
+                .row("terminal", "io.thalweg.client.api..", "io.thalweg.objectstore")
+                .row("secret", "terminal")
+                .row("value", "io.thalweg.client.api..");
     }
 }

@@ -1,9 +1,10 @@
 package io.thalweg.architecture;
 
+import static org.junit.jupiter.api.Assertions.assertFalse;
+
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
-import com.tngtech.archunit.core.importer.ImportOption;
 import com.tngtech.archunit.lang.ArchCondition;
 import com.tngtech.archunit.lang.ArchRule;
 import com.tngtech.archunit.lang.ConditionEvents;
@@ -18,7 +19,7 @@ import org.junit.jupiter.api.TestFactory;
 
 /**
  * The rules every module keeps. A module's {@code ArchitectureTest} implements this interface, gives its import table
- * and thereby inherits the tests. They hold for the classes below the table's root, test classes excepted, and there
+ * and thereby inherits the tests. They hold for the module's own main classes below the table's root, and there
  * is no list of exceptions.
  */
 @Tag("lint")
@@ -47,8 +48,11 @@ public interface ArchitectureRules {
     @TestFactory
     default Stream<DynamicTest> architecture() {
         JavaClasses classes = new ClassFileImporter()
-                .withImportOption(ImportOption.Predefined.DO_NOT_INCLUDE_TESTS)
-                .importPackages(imports().root());
+                .importPath("target/classes")
+                .that(JavaClass.Predicates.resideInAPackage(imports().root() + ".."));
+        assertFalse(
+                classes.isEmpty(),
+                "target/classes has no class below " + imports().root());
         Stream<DynamicTest> libraries = LibraryHome.ALL.stream()
                 .map(home -> test("shouldKeepInItsPackage: " + home.library(), home.rule(), classes));
         return Stream.concat(
