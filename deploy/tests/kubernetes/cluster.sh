@@ -58,8 +58,7 @@ deploy_with_kustomize() { # SOURCES TAG
   [ -n "$release" ] || components+=(kafka)
   [ -z "$external" ] || components+=("$external" "kafka-$external")
   rm -rf "$work"/{kubernetes,monitoring}
-  cp -R "$1/kubernetes" "$work"
-  [ ! -d "$1/monitoring" ] || cp -R "$1/monitoring" "$work"
+  cp -R "$1"/{kubernetes,monitoring} "$work"
   {
     echo "namespace: $namespace"
     echo "resources: [$base]"
@@ -73,7 +72,7 @@ deploy_with_kustomize() { # SOURCES TAG
     [ -n "$release" ] || echo "  - {target: {kind: StatefulSet}, patch: '- {op: replace, path: /spec/minReadySeconds, value: 0}'}"
     [ -n "$release" ] || [ "$nodes" = 3 ] || patch_broker replace readinessProbe/initialDelaySeconds 0
     patch_broker replace resources/requests '{cpu: 100m, memory: 512Mi}'
-    [ "$release" = 0.1.0 ] || patch_broker add env/- '{name: THALWEG_COMPILER, value: quick}'
+    patch_broker add env/- '{name: THALWEG_COMPILER, value: quick}'
   } >"$work/kubernetes/kustomization.yaml"
   k kustomize "$work/kubernetes" >"$work/objects.yaml"
   issue_certificate "$work/objects.yaml"

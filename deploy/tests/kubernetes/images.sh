@@ -21,13 +21,13 @@ build_kcat_image() { # FILE
   "$here/pack-image.sh" "$root" local/kcat:1 /bin/kcat "$1"
 }
 
-# Each release is packed by its own image script. 0.1.0 has none, and uses that of 0.2.0.
+# Each release is packed by its own image script.
 build_released_image() { # VERSION FILE
-  local root=$2.root packer=${1/#0.1.0/0.2.0} release java_home
-  "$home/deploy/compatibility.sh" --prepare "$1" "$packer"
+  local root=$2.root release java_home
+  "$home/deploy/compatibility.sh" --prepare "$1"
   release=$(released "$1")
   mkdir "$root"
-  cp -R "$release"/deploy/{bin,local} "$(released "$packer")/deploy/package" "$root"
+  cp -R "$release"/deploy/{bin,local,package} "$root"
   java_home=${JAVA_HOME:-$(dirname "$(realpath "$(command -v java)")")/..}
   "$root/package/image.sh" "$java_home" "$release"/*/cli/target/thalweg/lib "$1" 2000-01-01T00:00:00Z "$2" >/dev/null
 }

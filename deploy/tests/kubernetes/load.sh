@@ -8,8 +8,7 @@ declare -A writers readers written
 in_client() { kubectl --namespace "$client_namespace" exec daemonset/client "$@"; }
 
 # With TLS, Thalweg's client authenticates with its service account, and kcat with the admin secret.
-# The pod meets the restricted Pod Security Standard, because the upgrade from 0.1.0 runs it in the brokers' namespace.
-# It belongs to a DaemonSet, so that a drain leaves it running.
+# The pod belongs to a DaemonSet, so that a drain leaves it running.
 start_client_pod() {
   local container='command: [sleep, infinity], volumeMounts: [{name: client, mountPath: /run/client}]'
   container+=', securityContext: {allowPrivilegeEscalation: false, capabilities: {drop: [ALL]}}'

@@ -2,7 +2,7 @@
 # Tests the manifests and the chart under load on real Kubernetes nodes. See docs/operations/kubernetes.md#what-is-tested.
 #   run.sh [--image FILE] [--zones] [--all | VARIANT | VARIANT:SCENARIO,...]...
 # Variants: kustomize-plain, kustomize-tls, helm-plain, helm-tls. A variant alone runs its default scenarios.
-# The first scenario creates the cluster: install or upgrade-VERSION (0.1.0: kustomize-plain only). Any of these may follow:
+# The first scenario creates the cluster: install or upgrade-0.6.0. Any of these may follow:
 # restart, scale, missing-image, external (TLS only), chart (Helm only), second-cluster (kustomize-plain only).
 # On one node, also: eviction, lost-volume. --zones starts three nodes in three zones, and offers instead: drain, broker-down,
 # cut-off, degraded, policies, shared-zone (TLS only, after an upgrade), access (helm-tls only).
@@ -24,28 +24,22 @@ home=${here%/*/*/*}
 . "$here/access.sh"
 
 default_plan=(
-  "kustomize-plain:upgrade-0.5.0,eviction,scale,second-cluster"
+  "kustomize-plain:upgrade-0.6.0,eviction,scale,second-cluster"
   "kustomize-tls:install,external,lost-volume"
   "helm-plain:install,restart"
-  "helm-tls:upgrade-0.2.0,chart,external,scale"
-  "helm-tls:upgrade-0.5.0"
-  "helm-tls:upgrade-0.4.0"
-  "kustomize-plain:upgrade-0.4.0"
-  "helm-tls:upgrade-0.3.0"
-  "kustomize-plain:upgrade-0.3.0"
-  "kustomize-plain:upgrade-0.1.0"
+  "helm-tls:upgrade-0.6.0,chart,external,scale"
   "helm-tls:install,eviction,lost-volume"
 )
 zones_plan=(
   "helm-tls:install,broker-down,cut-off,access,drain,degraded"
-  "helm-tls:upgrade-0.4.0,shared-zone,scale,missing-image"
-  "kustomize-plain:upgrade-0.4.0,policies,scale,missing-image"
+  "helm-tls:upgrade-0.6.0,shared-zone,scale,missing-image"
+  "kustomize-plain:upgrade-0.6.0,policies,scale,missing-image"
 )
 # On three nodes, no key may pause for longer during maintenance.
 max_pause_seconds=20
 common=restart,eviction,lost-volume,scale
 full_plan=(
-  {kustomize,helm}-{plain,tls}:upgrade-{0.5.0,0.4.0,0.3.0,0.2.0} kustomize-plain:upgrade-0.1.0
+  {kustomize,helm}-{plain,tls}:upgrade-0.6.0
   "kustomize-plain:install,$common,second-cluster" "kustomize-tls:install,$common,external"
   "helm-plain:install,$common,chart" "helm-tls:install,$common,external,chart"
 )
@@ -61,7 +55,7 @@ usage() {
 }
 
 is_valid() { # VARIANT:SCENARIO,...
-  local first='install|upgrade-0\.[2345]\.0' further='restart|scale|missing-image'
+  local first='install|upgrade-0\.6\.0' further='restart|scale|missing-image'
   if [ "$nodes" = 1 ]; then
     further+='|eviction|lost-volume'
   else
@@ -69,7 +63,6 @@ is_valid() { # VARIANT:SCENARIO,...
     [[ $1 != *-tls:upgrade-* ]] || further+='|shared-zone'
     [[ $1 != helm-tls:* ]] || further+='|access'
   fi
-  [[ $1 != kustomize-plain:* ]] || first+='|upgrade-0\.1\.0'
   [[ $1 != *-tls:* ]] || further+='|external'
   [[ $1 != helm-* ]] || further+='|chart'
   [[ $1 != kustomize-plain:* ]] || further+='|second-cluster'

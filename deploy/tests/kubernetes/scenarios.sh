@@ -11,11 +11,9 @@ scenario_install() {
     fail "the brokers do not use the zone as their rack"
 }
 
-# A release is deployed without the Kafka port, which the manifests before 0.3.0 lack, so kcat starts after the upgrade.
+# The upgrade also opens the Kafka port, so kcat starts afterwards.
 scenario_upgrade() { # VERSION
   release=$1
-  # The addresses that 0.1.0 advertises resolve only in its own namespace.
-  [ "$1" != 0.1.0 ] || client_namespace=$namespace
   deploy
   start_client_pod
   start_thalweg_load
@@ -24,7 +22,7 @@ scenario_upgrade() { # VERSION
   deploy
   [ "$(k get pods thalweg-{1,2,3} -o 'jsonpath={.items[*].spec.containers[0].image}')" = "$image $image $image" ] ||
     fail "not all pods run the new image"
-  quietly thalweg cluster features --finalise 6
+  quietly thalweg cluster features --finalise 7
   start_kafka_load
 }
 
