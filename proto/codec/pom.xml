@@ -13,7 +13,7 @@
 
   <artifactId>thalweg-codec</artifactId>
   <name>Thalweg :: codec</name>
-  <description>Compression codecs, hash functions and the back-off, for clients and brokers.</description>
+  <description>Compression, hashes, varints, rate limits and text files, for clients and brokers.</description>
 
   <dependencies>
     <dependency>

@@ -8,7 +8,7 @@ import io.thalweg.broker.config.RestPortSettings;
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.storage.folder.DataFolder;
-import io.thalweg.broker.storage.folder.DurableFiles;
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -1,6 +1,6 @@
 package io.thalweg.broker.credential;
 
-import io.thalweg.broker.storage.folder.DurableFiles;
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.io.StringReader;
 import java.io.StringWriter;

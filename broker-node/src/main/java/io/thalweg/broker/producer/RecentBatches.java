@@ -1,5 +1,6 @@
 package io.thalweg.broker.producer;
 
+import io.thalweg.codec.varint.Varints;
 import java.nio.ByteBuffer;
 import java.util.AbstractList;
 import java.util.Arrays;
@@ -131,25 +132,11 @@ final class RecentBatches extends AbstractList<SequencedBatch> {
     }
 
     private static int put(byte[] row, int at, long value) {
-        int end = at;
-        long rest = (value << 1) ^ (value >> (Long.SIZE - 1));
-        while ((rest & ~0x7fL) != 0) {
-            row[end++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        row[end] = (byte) rest;
-        return end + 1;
+        return Varints.write(row, at, Varints.zigzag(value));
     }
 
     private static long number(ByteBuffer row) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE && row.hasRemaining(); shift += 7) {
-            byte next = row.get();
-            value |= (long) (next & 0x7f) << shift;
-            if (next >= 0) {
-                return (value >>> 1) ^ -(value & 1);
-            }
-        }
-        throw new IllegalArgumentException("a producer row ends inside a number");
+        return Varints.unzigzag(
+                Varints.read(row, _ -> new IllegalArgumentException("a producer row ends inside a number")));
     }
 }

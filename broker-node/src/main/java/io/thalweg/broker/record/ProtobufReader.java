@@ -1,5 +1,6 @@
 package io.thalweg.broker.record;
 
+import io.thalweg.codec.varint.Varints;
 import java.nio.ByteBuffer;
 
 /**
@@ -83,8 +84,7 @@ final class ProtobufReader {
     }
 
     long zigzag() {
-        long value = varint();
-        return (value >>> 1) ^ -(value & 1);
+        return Varints.unzigzag(varint());
     }
 
     /** A number of 32 bits, which Kafka's records encode as protobuf's sint32. */

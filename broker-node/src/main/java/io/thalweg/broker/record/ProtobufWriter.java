@@ -1,5 +1,6 @@
 package io.thalweg.broker.record;
 
+import io.thalweg.codec.varint.Varints;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
@@ -35,18 +36,13 @@ final class ProtobufWriter {
     void zigzagField(int tag, long value) {
         if (value != 0) {
             varint(tag);
-            varint((value << 1) ^ (value >> 63));
+            varint(Varints.zigzag(value));
         }
     }
 
     private void varint(long value) {
-        ensure(10);
-        long rest = value;
-        while ((rest & ~0x7FL) != 0) {
-            bytes[size++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        bytes[size++] = (byte) rest;
+        ensure(Varints.MAX_BYTES);
+        size = Varints.write(bytes, size, value);
     }
 
     private void ensure(int more) {

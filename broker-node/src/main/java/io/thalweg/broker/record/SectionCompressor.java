@@ -2,12 +2,12 @@ package io.thalweg.broker.record;
 
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.codec.compression.SnappyBlocks;
+import io.thalweg.codec.varint.Varints;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
-import java.util.Arrays;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,7 +50,7 @@ final class SectionCompressor implements AutoCloseable {
         } else {
             // A raw block is its length and elements that only refer backward, so blocks join without their lengths.
             byte[] block = codec.compress(piece);
-            int from = varint(piece.length).length;
+            int from = Varints.size(piece.length);
             compressed.write(block, from, block.length - from);
         }
         plainBytes += piece.length;
@@ -68,23 +68,12 @@ final class SectionCompressor implements AutoCloseable {
     /** The section in a new buffer, behind room for a batch's header. */
     ByteBuffer finish() {
         close();
-        byte[] length = stream == null && !kafkaRecords ? varint(plainBytes) : new byte[0];
-        return ByteBuffer.allocate(BatchHeader.BYTES + length.length + compressed.size())
-                .position(BatchHeader.BYTES)
-                .put(length)
+        int lengthBytes = stream == null && !kafkaRecords ? Varints.size(plainBytes) : 0;
+        ByteBuffer section = ByteBuffer.allocate(BatchHeader.BYTES + lengthBytes + compressed.size())
+                .position(BatchHeader.BYTES);
+        return (lengthBytes == 0 ? section : Varints.write(section, plainBytes))
                 .put(compressed.toByteArray())
                 .flip();
-    }
-
-    private static byte[] varint(int value) {
-        byte[] bytes = new byte[5];
-        int size = 0;
-        int rest = value;
-        for (; rest > 0x7f; rest >>>= 7) {
-            bytes[size++] = (byte) (rest | 0x80);
-        }
-        bytes[size++] = (byte) rest;
-        return Arrays.copyOf(bytes, size);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.thalweg.broker.record;
 
+import io.thalweg.codec.varint.Varints;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
@@ -47,22 +48,22 @@ final class SectionWriter {
     /** Writes the present record of the walk as Kafka encodes one. */
     void kafkaRecord(RecordWalk walk, int offsetDelta, long createTimeDelta) {
         int length = 1
-                + sizeOf(zigzag(createTimeDelta))
-                + sizeOf(zigzag(offsetDelta))
+                + Varints.size(Varints.zigzag(createTimeDelta))
+                + Varints.size(Varints.zigzag(offsetDelta))
                 + kafkaSize(walk.keyLength())
                 + kafkaSize(walk.valueLength())
-                + sizeOf(zigzag(walk.headerCount()));
+                + Varints.size(Varints.zigzag(walk.headerCount()));
         HeaderWalk header = walk.walkHeaders();
         for (int i = 0; i < walk.headerCount() && header.next(); i++) {
             length += kafkaSize(header.nameLength()) + kafkaSize(header.valueLength());
         }
-        varint(zigzag(length));
+        varint(Varints.zigzag(length));
         zeros(1);
-        varint(zigzag(createTimeDelta));
-        varint(zigzag(offsetDelta));
+        varint(Varints.zigzag(createTimeDelta));
+        varint(Varints.zigzag(offsetDelta));
         kafkaField(walk.bytes(), walk.keyAt(), walk.keyLength());
         kafkaField(walk.bytes(), walk.valueAt(), walk.valueLength());
-        varint(zigzag(walk.headerCount()));
+        varint(Varints.zigzag(walk.headerCount()));
         header = walk.walkHeaders();
         for (int i = 0; i < walk.headerCount() && header.next(); i++) {
             kafkaField(walk.bytes(), header.nameAt(), header.nameLength());
@@ -75,22 +76,22 @@ final class SectionWriter {
         List<RecordHeader> headers = record.headers();
         ByteBuffer[] names = new ByteBuffer[headers.size()];
         int length = 1
-                + sizeOf(zigzag(createTimeDelta))
-                + sizeOf(zigzag(offsetDelta))
+                + Varints.size(Varints.zigzag(createTimeDelta))
+                + Varints.size(Varints.zigzag(offsetDelta))
                 + kafkaSize(record.key())
                 + kafkaSize(record.value())
-                + sizeOf(zigzag(names.length));
+                + Varints.size(Varints.zigzag(names.length));
         for (int i = 0; i < names.length; i++) {
             names[i] = ByteBuffer.wrap(headers.get(i).name().getBytes(StandardCharsets.UTF_8));
             length += kafkaSize(names[i]) + kafkaSize(kafkaValue(headers.get(i)));
         }
-        varint(zigzag(length));
+        varint(Varints.zigzag(length));
         zeros(1);
-        varint(zigzag(createTimeDelta));
-        varint(zigzag(offsetDelta));
+        varint(Varints.zigzag(createTimeDelta));
+        varint(Varints.zigzag(offsetDelta));
         kafkaField(record.key());
         kafkaField(record.value());
-        varint(zigzag(names.length));
+        varint(Varints.zigzag(names.length));
         for (int i = 0; i < names.length; i++) {
             kafkaField(names[i]);
             kafkaField(kafkaValue(headers.get(i)));
@@ -107,18 +108,18 @@ final class SectionWriter {
 
     private void kafkaField(@Nullable ByteBuffer field) {
         if (field == null) {
-            varint(zigzag(RecordWalk.ABSENT));
+            varint(Varints.zigzag(RecordWalk.ABSENT));
         } else {
             kafkaField(field, field.position(), field.remaining());
         }
     }
 
     private static int kafkaSize(int length) {
-        return sizeOf(zigzag(length)) + Math.max(0, length);
+        return Varints.size(Varints.zigzag(length)) + Math.max(0, length);
     }
 
     private void kafkaField(ByteBuffer source, int at, int length) {
-        varint(zigzag(length));
+        varint(Varints.zigzag(length));
         if (length > 0) {
             put(source, at, length);
         }
@@ -128,7 +129,7 @@ final class SectionWriter {
     void protobufRecord(RecordWalk walk, long createTimeDelta) {
         int length = protobufSize(walk.keyLength())
                 + protobufSize(walk.valueLength())
-                + (createTimeDelta == 0 ? 0 : 1 + sizeOf(zigzag(createTimeDelta)));
+                + (createTimeDelta == 0 ? 0 : 1 + Varints.size(Varints.zigzag(createTimeDelta)));
         HeaderWalk header = walk.walkHeaders();
         for (int i = 0; i < walk.headerCount() && header.next(); i++) {
             length += protobufSize(protobufHeaderSize(walk.bytes(), header));
@@ -143,7 +144,7 @@ final class SectionWriter {
         }
         if (createTimeDelta != 0) {
             varint(RecordFields.RECORD_CREATE_TIME_DELTA);
-            varint(zigzag(createTimeDelta));
+            varint(Varints.zigzag(createTimeDelta));
         }
     }
 
@@ -181,7 +182,7 @@ final class SectionWriter {
     }
 
     private static int protobufSize(int length) {
-        return length == RecordWalk.ABSENT ? 0 : 1 + sizeOf(length) + length;
+        return length == RecordWalk.ABSENT ? 0 : 1 + Varints.size(length) + length;
     }
 
     private void protobufField(int tag, ByteBuffer source, int at, int length) {
@@ -198,22 +199,9 @@ final class SectionWriter {
         size += length;
     }
 
-    private static long zigzag(long value) {
-        return (value << 1) ^ (value >> 63);
-    }
-
-    private static int sizeOf(long varint) {
-        return (Long.SIZE - Long.numberOfLeadingZeros(varint | 1) + 6) / 7;
-    }
-
     private void varint(long value) {
-        ensure(sizeOf(value));
-        long rest = value;
-        while ((rest & ~0x7FL) != 0) {
-            bytes[size++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        bytes[size++] = (byte) rest;
+        ensure(Varints.size(value));
+        size = Varints.write(bytes, size, value);
     }
 
     private void ensure(int more) {

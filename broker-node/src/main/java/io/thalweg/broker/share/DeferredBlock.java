@@ -1,6 +1,7 @@
 package io.thalweg.broker.share;
 
 import io.thalweg.broker.record.KeyHash;
+import io.thalweg.codec.varint.Varints;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -227,22 +228,22 @@ final class DeferredBlock {
         int end = 0;
         while (end < bits.length() && runs.size() < bitmap.length) {
             int first = bits.nextSetBit(end);
-            SharePages.writeVarint(runs, first - end);
+            Varints.write(runs, first - end);
             end = bits.nextClearBit(first);
-            SharePages.writeVarint(runs, end - first);
+            Varints.write(runs, end - first);
         }
         boolean asBitmap = runs.size() >= bitmap.length;
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(VERSION);
         out.write((keyed ? KEYED : 0) | (asBitmap ? BITMAP : 0) | (withHeads ? FOLLOWERS : 0));
-        SharePages.writeVarint(out, earliestMillis);
-        SharePages.writeVarint(out, latestMillis);
-        SharePages.writeVarint(out, longestDelayMillis);
-        SharePages.writeVarint(out, longestOfAllMillis);
+        Varints.write(out, earliestMillis);
+        Varints.write(out, latestMillis);
+        Varints.write(out, longestDelayMillis);
+        Varints.write(out, longestOfAllMillis);
         if (withHeads) {
             followers.and(bits);
             byte[] bytes = followers.toByteArray();
-            SharePages.writeVarint(out, bytes.length);
+            Varints.write(out, bytes.length);
             out.writeBytes(bytes);
         }
         out.writeBytes(asBitmap ? bitmap : runs.toByteArray());

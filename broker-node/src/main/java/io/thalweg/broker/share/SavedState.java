@@ -1,5 +1,6 @@
 package io.thalweg.broker.share;
 
+import io.thalweg.codec.varint.Varints;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -44,11 +45,11 @@ public record SavedState(long epoch, long readPosition, long startOffset, long u
         var out = new ByteArrayOutputStream();
         out.write(VERSION);
         for (long field : new long[] {epoch, readPosition, startOffset, unfinished}) {
-            SharePages.writeVarint(out, field);
+            Varints.write(out, field);
         }
         new TreeMap<>(pages).forEach((number, page) -> {
-            SharePages.writeVarint(out, number);
-            SharePages.writeVarint(out, page.length);
+            Varints.write(out, number);
+            Varints.write(out, page.length);
             out.writeBytes(page);
         });
         if (out.size() > MAX_BYTES || pages.size() > MAX_PAGES) {

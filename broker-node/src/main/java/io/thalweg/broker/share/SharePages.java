@@ -1,6 +1,7 @@
 package io.thalweg.broker.share;
 
 import io.thalweg.broker.share.UnfinishedRange.State;
+import io.thalweg.codec.varint.Varints;
 import java.io.ByteArrayOutputStream;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
@@ -94,11 +95,11 @@ final class SharePages {
                     ByteBuffer.allocate(Long.BYTES).putLong(range.keyHash).array());
         }
         if (range.deliveries > 0) {
-            writeVarint(out, range.deliveries);
-            writeVarint(out, range.failures);
+            Varints.write(out, range.deliveries);
+            Varints.write(out, range.failures);
         }
         if (kind == BACKING_OFF || kind == LOCKED) {
-            writeVarint(out, range.durationMillis);
+            Varints.write(out, range.durationMillis);
         }
         if (kind == BACKING_OFF) {
             writeSigned(out, range.backoffEndMillis - range.dueMillis);
@@ -120,9 +121,9 @@ final class SharePages {
     static byte[] encode(ShareTotals totals) {
         ByteArrayOutputStream out = new ByteArrayOutputStream();
         out.write(VERSION);
-        writeVarint(out, totals.deadLetters);
-        writeVarint(out, totals.dropped);
-        writeVarint(out, totals.expired);
+        Varints.write(out, totals.deadLetters);
+        Varints.write(out, totals.dropped);
+        Varints.write(out, totals.expired);
         return out.toByteArray();
     }
 
@@ -216,21 +217,11 @@ final class SharePages {
     }
 
     private static void writeSigned(ByteArrayOutputStream out, long value) {
-        writeVarint(out, (value << 1) ^ (value >> 63));
-    }
-
-    static void writeVarint(ByteArrayOutputStream out, long value) {
-        long rest = value;
-        while ((rest & ~0x7fL) != 0) {
-            out.write((int) (rest & 0x7f) | 0x80);
-            rest >>>= 7;
-        }
-        out.write((int) rest);
+        Varints.write(out, Varints.zigzag(value));
     }
 
     private static long readSigned(ByteBuffer in) {
-        long value = readVarint(in);
-        return (value >>> 1) ^ -(value & 1);
+        return Varints.unzigzag(readVarint(in));
     }
 
     static int readInt(ByteBuffer in) {
@@ -240,15 +231,7 @@ final class SharePages {
     }
 
     static long readVarint(ByteBuffer in) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE; shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7fL) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw unreadable("a number is too long");
+        return Varints.read(in, SharePages::unreadable);
     }
 
     static void require(boolean condition, String problem) {

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.consensus;
 
+import io.thalweg.codec.file.DurableFiles;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.codec.CommandCodec;
 import io.thalweg.metadata.command.Command;

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.consensus;
 
+import io.thalweg.codec.file.DurableFiles;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Voter;

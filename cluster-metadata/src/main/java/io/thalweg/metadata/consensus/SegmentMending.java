@@ -1,5 +1,6 @@
 package io.thalweg.metadata.consensus;
 
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.file.Files;

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.consensus;
 
+import io.thalweg.codec.file.DurableFiles;
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.codec.ImageOutline;
 import io.thalweg.metadata.codec.MalformedImageException;

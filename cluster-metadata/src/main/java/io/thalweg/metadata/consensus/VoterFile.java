@@ -1,5 +1,6 @@
 package io.thalweg.metadata.consensus;
 
+import io.thalweg.codec.file.DurableFiles;
 import io.thalweg.metadata.model.Voter;
 import io.thalweg.metadata.model.VoterPeer;
 import java.io.IOException;

@@ -7,6 +7,12 @@ final class ArchitectureTest implements ArchitectureRules {
 
     @Override
     public ImportTable imports() {
-        return ImportTable.of("io.thalweg.codec").row("compression").row("hash").row("retry");
+        return ImportTable.of("io.thalweg.codec")
+                .row("compression")
+                .row("hash")
+                .row("retry")
+                .row("rate")
+                .row("varint")
+                .shell("file");
     }
 }

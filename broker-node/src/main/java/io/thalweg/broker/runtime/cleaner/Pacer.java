@@ -1,7 +1,7 @@
 package io.thalweg.broker.runtime.cleaner;
 
 import io.thalweg.broker.compaction.CleaningAborted;
-import io.thalweg.broker.replication.sending.TokenBucket;
+import io.thalweg.codec.rate.TokenBucket;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.ExecutionException;

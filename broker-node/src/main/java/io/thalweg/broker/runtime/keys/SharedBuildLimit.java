@@ -1,8 +1,8 @@
 package io.thalweg.broker.runtime.keys;
 
 import io.thalweg.broker.keys.BuildLimit;
-import io.thalweg.broker.replication.sending.TokenBucket;
 import io.thalweg.broker.runtime.link.DiskSpace;
+import io.thalweg.codec.rate.TokenBucket;
 import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 
@@ -27,12 +27,12 @@ public final class SharedBuildLimit implements BuildLimit {
     }
 
     @Override
-    public synchronized boolean isOpen() {
+    public boolean isOpen() {
         return bucket.isOpen(TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong()));
     }
 
     @Override
-    public synchronized void spend(int bytes) {
+    public void spend(int bytes) {
         bucket.take(bytes);
     }
 }

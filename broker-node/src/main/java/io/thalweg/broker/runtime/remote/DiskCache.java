@@ -1,7 +1,7 @@
 package io.thalweg.broker.runtime.remote;
 
 import io.thalweg.broker.log.ScratchFile;
-import io.thalweg.broker.replication.sending.TokenBucket;
+import io.thalweg.codec.rate.TokenBucket;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayDeque;

@@ -1,7 +1,7 @@
 package io.thalweg.broker.runtime.sending;
 
 import io.thalweg.broker.replication.message.PeerStream;
-import io.thalweg.broker.replication.sending.TokenBucket;
+import io.thalweg.codec.rate.TokenBucket;
 import java.util.List;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
@@ -27,14 +27,8 @@ public final class BulkThrottle {
 
     /** Whether a bulk stream may send now; if not, it is among the next {@link #takeHeldBack}. */
     boolean lets(PeerStream stream, long nowMillis) {
-        TokenBucket limit = bucket;
-        if (limit == null) {
+        if (bucket == null || bucket.isOpen(nowMillis)) {
             return true;
-        }
-        synchronized (limit) {
-            if (limit.isOpen(nowMillis)) {
-                return true;
-            }
         }
         heldBack.add(stream);
         return false;
@@ -42,11 +36,8 @@ public final class BulkThrottle {
 
     /** So many bytes were granted; fewer than none give back. */
     void take(long bytes) {
-        TokenBucket limit = bucket;
-        if (limit != null) {
-            synchronized (limit) {
-                limit.take(bytes);
-            }
+        if (bucket != null) {
+            bucket.take(bytes);
         }
     }
 

@@ -1,8 +1,10 @@
 package io.thalweg.broker.runtime.sending;
 
+import io.thalweg.codec.rate.TokenBucket;
 import java.util.ArrayDeque;
 import java.util.Deque;
 import java.util.concurrent.Executor;
+import java.util.concurrent.TimeUnit;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -12,17 +14,13 @@ import org.jspecify.annotations.Nullable;
  * partitions cause no larger burst than one. A {@link ThrottledCopy} has at most one waiting read. Thread-safe.
  */
 public final class MoveThrottle {
-    private static final double BURST_SECONDS = 0.1;
-
     private final int readBytes;
     private final LongSupplier nanos;
     private final Executor soon;
+    private final TokenBucket bucket;
 
     // Guarded by this.
     private final Deque<Runnable> waiting = new ArrayDeque<>();
-    private long bytesPerSecond;
-    private double allowance;
-    private long filledNanos;
     private boolean scheduled;
 
     /**
@@ -33,7 +31,7 @@ public final class MoveThrottle {
         this.readBytes = readBytes;
         this.nanos = nanos;
         this.soon = soon;
-        this.filledNanos = nanos.getAsLong();
+        this.bucket = new TokenBucket(1, nowMillis());
     }
 
     /** An independent throttle with the same read size, clock and timer. */
@@ -46,8 +44,8 @@ public final class MoveThrottle {
     }
 
     /** The rate from now on. */
-    public synchronized void rate(long next) {
-        bytesPerSecond = next;
+    public void rate(long next) {
+        bucket.rate(Math.max(1, next));
     }
 
     /** Runs the task, on any thread, when a read may be sent. */
@@ -60,9 +58,7 @@ public final class MoveThrottle {
 
     /** An admitted read had so many bytes. */
     void onRead(long bytes) {
-        synchronized (this) {
-            allowance += (double) (readBytes - bytes);
-        }
+        bucket.take(bytes - readBytes);
         admit();
     }
 
@@ -87,13 +83,15 @@ public final class MoveThrottle {
     }
 
     private synchronized @Nullable Runnable next() {
-        long now = nanos.getAsLong();
-        allowance = Math.min(bytesPerSecond * BURST_SECONDS, allowance + (now - filledNanos) / 1e9 * bytesPerSecond);
-        filledNanos = now;
-        if (allowance < 0 || waiting.isEmpty()) {
+        // A read also goes when the tokens are exactly used up.
+        if (bucket.millisUntilOpen(nowMillis()) > 1 || waiting.isEmpty()) {
             return null;
         }
-        allowance -= readBytes;
+        bucket.take(readBytes);
         return waiting.remove();
+    }
+
+    private long nowMillis() {
+        return TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong());
     }
 }

@@ -1,6 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
-import io.thalweg.broker.replication.sending.TokenBucket;
+import io.thalweg.codec.rate.TokenBucket;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentLinkedQueue;

@@ -1,5 +1,6 @@
 package io.thalweg.broker.storage.folder;
 
+import io.thalweg.codec.file.DurableFiles;
 import java.nio.file.Path;
 import java.util.UUID;
 import java.util.function.Supplier;

@@ -5,6 +5,7 @@ import io.thalweg.broker.log.RestartDecision;
 import io.thalweg.broker.log.RestartMarker;
 import io.thalweg.broker.log.ShutdownKind;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.nio.channels.FileChannel;
 import java.nio.channels.FileLock;

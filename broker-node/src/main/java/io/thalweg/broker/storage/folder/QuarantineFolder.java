@@ -5,6 +5,7 @@ import io.thalweg.broker.log.QuarantineFailure;
 import io.thalweg.broker.log.QuarantinedPart;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -47,11 +48,11 @@ public final class QuarantineFolder implements LogQuarantine {
         try {
             if (Files.exists(batches) && part.equals(PartFile.read(folder.resolve(PartFile.name(part))))) {
                 // It may be from a process that ended before the names were durable, and the log is cut next.
-                DurableFiles.syncFolderOf(batches);
+                DurableFiles.syncParent(batches);
                 return null;
             }
             Files.createDirectories(folder);
-            DurableFiles.syncFolderOf(folder);
+            DurableFiles.syncParent(folder);
             FileChannel channel = FileChannel.open(
                     batches, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);
             return new FileCopy(part, channel);

@@ -1,6 +1,7 @@
 package io.thalweg.broker.storage.folder;
 
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;

@@ -2,11 +2,11 @@ package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.storage.cache.FileRange;
-import io.thalweg.broker.storage.folder.DurableFiles;
 import io.thalweg.broker.storage.journal.DirectWrites;
 import io.thalweg.broker.storage.journal.Frame;
 import io.thalweg.broker.storage.journal.Journal;
 import io.thalweg.broker.storage.journal.JournalReplay;
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.file.Path;

@@ -1,29 +1,23 @@
 package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.codec.varint.Varints;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 
 /** Builds a row value of variable-length numbers: seven bits in each byte, the lowest first. Not thread-safe. */
 final class VarintRow {
-    private static final int MAX_NUMBER_BYTES = 10;
-
     private ByteBuffer bytes = ByteBuffer.allocate(64);
 
     /** Adds a number that is usually small and not negative. */
     void unsigned(long value) {
         reserve();
-        long rest = value;
-        while ((rest & ~0x7fL) != 0) {
-            bytes.put((byte) (rest | 0x80));
-            rest >>>= 7;
-        }
-        bytes.put((byte) rest);
+        Varints.write(bytes, value);
     }
 
     /** Adds a number that is usually close to zero. */
     void signed(long value) {
-        unsigned((value << 1) ^ (value >> (Long.SIZE - 1)));
+        unsigned(Varints.zigzag(value));
     }
 
     /** Adds eight bytes. */
@@ -33,7 +27,7 @@ final class VarintRow {
     }
 
     private void reserve() {
-        if (bytes.remaining() < MAX_NUMBER_BYTES) {
+        if (bytes.remaining() < Varints.MAX_BYTES) {
             bytes = ByteBuffer.allocate(2 * bytes.capacity()).put(bytes.flip());
         }
     }
@@ -44,20 +38,11 @@ final class VarintRow {
 
     /** @throws StorageFault if the row has no such number */
     static long readUnsigned(ByteBuffer row) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE && row.hasRemaining(); shift += 7) {
-            byte next = row.get();
-            value |= (long) (next & 0x7f) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        throw malformed();
+        return Varints.read(row, _ -> malformed());
     }
 
     static long readSigned(ByteBuffer row) {
-        long value = readUnsigned(row);
-        return (value >>> 1) ^ -(value & 1);
+        return Varints.unzigzag(readUnsigned(row));
     }
 
     static long readFixed(ByteBuffer row) {

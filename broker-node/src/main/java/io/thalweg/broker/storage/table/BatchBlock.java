@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.table;
 
 import io.thalweg.broker.record.SumOfParts;
 import io.thalweg.broker.record.SummedEnd;
+import io.thalweg.codec.varint.Varints;
 import java.nio.ByteBuffer;
 
 /** A row whose key is a position and whose value is a batch, as a data block of its own. */
@@ -25,7 +26,7 @@ public final class BatchBlock {
     static int valueBytes(long blockBytes) {
         for (int digits = 1; digits <= Integer.BYTES + 1; digits++) {
             long value = blockBytes - 2 - digits - KEY_BYTES - Long.BYTES;
-            if (value >= 0 && value <= Integer.MAX_VALUE && Block.varintBytes(value) == digits) {
+            if (value >= 0 && value <= Integer.MAX_VALUE && Varints.size(value) == digits) {
                 return (int) value;
             }
         }
@@ -34,7 +35,7 @@ public final class BatchBlock {
 
     /** Where the key begins in such a block. */
     public static int keyAt(int valueBytes) {
-        return 2 + Block.varintBytes(valueBytes);
+        return 2 + Varints.size(valueBytes);
     }
 
     /** Where the value begins in such a block. */
@@ -52,7 +53,7 @@ public final class BatchBlock {
         int from = target.position();
         int length = value.remaining();
         target.put((byte) 0).put((byte) KEY_BYTES);
-        Block.putVarint(target, length);
+        Varints.write(target, length);
         target.putLong(position).putLong(KEY_END);
         int at = target.position();
         target.put(at, value, value.position(), length).position(at + length);

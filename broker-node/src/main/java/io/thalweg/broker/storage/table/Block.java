@@ -31,31 +31,4 @@ final class Block {
         int masked = Integer.rotateRight(sum.value(), MASK_SHIFT) + MASK;
         target.putInt(Integer.reverseBytes(masked));
     }
-
-    /** Writes a number in groups of seven bits, the lowest first. */
-    static void putVarint(ByteBuffer target, long value) {
-        long rest = value;
-        while ((rest & ~0x7fL) != 0) {
-            target.put((byte) (rest | 0x80));
-            rest >>>= 7;
-        }
-        target.put((byte) rest);
-    }
-
-    /** Reads a number that {@link #putVarint} has written; -1 if it is longer than any. */
-    static long varint(ByteBuffer from) {
-        long value = 0;
-        for (int shift = 0; shift < Long.SIZE - 1; shift += 7) {
-            byte next = from.get();
-            value |= (long) (next & 0x7f) << shift;
-            if (next >= 0) {
-                return value;
-            }
-        }
-        return -1;
-    }
-
-    static int varintBytes(long value) {
-        return Math.max(1, (Long.SIZE - Long.numberOfLeadingZeros(value) + 6) / 7);
-    }
 }

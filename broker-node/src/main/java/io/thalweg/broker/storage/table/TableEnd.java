@@ -1,6 +1,7 @@
 package io.thalweg.broker.storage.table;
 
 import io.thalweg.broker.record.SumOfParts;
+import io.thalweg.codec.varint.Varints;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
@@ -64,12 +65,12 @@ public final class TableEnd {
     /** Where a block lies, and how long it is without its trailer. */
     private record Handle(long place, long length) {
         int bytes() {
-            return Block.varintBytes(place) + Block.varintBytes(length);
+            return Varints.size(place) + Varints.size(length);
         }
 
         void put(ByteBuffer target) {
-            Block.putVarint(target, place);
-            Block.putVarint(target, length);
+            Varints.write(target, place);
+            Varints.write(target, length);
         }
     }
 
@@ -181,9 +182,9 @@ public final class TableEnd {
         for (Map.Entry<String, byte[]> each : new TreeMap<>(entries).entrySet()) {
             restarts[entry++] = end.position() - begin;
             byte[] name = each.getKey().getBytes(StandardCharsets.US_ASCII);
-            Block.putVarint(end, 0);
-            Block.putVarint(end, name.length);
-            Block.putVarint(end, each.getValue().length);
+            Varints.write(end, 0);
+            Varints.write(end, name.length);
+            Varints.write(end, each.getValue().length);
             end.put(name).put(each.getValue());
         }
         return finish(begin, restarts);
@@ -230,9 +231,7 @@ public final class TableEnd {
     }
 
     private static byte[] varint(long value) {
-        ByteBuffer bytes = ByteBuffer.allocate(Block.varintBytes(value));
-        Block.putVarint(bytes, value);
-        return bytes.array();
+        return Varints.write(ByteBuffer.allocate(Varints.size(value)), value).array();
     }
 
     private static byte[] fixed32(int value) {

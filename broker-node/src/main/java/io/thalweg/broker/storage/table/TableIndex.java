@@ -1,5 +1,6 @@
 package io.thalweg.broker.storage.table;
 
+import io.thalweg.codec.varint.Varints;
 import java.io.EOFException;
 import java.io.IOException;
 import java.nio.BufferUnderflowException;
@@ -48,9 +49,13 @@ public final class TableIndex {
             return List.of();
         }
         footer.position(1);
-        Block.varint(footer);
-        Block.varint(footer);
-        return entries(new Entry(0, Block.varint(footer), Block.varint(footer)));
+        try {
+            Varints.read(footer);
+            Varints.read(footer);
+            return entries(new Entry(0, Varints.read(footer), Varints.read(footer)));
+        } catch (IllegalArgumentException e) {
+            return List.of();
+        }
     }
 
     /** Returns blocks that include the one of a position; null if only RocksDB can find that. */
@@ -95,13 +100,13 @@ public final class TableIndex {
                 boolean whole = index.get() == 0 && index.get() == BatchBlock.KEY_BYTES && index.get() >= 0;
                 long position = index.getLong();
                 whole &= index.getLong() == BatchBlock.KEY_END;
-                Entry entry = new Entry(position, Block.varint(index), Block.varint(index));
+                Entry entry = new Entry(position, Varints.read(index), Varints.read(index));
                 if (!whole || !isInFile(entry)) {
                     return List.of();
                 }
                 entries.add(entry);
             }
-        } catch (BufferUnderflowException e) {
+        } catch (BufferUnderflowException | IllegalArgumentException e) {
             return List.of();
         }
         return index.position() == end ? entries : List.of();

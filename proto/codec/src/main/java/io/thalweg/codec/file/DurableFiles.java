@@ -1,4 +1,4 @@
-package io.thalweg.broker.storage.folder;
+package io.thalweg.codec.file;
 
 import java.io.IOException;
 import java.nio.ByteBuffer;
@@ -56,14 +56,14 @@ public final class DurableFiles {
         syncParent(absolute);
     }
 
-    static void delete(Path file) throws IOException {
+    public static void delete(Path file) throws IOException {
         if (Files.deleteIfExists(file)) {
             syncParent(file);
         }
     }
 
     /** The content, or nothing if there is no such file or it cannot be read. */
-    static String readOrEmpty(Path file) {
+    public static String readOrEmpty(Path file) {
         try {
             return Files.readString(file);
         } catch (IOException e) {
@@ -71,17 +71,18 @@ public final class DurableFiles {
         }
     }
 
-    /** Makes a new folder's name durable. */
-    static void syncFolderOf(Path folder) throws IOException {
-        syncParent(folder);
-    }
-
-    private static void syncParent(Path file) throws IOException {
+    /** Makes the name of a file or directory durable. */
+    public static void syncParent(Path file) throws IOException {
         Path folder = file.toAbsolutePath().getParent();
         if (folder != null) {
-            try (FileChannel channel = FileChannel.open(folder, StandardOpenOption.READ)) {
-                channel.force(true);
-            }
+            force(folder);
+        }
+    }
+
+    /** Makes the content of a file durable; for a directory, the names in it. */
+    public static void force(Path path) throws IOException {
+        try (FileChannel channel = FileChannel.open(path, StandardOpenOption.READ)) {
+            channel.force(true);
         }
     }
 }

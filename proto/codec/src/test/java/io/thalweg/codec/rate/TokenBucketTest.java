@@ -1,4 +1,4 @@
-package io.thalweg.broker.replication.sending;
+package io.thalweg.codec.rate;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -50,6 +50,28 @@ final class TokenBucketTest {
 
         assertThat(bucket.isOpen(50)).isFalse();
         assertThat(bucket.isOpen(101)).isTrue();
+    }
+
+    @Test
+    void shouldSayWhenItOpensAtTheCurrentRate() {
+        bucket.take(RATE / 10 + RATE);
+        assertThat(bucket.millisUntilOpen(0)).isEqualTo(1_001);
+
+        bucket.rate(2 * RATE);
+
+        assertThat(bucket.millisUntilOpen(0)).isEqualTo(501);
+        assertThat(bucket.isOpen(500)).isFalse();
+        assertThat(bucket.isOpen(501)).isTrue();
+    }
+
+    @Test
+    void shouldStayOpenAtTheHighestRate() {
+        var unlimited = new TokenBucket(Long.MAX_VALUE, 1_000, 0);
+
+        unlimited.take(1L << 40);
+
+        assertThat(unlimited.isOpen(0)).isTrue();
+        assertThat(unlimited.isOpen(1L << 50)).isTrue();
     }
 
     @Test

@@ -17,6 +17,7 @@ import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
+import java.util.regex.Pattern;
 import java.util.stream.Stream;
 
 /**
@@ -46,8 +47,8 @@ public final class ImportTable {
 
     private static final String PRODUCT = "io.thalweg.";
 
-    /** The one package that every row may import. */
-    private static final String RETRY = "io.thalweg.codec.retry";
+    /** The packages that every row may import. */
+    private static final Pattern SHARED = Pattern.compile("io\\.thalweg\\.codec\\.(file|rate|retry|time|varint)");
 
     private final String root;
     private final Map<String, List<String>> allowedByRow = new LinkedHashMap<>();
@@ -151,7 +152,7 @@ public final class ImportTable {
             for (Dependency dependency : type.getDirectDependenciesFromSelf()) {
                 String target =
                         dependency.getTargetClass().getBaseComponentType().getPackageName();
-                if (target.startsWith(PRODUCT) && !target.equals(RETRY) && !mayImport(row.get(), target)) {
+                if (target.startsWith(PRODUCT) && !SHARED.matcher(target).matches() && !mayImport(row.get(), target)) {
                     events.add(SimpleConditionEvent.violated(dependency, dependency.getDescription()));
                 }
             }

@@ -1,7 +1,7 @@
 package io.thalweg.client.api.listener;
 
 import io.thalweg.client.api.consumer.CommittedOffset;
-import java.nio.BufferUnderflowException;
+import io.thalweg.codec.varint.Varints;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.Base64;
@@ -53,7 +53,7 @@ public final class FinishedOffsets {
                 finished.add(start, end, epoch);
             }
             return finished;
-        } catch (IllegalArgumentException | ArithmeticException | BufferUnderflowException e) {
+        } catch (IllegalArgumentException | ArithmeticException e) {
             return none();
         }
     }
@@ -111,9 +111,9 @@ public final class FinishedOffsets {
         for (Map.Entry<Long, Long> range : endByStart.entrySet()) {
             if (range.getValue() > offset && runs.remaining() >= 2 * LONGEST_VARINT) {
                 long start = Math.max(range.getKey(), offset);
-                writeVarint(runs, start - end);
+                Varints.write(runs, start - end);
                 end = range.getValue();
-                writeVarint(runs, end - start);
+                Varints.write(runs, end - start);
             }
         }
         String text = Base64.getEncoder().withoutPadding().encodeToString(Arrays.copyOf(runs.array(), runs.position()));
@@ -121,23 +121,11 @@ public final class FinishedOffsets {
                 offset, epoch, text.isEmpty() ? "" : "finished:" + offset + ":" + leaderEpoch + ":" + text);
     }
 
-    private static void writeVarint(ByteBuffer to, long value) {
-        long rest = value;
-        for (; rest >= 0x80; rest >>>= 7) {
-            to.put((byte) (rest | 0x80));
-        }
-        to.put((byte) rest);
-    }
-
     private static long readVarint(ByteBuffer from) {
-        long value = 0;
-        for (int index = 0; index < LONGEST_VARINT; index++) {
-            byte next = from.get();
-            value |= (next & 0x7fL) << (7 * index);
-            if (next >= 0) {
-                return value;
-            }
+        long value = Varints.read(from);
+        if (value < 0) {
+            throw new IllegalArgumentException("a varint is too long");
         }
-        throw new IllegalArgumentException("a varint is too long");
+        return value;
     }
 }

@@ -1,6 +1,7 @@
 package io.thalweg.client.internal.batching;
 
 import io.thalweg.codec.compression.Codec;
+import io.thalweg.codec.varint.Varints;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.List;
@@ -48,15 +49,15 @@ public final class BatchEncoder {
         }
         maxCreateTime = Math.max(maxCreateTime, record.createTime());
         ensure(record.maxSize());
-        long delta = Wire.zigZag(record.createTime() - baseCreateTime);
+        long delta = Varints.zigzag(record.createTime() - baseCreateTime);
         byte[] key = record.key();
         byte[] value = record.value();
         int size = record.headers().length
                 + (key == null ? 0 : Wire.bytesFieldSize(key.length))
                 + (value == null ? 0 : Wire.bytesFieldSize(value.length))
-                + (delta == 0 ? 0 : 1 + Wire.varintSize(delta));
+                + (delta == 0 ? 0 : 1 + Varints.size(delta));
         buffer[position] = Wire.FIELD_1_BYTES;
-        int at = Wire.putVarint(buffer, position + 1, size);
+        int at = Varints.write(buffer, position + 1, size);
         if (key != null) {
             at = Wire.putBytesField(buffer, at, Wire.FIELD_1_BYTES, key);
         }
@@ -67,7 +68,7 @@ public final class BatchEncoder {
         at += record.headers().length;
         if (delta != 0) {
             buffer[at] = Wire.FIELD_4_VARINT;
-            at = Wire.putVarint(buffer, at + 1, delta);
+            at = Varints.write(buffer, at + 1, delta);
         }
         position = at;
         count++;

@@ -2,6 +2,7 @@ package io.thalweg.client.internal.batching;
 
 import io.thalweg.client.api.Header;
 import io.thalweg.client.api.Headers;
+import io.thalweg.codec.varint.Varints;
 import java.nio.charset.StandardCharsets;
 
 /** The headers of a record in their wire form. */
@@ -26,7 +27,7 @@ final class EncodedHeaders {
         for (int i = 0; i < names.length; i++) {
             byte[] value = headers.asList().get(i).value();
             encoded[at] = Wire.FIELD_3_BYTES;
-            at = Wire.putVarint(encoded, at + 1, messageSize(names[i], value));
+            at = Varints.write(encoded, at + 1, messageSize(names[i], value));
             at = Wire.putBytesField(encoded, at, Wire.FIELD_1_BYTES, names[i]);
             at = Wire.putBytesField(encoded, at, Wire.FIELD_2_BYTES, value);
         }

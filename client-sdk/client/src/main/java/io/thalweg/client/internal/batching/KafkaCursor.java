@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.batching;
 
+import io.thalweg.codec.varint.Varints;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
@@ -35,7 +36,7 @@ final class KafkaCursor extends RecordCursor {
         int recordEnd = position + within(length, end);
         // The attributes of a record have no meaning.
         take(1, recordEnd);
-        long timeDelta = Wire.unZigZag(varint(recordEnd));
+        long timeDelta = Varints.unzigzag(varint(recordEnd));
         createTime = logAppendTime ? baseTime : baseTime + timeDelta;
         int storedDelta = number(recordEnd);
         keyLength = number(recordEnd);
@@ -89,7 +90,7 @@ final class KafkaCursor extends RecordCursor {
 
     private int number(int limit) throws IOException {
         int start = position;
-        long value = Wire.unZigZag(varint(limit));
+        long value = Varints.unzigzag(varint(limit));
         if (value != (int) value || position - start > MAX_INT_BYTES) {
             throw new IOException("a number is longer than 32 bits");
         }

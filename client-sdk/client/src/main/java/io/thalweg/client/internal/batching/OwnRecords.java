@@ -1,7 +1,8 @@
 package io.thalweg.client.internal.batching;
 
+import io.thalweg.codec.varint.Varints;
+import java.nio.ByteBuffer;
 import java.util.ArrayList;
-import java.util.Arrays;
 import java.util.List;
 
 /**
@@ -9,64 +10,50 @@ import java.util.List;
  * thread-safe.
  */
 final class OwnRecords {
-    private final byte[] data;
-    private int position;
+    private final ByteBuffer data;
 
-    private OwnRecords(byte[] data, int start) {
+    private OwnRecords(ByteBuffer data) {
         this.data = data;
-        this.position = start;
     }
 
     static List<RawRecord> read(byte[] data, int start, int end, long baseCreateTime) {
-        OwnRecords reader = new OwnRecords(data, start);
+        OwnRecords reader = new OwnRecords(ByteBuffer.wrap(data, start, end - start));
         List<RawRecord> records = new ArrayList<>();
-        while (reader.position < end) {
+        while (reader.data.hasRemaining()) {
             records.add(reader.next(baseCreateTime));
         }
         return records;
     }
 
     private RawRecord next(long baseCreateTime) {
-        position++;
-        int length = (int) varint();
-        int end = position + length;
+        int length = (int) field();
+        int end = data.position() + length;
         byte[] key = isAt(Wire.FIELD_1_BYTES, end) ? bytes() : null;
         byte[] value = isAt(Wire.FIELD_2_BYTES, end) ? bytes() : null;
-        int headers = position;
+        int headers = data.position();
         while (isAt(Wire.FIELD_3_BYTES, end)) {
-            position++;
-            int size = (int) varint();
-            position += size;
+            int size = (int) field();
+            data.position(data.position() + size);
         }
-        byte[] encodedHeaders = Arrays.copyOfRange(data, headers, position);
-        long createTime = baseCreateTime;
-        if (isAt(Wire.FIELD_4_VARINT, end)) {
-            position++;
-            createTime += Wire.unZigZag(varint());
-        }
-        return new RawRecord(key, value, encodedHeaders, createTime);
+        byte[] encodedHeaders = new byte[data.position() - headers];
+        data.get(headers, encodedHeaders);
+        long delta = isAt(Wire.FIELD_4_VARINT, end) ? Varints.unzigzag(field()) : 0;
+        return new RawRecord(key, value, encodedHeaders, baseCreateTime + delta);
     }
 
     private boolean isAt(int tag, int end) {
-        return position < end && data[position] == tag;
+        return data.position() < end && data.get(data.position()) == tag;
     }
 
     private byte[] bytes() {
-        position++;
-        int length = (int) varint();
-        position += length;
-        return Arrays.copyOfRange(data, position - length, position);
+        byte[] bytes = new byte[(int) field()];
+        data.get(bytes);
+        return bytes;
     }
 
-    private long varint() {
-        long value = 0;
-        int shift = 0;
-        byte next;
-        do {
-            next = data[position++];
-            value |= (long) (next & 0x7f) << shift;
-            shift += 7;
-        } while (next < 0);
-        return value;
+    /** Skips a tag, and reads the number or length that follows it. */
+    private long field() {
+        data.get();
+        return Varints.read(data);
     }
 }

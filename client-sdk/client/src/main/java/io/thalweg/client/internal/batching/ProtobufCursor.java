@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.batching;
 
+import io.thalweg.codec.varint.Varints;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
@@ -48,7 +49,7 @@ final class ProtobufCursor extends RecordCursor {
                     int length = length(recordEnd);
                     readHeader(position + length);
                 }
-                case Wire.FIELD_4_VARINT -> createTime = baseTime + Wire.unZigZag(varint(recordEnd));
+                case Wire.FIELD_4_VARINT -> createTime = baseTime + Varints.unzigzag(varint(recordEnd));
                 default -> skip(tag, recordEnd);
             }
         }

@@ -1,5 +1,7 @@
 package io.thalweg.client.internal.batching;
 
+import io.thalweg.codec.varint.Varints;
+
 /** Protobuf's variable-length numbers and tags, on plain arrays. */
 final class Wire {
     /** {@code RecordSet.records}, {@code Record.key} and {@code RecordHeader.name}: field 1, length-delimited. */
@@ -18,38 +20,14 @@ final class Wire {
 
     private Wire() {}
 
-    static int varintSize(long value) {
-        return (Long.SIZE - Long.numberOfLeadingZeros(value | 1) + 6) / 7;
-    }
-
     /** Size of a length-delimited field with a one-byte tag. */
     static int bytesFieldSize(int length) {
-        return 1 + varintSize(length) + length;
-    }
-
-    static long zigZag(long value) {
-        return value << 1 ^ value >> 63;
-    }
-
-    static long unZigZag(long value) {
-        return value >>> 1 ^ -(value & 1);
-    }
-
-    /** Writes and returns the position behind. */
-    static int putVarint(byte[] to, int position, long value) {
-        int at = position;
-        long rest = value;
-        while ((rest & ~0x7fL) != 0) {
-            to[at++] = (byte) (rest | 0x80);
-            rest >>>= 7;
-        }
-        to[at++] = (byte) rest;
-        return at;
+        return 1 + Varints.size(length) + length;
     }
 
     static int putBytesField(byte[] to, int position, int tag, byte[] value) {
         to[position] = (byte) tag;
-        int at = putVarint(to, position + 1, value.length);
+        int at = Varints.write(to, position + 1, value.length);
         System.arraycopy(value, 0, to, at, value.length);
         return at + value.length;
     }

@@ -1,6 +1,7 @@
 package io.thalweg.client.internal.batching;
 
 import io.thalweg.codec.compression.Codec;
+import io.thalweg.codec.varint.Varints;
 import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -30,7 +31,7 @@ public final class KafkaSections {
         for (Object field : fields) {
             if (field instanceof Number number) {
                 byte[] varint = new byte[10];
-                out.write(varint, 0, Wire.putVarint(varint, 0, Wire.zigZag(number.longValue())));
+                out.write(varint, 0, Varints.write(varint, 0, Varints.zigzag(number.longValue())));
             } else if (field instanceof String text) {
                 out.writeBytes(withLength((Object) text.getBytes(StandardCharsets.UTF_8)));
             } else {
