@@ -153,7 +153,7 @@
     <kafka-spark.version>4.3.0</kafka-spark.version>
     <kotlin.version>2.1.21</kotlin.version>
     <!-- This compiler and Lombok are only for deploy/tests/serde-languages. -->
-    <kotlin-compiler.version>2.2.21</kotlin-compiler.version>
+    <kotlin-compiler.version>2.5.0</kotlin-compiler.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
     <logback.version>1.6.8</logback.version>
     <lombok.version>1.18.48</lombok.version>

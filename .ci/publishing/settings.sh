@@ -23,7 +23,7 @@ declare_setting git.remote '[^ -][^ ]*' 'the name or address of the git remote t
 declare_setting gpg.key '[[:xdigit:]]{40}' 'the fingerprint of the GPG key for files and the tag, as 40 hexadecimal digits'
 declare_setting cosign.key '.+' 'the path or KMS URI of the private cosign key for the image and the chart'
 declare_setting image.base "$repository_pattern(:[[:alnum:]._-]+)?@sha256:[0-9a-f]{64}" \
-  'an image with bash and Java 17 or later for amd64 and arm64, as REGISTRY/NAME@sha256:DIGEST'
+  'an image with bash and Java 25 or later for amd64 and arm64, as REGISTRY/NAME@sha256:DIGEST'
 declare_setting image.repository "$repository_pattern" 'a repository that you own for the image, as REGISTRY/PATH'
 declare_setting chart.repository "$repository_pattern" 'the REGISTRY/PATH below which the chart is stored as thalweg'
 declare_setting downloads.remote '[^ ]*:.*' 'the directory for the archive and the other downloads, as an rclone REMOTE:PATH'

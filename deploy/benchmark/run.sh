@@ -13,7 +13,7 @@
 #   run.sh --systems thalweg,validated --scenarios large-100b-12p      the cost of schema id validation
 #   run.sh --systems thalweg,full-registry --scenarios kill-controller failover with a full schema registry
 #   run.sh --systems http,unary --scenarios single-100b-20x            the REST port against the unary gRPC call
-#   run.sh --java /path/to/jdk-17,/path/to/jdk-25      compares JDKs
+#   run.sh --java /path/to/jdk-25,/path/to/jdk-26      compares JDKs
 #   run.sh compare ../old '. NAME=VALUE'               compares two builds or settings of Thalweg in alternating pairs
 #   run.sh cloud --report docs/performance.md          cloud volumes and distant links; needs root, takes 35 minutes
 #   run.sh regression                                  compares this build with the latest release; takes ten minutes

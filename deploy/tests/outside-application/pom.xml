@@ -11,7 +11,7 @@
 
   <!-- Libraries that are older than the client's, on purpose. The script also tries those of the root pom. -->
   <properties>
-    <maven.compiler.release>17</maven.compiler.release>
+    <maven.compiler.release>25</maven.compiler.release>
     <project.build.sourceEncoding>UTF-8</project.build.sourceEncoding>
     <guava.version>31.1-jre</guava.version>
     <jackson.version>3.1.8</jackson.version>

@@ -120,7 +120,7 @@
               <goal>test-compile</goal>
             </goals>
             <configuration>
-              <jvmTarget>17</jvmTarget>
+              <jvmTarget>25</jvmTarget>
               <sourceDirs>
                 <sourceDir>src/test/kotlin</sourceDir>
               </sourceDirs>

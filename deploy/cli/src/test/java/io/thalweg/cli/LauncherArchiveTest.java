@@ -39,7 +39,7 @@ final class LauncherArchiveTest {
         cache = root.resolve(".cache/thalweg-classes");
         write("proc/meminfo", "MemTotal: 16000000 kB\nMemAvailable: 8000000 kB");
         write("proc/self/cgroup", "1:pids:/user@1.service\n0::/user@1.service/app.slice/app-terminal@1.service");
-        write("jdk/release", "JAVA_VERSION=\"17\"");
+        write("jdk/release", "JAVA_VERSION=\"25\"");
         write("jdk/bin/java", """
                 #!/bin/sh
                 for option; do

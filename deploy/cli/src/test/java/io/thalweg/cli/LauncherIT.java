@@ -145,14 +145,6 @@ final class LauncherIT {
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    @Test
-    void shouldLetCardsWaitForTheCollectionWhereTheJvmDoesNotDecideItself() throws Exception {
-        String flags = run(ONLY_FLAGS, "server", "--help");
-
-        boolean known = flags.contains("G1ConcRefinementGreenZone");
-        assertThat(flags).containsPattern(known ? "G1ConcRefinementGreenZone +=\\s+2000 " : "UseG1GC +=\\s+true ");
-    }
-
     /** The collector that docs/operations/jvm.md shows, and what operators give a server: none of it is a command's. */
     @Test
     void shouldRunCommandsWithTheOptionsOfAServer() throws Exception {
@@ -214,6 +206,22 @@ final class LauncherIT {
         assertThat(process.waitFor()).isEqualTo(2);
     }
 
+    @Test
+    void shouldNameTheRequiredJavaInsteadOfStartingAnOlderOne() throws Exception {
+        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"21.0.4\"\n");
+        Path java = Files.createFile(
+                Files.createDirectory(folder.resolve("bin")).resolve("java"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        ProcessBuilder builder = launcher("--version").redirectErrorStream(true);
+        builder.environment().put("THALWEG_JAVA_HOME", folder.toString());
+
+        Process process = builder.start();
+
+        assertThat(process.inputReader().readLine())
+                .isEqualTo("thalweg: Java 25 or newer is required, but " + java + " is Java 21");
+        assertThat(process.waitFor()).isOne();
+    }
+
     /**
      * The JVM would take the numbers of closed streams for its own files, and a command would read those. Java is a
      * shim here, as version managers have: nothing beside it tells its version.
@@ -229,7 +237,7 @@ final class LauncherIT {
                 #!/bin/bash
                 if [ "$1" = -version ]; then
                   echo 'Picked up JAVA_TOOL_OPTIONS: -Dname="7"' >&2
-                  echo 'openjdk version "17.0.9" 2023-10-17' >&2
+                  echo 'openjdk version "25.0.3" 2026-04-21' >&2
                   exit
                 fi
                 for i in 0 1 2; do readlink /proc/$$/fd/$i >&3; done 3> %s

@@ -78,7 +78,7 @@ final class LauncherMemoryTest {
 
     private String options(int machineMib, String javaOptions, String pattern) throws Exception {
         write("proc/meminfo", "MemTotal:    " + machineMib * 1024 + " kB\nMemFree: 1 kB");
-        write("release", "JAVA_VERSION=\"17\"");
+        write("release", "JAVA_VERSION=\"25\"");
         Path java = write("bin/java", "#!/bin/sh\nprintf '%s\\n' \"$@\"");
         assertThat(java.toFile().setExecutable(true)).isTrue();
         write(
