@@ -9,7 +9,6 @@ set -euo pipefail
 
 home=$(CDPATH='' cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 thalweg=$home/deploy/bin/thalweg
-lib=$home/deploy/cli/target/thalweg/lib
 topic=jdk-classes
 keep=
 case "${1:-}" in
@@ -21,20 +20,6 @@ esac
 say() { printf '%s\n' "$@"; }
 # BSD wc pads the number.
 lines() { wc -l <"$1" | tr -d ' '; }
-
-build_if_needed() {
-  local jar newer=
-  jar=$(find "$lib" -name 'thalweg-cli-*.jar' 2>/dev/null | head -n 1 || true)
-  if [ -n "$jar" ]; then
-    newer=$(find "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node}/src/main \
-      "$home"/{client-sdk/client,broker-node/{terminal,copy,console},deploy/cli}/src/main \
-      "$home/broker-node/console/web/src" "$home/pom.xml" -newer "$jar" -type f ! -name protos.d.ts -print -quit)
-    [ -n "$newer" ] || return 0
-  fi
-  say "building"
-  (cd "$home" && mvn -B -ntp -Dmaven.test.skip=true -Dthalweg.shade.skip=true -Dstyle.color=never \
-    -Dorg.slf4j.simpleLogger.defaultLogLevel=error -pl deploy/cli -am package)
-}
 
 work=
 cluster=
@@ -61,7 +46,7 @@ trap cleanup EXIT
 trap 'exit 130' INT
 trap 'exit 143' TERM
 
-[ -n "${SKIP_BUILD:-}" ] || build_if_needed
+"$home/deploy/build-if-needed.sh" 'deploy/cli:thalweg/lib/thalweg-cli-*.jar'
 
 work=$(mktemp -d)
 if [ -n "$keep" ]; then

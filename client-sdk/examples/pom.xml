@@ -61,7 +61,7 @@
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-jar-plugin</artifactId>
         <configuration>
-          <!-- deploy/tutorial.sh compares the time of this jar with that of the sources. -->
+          <!-- deploy/build-if-needed.sh compares the time of this jar with that of the sources. -->
           <forceCreation>true</forceCreation>
         </configuration>
       </plugin>
