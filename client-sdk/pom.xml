@@ -33,6 +33,8 @@
     <thalweg.module/>
     <!-- True saves time when only the distribution is wanted, which has no shaded jar. -->
     <thalweg.shade.skip>false</thalweg.shade.skip>
+    <!-- The phase that makes sources and Javadoc. `mvn verify` does not wait for them. -->
+    <thalweg.javadoc.phase>install</thalweg.javadoc.phase>
   </properties>
 
   <build>
@@ -128,7 +130,6 @@
       </plugins>
     </pluginManagement>
 
-    <!-- Sources and Javadoc are made in the phase install, so `mvn verify` does not wait for them. -->
     <plugins>
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
@@ -136,7 +137,7 @@
         <executions>
           <execution>
             <id>sources</id>
-            <phase>install</phase>
+            <phase>${thalweg.javadoc.phase}</phase>
             <goals>
               <goal>jar-no-fork</goal>
             </goals>
@@ -152,7 +153,7 @@
         <executions>
           <execution>
             <id>javadoc</id>
-            <phase>install</phase>
+            <phase>${thalweg.javadoc.phase}</phase>
             <goals>
               <goal>jar</goal>
             </goals>
@@ -201,9 +202,12 @@
   </build>
 
   <profiles>
-    <!-- The poms of sdk/maven in the archive, which are complete without their parents: deploy/package/sdk.sh. -->
+    <!-- For sdk/maven in the SDK's archive, whose poms are complete without their parents: deploy/package/sdk.sh. -->
     <profile>
       <id>dist</id>
+      <properties>
+        <thalweg.javadoc.phase>package</thalweg.javadoc.phase>
+      </properties>
       <build>
         <plugins>
           <plugin>

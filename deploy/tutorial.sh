@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
 # Runs the program of docs/tutorial.md: builds if needed, and starts three brokers on loopback for it.
-# Works in a checkout and in an unpacked archive. The program's output goes to stdout, and everything else to stderr.
+# Works in a checkout and in an unpacked archive with the SDK. The program's output goes to stdout, and everything else to stderr.
 #   tutorial.sh          in a temporary directory; stops the brokers and deletes their data at the end
 #   tutorial.sh --keep   leaves the brokers running
 # With SKIP_BUILD=1, a checkout uses its previous build.
@@ -18,23 +18,13 @@ esac
 
 say() { printf '%s\n' "$@" >&2; }
 
-is_current() { # JAR_PATTERN SOURCE...
-  local jar
-  [ -z "${SKIP_BUILD:-}" ] || return 0
-  jar=$(compgen -G "$1" | head -n 1) && [ -z "$(find "${@:2}" "$home/pom.xml" -newer "$jar" -type f -print -quit)" ]
-}
-
-if [ -d "$home/sdk/maven" ]; then
+if [ -f "$thalweg" ]; then
+  "$home/deploy/build-if-needed.sh" 'deploy/cli:thalweg/lib/thalweg-cli-*.jar' 'client-sdk/examples:thalweg-examples-*.jar' >&2
+else
   thalweg=$home/bin/thalweg
-  command -v mvn >/dev/null || { say "the tutorial needs Maven 3.8.7 or later, but mvn is not on the PATH"; exit 1; }
-elif ! is_current "$home/deploy/cli/target/thalweg/lib/thalweg-cli-*.jar" \
-  "$home"/{proto,proto/{codec,transport,object-store},cluster-metadata,broker-node,client-sdk/client,deploy/cli}/src/main ||
-  ! is_current "$examples/thalweg-examples-*.jar" "$home"/client-sdk/{client,serde-json,examples}/src/main; then
-  say "building"
-  (cd "$home" && mvn -B -ntp -Dmaven.test.skip=true -Dthalweg.shade.skip=true -Dstyle.color=never \
-    -Dorg.slf4j.simpleLogger.defaultLogLevel=error -pl deploy/cli,client-sdk/examples -am package >&2)
-  # Maven leaves a jar untouched if its content is the same, and the next run would build again.
-  touch "$examples"/thalweg-examples-*.jar
+  [ -d "$home/sdk/maven" ] ||
+    { say "the tutorial needs the SDK; in $home, run: tar -xzf PATH/thalweg-sdk-VERSION.tar.gz --strip-components 1"; exit 1; }
+  command -v mvn >/dev/null || { say "the tutorial needs Maven 3.10 or later, but mvn is not on the PATH"; exit 1; }
 fi
 
 work=$(mktemp -d)

@@ -1,10 +1,10 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
-# The archive, the Debian package and the other files that users download, with signed checksums.
+# The archives, the Debian package and the other files that users download, with signed checksums.
 
 stage_downloads() {
   local target=$checkout/deploy/package/target directory=$staged/downloads name=thalweg-$version
-  cp "$target/$name.tar.gz" "$target/thalweg_${version}_all.deb" "$target"/manual/{bom.cdx.json,THIRD-PARTY.txt} \
-    "$gpg_public_key" "$cosign_public_key" "$directory"
+  cp "$target"/{"$name","thalweg-sdk-$version"}.tar.gz "$target/thalweg_${version}_all.deb" \
+    "$target"/manual/{bom.cdx.json,THIRD-PARTY.txt} "$gpg_public_key" "$cosign_public_key" "$directory"
   git archive --prefix "$name-proto/" --add-file LICENSE --output "$directory/$name-proto.tar.gz" \
     "$release_ref:proto/src/main/proto"
   tar -czf "$directory/$name-manifests.tar.gz" --owner 0 --group 0 -C "$state" "${manifests##*/}"

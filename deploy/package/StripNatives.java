@@ -1,49 +1,60 @@
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.FileSystem;
 import java.nio.file.FileSystems;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Set;
 import java.util.regex.Pattern;
-import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * A build step that copies jars, and keeps only the native libraries for Linux with glibc on the given architectures.
- * All other entries are unchanged.
+ * A build step that copies jars, and keeps only the native libraries for the given platforms. All other entries are
+ * unchanged.
  *
- * <pre>java StripNatives.java SOURCE TARGET amd64|arm64...</pre>
+ * <pre>java StripNatives.java SOURCE TARGET {glibc|musl|macos}-{amd64|arm64}...</pre>
  */
 final class StripNatives {
-    /** The values of {@code e_machine} in an ELF header. */
-    private static final Map<String, Short> MACHINES = Map.of("amd64", (short) 62, "arm64", (short) 183);
+    /** A little-endian ELF file of 64 bits, up to the field {@code e_machine}. */
+    private static final String ELF = "7f454c460201.{24}";
 
-    private static final byte[] ELF_64_LITTLE_ENDIAN = {0x7f, 'E', 'L', 'F', 2, 1};
-    private static final int MACHINE_OFFSET = 18;
+    /** A little-endian Mach-O file of 64 bits, up to the field {@code cputype}. */
+    private static final String MACH_O = "cffaedfe";
+
+    private static final int HEADER_BYTES = 20;
+
+    /** All of these systems have the same ELF header as Linux with glibc, so only the path tells them apart. */
+    private static final String GLIBC_PATH = "(?i)(?!.*(musl|android|bsd|sunos)).*";
+
+    private static final Map<String, Platform> PLATFORMS = Map.of(
+            "glibc-amd64", new Platform(ELF + "3e00", GLIBC_PATH),
+            "glibc-arm64", new Platform(ELF + "b700", GLIBC_PATH),
+            "musl-amd64", new Platform(ELF + "3e00", ".*musl.*"),
+            "musl-arm64", new Platform(ELF + "b700", ".*musl.*"),
+            "macos-amd64", new Platform(MACH_O + "07000001.*", ".*"),
+            "macos-arm64", new Platform(MACH_O + "0c000001.*", ".*"));
+
     private static final Pattern LIBRARY = Pattern.compile(".*\\.(so|a|dll|dylib|jnilib)");
 
-    /** Systems whose libraries have the same ELF header. */
-    private static final Pattern OTHER_SYSTEM = Pattern.compile("(?i)musl|android|bsd|sunos");
+    /** Regular expressions for a library's header, in hexadecimal, and for its path in the jar. */
+    private record Platform(String header, String path) {}
 
     private StripNatives() {}
 
     public static void main(String[] args) throws IOException {
         Path target = Files.createDirectories(Path.of(args[1]));
-        Set<Short> machines = Stream.of(args)
+        List<Platform> platforms = Stream.of(args)
                 .skip(2)
-                .map(name -> Objects.requireNonNull(MACHINES.get(name), "unknown architecture " + name))
-                .collect(Collectors.toSet());
+                .map(name -> Objects.requireNonNull(PLATFORMS.get(name), "unknown platform " + name))
+                .toList();
         for (Path stale : jarsIn(target)) {
             Files.delete(stale);
         }
         for (Path jar : jarsIn(Path.of(args[0]))) {
-            strip(Files.copy(jar, target.resolve(jar.getFileName())), machines);
+            strip(Files.copy(jar, target.resolve(jar.getFileName())), platforms);
         }
     }
 
@@ -53,7 +64,7 @@ final class StripNatives {
         }
     }
 
-    private static void strip(Path jar, Set<Short> machines) throws IOException {
+    private static void strip(Path jar, List<Platform> platforms) throws IOException {
         try (FileSystem zip = FileSystems.newFileSystem(jar);
                 Stream<Path> entries = Files.walk(zip.getPath("/"))) {
             List<Path> libraries = entries.filter(
@@ -61,21 +72,18 @@ final class StripNatives {
                     .filter(Files::isRegularFile)
                     .toList();
             for (Path library : libraries) {
-                if (!runsOn(library, machines)) {
+                if (!runsOn(library, platforms)) {
                     Files.delete(library);
                 }
             }
         }
     }
 
-    private static boolean runsOn(Path library, Set<Short> machines) throws IOException {
-        byte[] start = new byte[MACHINE_OFFSET + Short.BYTES];
+    private static boolean runsOn(Path library, List<Platform> platforms) throws IOException {
         try (InputStream in = Files.newInputStream(library)) {
-            in.readNBytes(start, 0, start.length);
+            String header = HexFormat.of().formatHex(in.readNBytes(HEADER_BYTES));
+            String path = library.toString();
+            return platforms.stream().anyMatch(each -> header.matches(each.header()) && path.matches(each.path()));
         }
-        ByteBuffer header = ByteBuffer.wrap(start).order(ByteOrder.LITTLE_ENDIAN);
-        return header.slice(0, ELF_64_LITTLE_ENDIAN.length).equals(ByteBuffer.wrap(ELF_64_LITTLE_ENDIAN))
-                && machines.contains(header.getShort(MACHINE_OFFSET))
-                && !OTHER_SYSTEM.matcher(library.toString()).find();
     }
 }

@@ -78,7 +78,7 @@ put_java() {
 }
 
 put_thalweg() {
-  "$java_home/bin/java" -XX:TieredStopAtLevel=1 "$deploy/package/StripNatives.java" "$jars" "$work/libs" "$architecture"
+  "$java_home/bin/java" -XX:TieredStopAtLevel=1 "$deploy/package/StripNatives.java" "$jars" "$work/libs" "glibc-$architecture"
   put /app/libs "$work"/libs/*.jar
   put /opt/thalweg/deploy "$deploy/bin" "$deploy/local"
   [ -z "$manual" ] || put /usr/share/doc/thalweg "$manual"/{LICENSE,THIRD-PARTY.txt,bom.cdx.json}

@@ -43,7 +43,7 @@ add_data_directory() { # LAYOUT
 manifests=()
 for architecture in "${architectures[@]}"; do
   "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 deploy/package/StripNatives.java \
-    "$target/linux-lib" "$work/$architecture" "$architecture"
+    "$target/linux-lib" "$work/$architecture" "glibc-$architecture"
   mvn -B -ntp -nsu -q -pl deploy/package -am jib:buildTar "-Dmaven.repo.local=$work/repository" "-Dlinux.lib=$work/$architecture" \
     "-Dimage.base=$base" "-Djib.from.platforms=linux/$architecture" "-Djib.allowInsecureRegistries=$plain_http" \
     -Djib.container.format=OCI "-Djib.outputPaths.tar=$work/image.tar" -Djib.disableUpdateChecks=true \

@@ -13,15 +13,17 @@
 
   <artifactId>thalweg-package</artifactId>
   <name>Thalweg :: package</name>
-  <description>The archive, the Debian package and the image, with the tests of these and of the Kubernetes manifests.</description>
+  <description>The archives, the Debian package and the image, with the tests of these and of the Kubernetes manifests.</description>
 
   <properties>
     <checkout>${project.basedir}/../..</checkout>
     <distribution.lib>${checkout}/deploy/cli/target/thalweg/lib</distribution.lib>
-    <!-- The same jars with the native libraries for Linux on amd64 and arm64 only. -->
+    <!-- The same jars with only the native libraries for Linux and macOS, on amd64 and arm64. -->
+    <archive.lib>${project.build.directory}/archive-lib</archive.lib>
+    <!-- The same with only those for Linux with glibc. -->
     <linux.lib>${project.build.directory}/linux-lib</linux.lib>
     <manual.directory>${project.build.directory}/manual</manual.directory>
-    <!-- The files that only the archive has. -->
+    <!-- The files that only the two archives have. -->
     <archive.directory>${project.build.directory}/archive</archive.directory>
     <!-- If false, a build that cannot create the npm package prints a warning and continues. -->
     <sdk.npm.required>false</sdk.npm.required>
@@ -230,8 +232,8 @@
                 <argument>${project.basedir}/StripNatives.java</argument>
                 <argument>${distribution.lib}</argument>
                 <argument>${linux.lib}</argument>
-                <argument>amd64</argument>
-                <argument>arm64</argument>
+                <argument>glibc-amd64</argument>
+                <argument>glibc-arm64</argument>
               </arguments>
             </configuration>
           </execution>
@@ -374,6 +376,11 @@
           <plugin>
             <groupId>org.apache.maven.plugins</groupId>
             <artifactId>maven-assembly-plugin</artifactId>
+            <configuration>
+              <appendAssemblyId>false</appendAssemblyId>
+              <attach>false</attach>
+              <tarLongFileMode>posix</tarLongFileMode>
+            </configuration>
             <executions>
               <execution>
                 <id>distribution-tar</id>
@@ -386,9 +393,19 @@
                     <descriptor>src/assembly/distribution.xml</descriptor>
                   </descriptors>
                   <finalName>thalweg-${project.version}</finalName>
-                  <appendAssemblyId>false</appendAssemblyId>
-                  <attach>false</attach>
-                  <tarLongFileMode>posix</tarLongFileMode>
+                </configuration>
+              </execution>
+              <execution>
+                <id>sdk-tar</id>
+                <phase>package</phase>
+                <goals>
+                  <goal>single</goal>
+                </goals>
+                <configuration>
+                  <descriptors>
+                    <descriptor>src/assembly/sdk.xml</descriptor>
+                  </descriptors>
+                  <finalName>thalweg-sdk-${project.version}</finalName>
                 </configuration>
               </execution>
             </executions>
@@ -497,6 +514,28 @@
             <artifactId>exec-maven-plugin</artifactId>
             <executions>
               <execution>
+                <id>distribution-archive-libraries</id>
+                <phase>prepare-package</phase>
+                <goals>
+                  <goal>exec</goal>
+                </goals>
+                <configuration>
+                  <executable>${java.home}/bin/java</executable>
+                  <arguments>
+                    <argument>-XX:TieredStopAtLevel=1</argument>
+                    <argument>${project.basedir}/StripNatives.java</argument>
+                    <argument>${distribution.lib}</argument>
+                    <argument>${archive.lib}</argument>
+                    <argument>glibc-amd64</argument>
+                    <argument>glibc-arm64</argument>
+                    <argument>musl-amd64</argument>
+                    <argument>musl-arm64</argument>
+                    <argument>macos-amd64</argument>
+                    <argument>macos-arm64</argument>
+                  </arguments>
+                </configuration>
+              </execution>
+              <execution>
                 <!-- Also runs online, so that PackagesIT can compare its result with that of the CycloneDX plugin. -->
                 <id>distribution-offline-bom</id>
                 <phase>prepare-package</phase>
@@ -539,7 +578,7 @@
                     <argument>${checkout}/deploy/cli/target/bom.json</argument>
                     <argument>${project.build.directory}/offline-bom.json</argument>
                     <argument>${project.basedir}/bundled.txt</argument>
-                    <argument>${distribution.lib}</argument>
+                    <argument>${archive.lib}</argument>
                     <argument>${manual.directory}</argument>
                   </arguments>
                 </configuration>

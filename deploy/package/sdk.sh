@@ -1,6 +1,6 @@
 #!/usr/bin/env bash
-# A step of `mvn -Pdist package`: writes the files that only the tar.gz has. These are its README, the SDK as a Maven
-# repository and as an npm package, and poms with which the examples build from that repository.
+# A step of `mvn -Pdist package`: writes the files that only the two archives have. These are the SDK, as a Maven
+# repository and as an npm package, the README, and poms with which the examples build from that repository.
 #   sdk.sh VERSION TIME --offline=BOOLEAN NPM_REQUIRED DIRECTORY
 # If npm fails and NPM_REQUIRED is not `true`, the archive has a note instead of the package.
 set -euo pipefail
@@ -26,6 +26,7 @@ files_of() { # MODULE
   name=$1/target/$(artifact_of "$1")-$version
   echo "$1/target/sdk.pom"
   [[ $1 = */bom ]] || echo "$name.jar"
+  [[ $1 = */bom || $1 = */proto/kafka ]] || printf '%s\n' "$name"-{sources,javadoc}.jar
   [[ $1 != */client ]] || echo "$name-boringssl.jar"
 }
 
@@ -90,7 +91,7 @@ pack_npm() { # DIRECTORY
 
 add_npm() {
   local copy=$out-npm log=$out-npm.log problem='The archive lacks the Node.js client, because the build could not create it.'
-  local remedy='Build again online, with Node.js 20.3 or later and npm on the PATH.'
+  local remedy='Build again online, with Node.js 26 or later and npm on the PATH.'
   rm -rf "$copy"
   mkdir -p "$copy" "$out/sdk/npm"
   if ! pack_npm "$copy" >"$log" 2>&1; then

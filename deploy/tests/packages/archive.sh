@@ -18,7 +18,7 @@ export XDG_STATE_HOME=$work/state THALWEG_PROFILE=none THALWEG_AUTO_ARCHIVE=fals
 export MAVEN_OPTS="-Dmaven.repo.local=$work/repository -XX:TieredStopAtLevel=1"
 
 mkdir -p "$home" "$work/repository/io"
-tar -xzf "$(package 'thalweg-*.tar.gz')" -C "$home" --strip-components 1
+tar -xzf "$(package 'thalweg-[0-9]*.tar.gz')" -C "$home" --strip-components 1
 # The links save downloads.
 if [ -d ~/.m2/repository/io ]; then
   find ~/.m2/repository/ -mindepth 1 -maxdepth 1 ! -name io -exec ln -s {} "$work/repository" \;
@@ -37,13 +37,18 @@ follow() { bash -eo pipefail -c "$(block bash "$1")"; } # N
 
 maven() { expect 0 'BUILD SUCCESS' mvn -B -ntp --strict-checksums -f "$@"; } # PROJECT ARGUMENT...
 
-[ "$(grep -c '^```bash' README.md)" = 5 ] || fail "the README has commands that this script does not run"
+[ "$(grep -c '^```bash' README.md)" = 6 ] || fail "the README has commands that this script does not run"
 
 step "the cluster stores records"
 eval "$(block bash 1)"
 THALWEG_BOOTSTRAP=$(thalweg local status --output json | grep -o '"client":"[^"]*"' | cut -d'"' -f4 | paste -sd, -)
 export THALWEG_BOOTSTRAP
 expect 0 'c-43 second' follow 2
+
+step "the tutorial asks for the SDK, whose archive adds it"
+expect 1 'thalweg-sdk-' follow 4
+ln -s "$(package 'thalweg-sdk-*.tar.gz')" ..
+follow 3
 
 step "a new Java project writes a record"
 mkdir -p "$work/hello/src/main/java"
@@ -58,14 +63,18 @@ cat >"$work/hello/pom.xml" <<END
 END
 maven "$work/hello" compile
 [ "$(find "$work/hello/target/lib" -name '*netty*' -o -name '*grpc*')" = '' ] || fail "the client's pom names shaded libraries"
+for kind in sources javadoc; do
+  maven "$work/hello" dependency:copy-dependencies -Dclassifier=$kind -DincludeArtifactIds=thalweg-client -DoutputDirectory="$work/$kind"
+  expect 0 ThalwegClient. jar --list --file "$work/$kind"/*.jar
+done
 expect 0 'stored at offset' java -cp "$work/hello/target/classes:$work/hello/target/lib/*" Hello
 
 step "a new Node.js project writes and reads a record"
-expect 0 'read from Node.js' follow 4
-follow 5
+expect 0 'read from Node.js' follow 5
+follow 6
 
 step "the tutorial's program survives a killed broker"
-output=$(follow 3)
+output=$(follow 4)
 [[ $output = *'killed broker'*'the new leader'*'group audit has read all 436 records'* ]] || fail "$output"
 
 step "the examples pass their tests with the serializers, the starter and the test kit"

@@ -14,6 +14,7 @@ if [ $$ != 1 ] || [ -z "${MACHINES:-}" ]; then
   exit
 fi
 
+java=$(realpath "$(command -v "${JAVA_HOME:+$JAVA_HOME/bin/}java")")
 hosts=(b1.example b2.example b3.example)
 machines=(template workstation "${hosts[@]}" b4.example)
 mount -t tmpfs tmpfs "$MACHINES"
@@ -35,6 +36,7 @@ boot() { # NAME [LAYER]
   mount -t tmpfs -o mode=1777 tmpfs "$root/tmp"
   install -d -m 700 "$root/home/operator"
   install -m 755 -t "$root/usr/local/sbin" "$checkout"/deploy/tests/packages/machine/*
+  ln -sf "$java" "$root/usr/bin/java"
   rm -rf "$root"/etc/{hosts,resolv.conf,apt/sources.list,apt/sources.list.d}
   { echo 127.0.0.1 localhost; cat addresses; } >"$root/etc/hosts"
   echo 'APT::Install-Recommends "false";' >"$root/etc/apt/apt.conf.d/99-test"
@@ -71,6 +73,11 @@ start=$(documented install.md 'Start a cluster' 1)
 
 step "the first command runs on a template, of which the workstation and the hosts are copies"
 boot template
+# This machine's Java need not come from a package, and the machines reach no repository.
+on template "umask 022; mkdir -p /tmp/java/DEBIAN
+  printf '%s\n' 'Package: local-java' 'Version: 25' 'Architecture: all' 'Maintainer: none' 'Description: the Java of this machine' \\
+    'Provides: java-runtime-headless (= 25)' >/tmp/java/DEBIAN/control
+  dpkg-deb --build /tmp/java && dpkg --install /tmp/java.deb"
 cp "$(package 'thalweg_*_all.deb')" template/fs/home/operator
 on template "$(sed -n 2p <<<"$start")"
 umount --lazy template/fs
@@ -104,7 +111,7 @@ expect 0 unchanged on b2.example 'sudo thalweg cluster install bundle.zip --star
 [ "$(on b2.example 'sha256sum /etc/thalweg/*')" = "$before" ] || fail "the files of b2.example have changed"
 
 step "a fourth host joins from the archive, once its client port is free"
-cp "$(package 'thalweg-*.tar.gz')" b4.example/fs/home/operator
+cp "$(package 'thalweg-[0-9]*.tar.gz')" b4.example/fs/home/operator
 on b4.example "$(documented install.md 'The archive' 1)"
 nsenter --net=/run/netns/b4.example socat TCP-LISTEN:7400 /dev/null &
 join=$(documented scale.md 'Add brokers' 1)

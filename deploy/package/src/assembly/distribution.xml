@@ -1,5 +1,5 @@
 <?xml version="1.0" encoding="UTF-8"?>
-<!-- What the tar.gz holds: docs/operations/install.md. -->
+<!-- The archive: docs/operations/install.md. -->
 <assembly xmlns="http://maven.apache.org/ASSEMBLY/2.2.0">
   <id>distribution</id>
   <formats>
@@ -13,7 +13,7 @@
       <directoryMode>0755</directoryMode>
     </fileSet>
     <fileSet>
-      <directory>${distribution.lib}</directory>
+      <directory>${archive.lib}</directory>
       <outputDirectory>lib</outputDirectory>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>
@@ -56,6 +56,7 @@
       <outputDirectory/>
       <excludes>
         <exclude>**/*.sh</exclude>
+        <exclude>sdk/**</exclude>
       </excludes>
       <fileMode>0644</fileMode>
       <directoryMode>0755</directoryMode>

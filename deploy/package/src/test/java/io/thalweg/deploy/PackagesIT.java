@@ -31,6 +31,8 @@ import tools.jackson.databind.json.JsonMapper;
 @Timeout(600)
 @ReleaseOnly("only a release builds the packages")
 final class PackagesIT {
+    private static final String ARCHIVE = "\"$(ls -t \"$TARGET\"/thalweg-[0-9]*.tar.gz | head -n 1)\"";
+    private static final String SDK = "\"$(ls -t \"$TARGET\"/thalweg-sdk-*.tar.gz | head -n 1)\"";
     private static final String IMAGE = "\"$(ls -t \"$TARGET\"/thalweg-*-image.tar | head -n 1)\"";
     private static final String AMD64 = "amd64|x86_64|linux64";
     private static final String ARM64 = "arm64|aarch_?64";
@@ -42,8 +44,7 @@ final class PackagesIT {
     static void unpack() throws Exception {
         assumeTrue(Boolean.getBoolean("packages.built"), "needs the packages that -Pdist builds");
         assumeTrue(isInstalled("tar") && isInstalled("gzip"), "tar and gzip are installed");
-        bash(
-                "mkdir 'some where' bin; tar -xzf \"$(ls -t \"$TARGET\"/thalweg-*.tar.gz | head -n 1)\" -C 'some where' --strip-components 1");
+        bash("mkdir 'some where' bin; tar -xzf " + ARCHIVE + " -C 'some where' --strip-components 1");
         bash("ln -s '../some where/bin/thalweg' bin/thalweg");
     }
 
@@ -113,22 +114,27 @@ final class PackagesIT {
                 trap 'thalweg local down' EXIT
                 thalweg local up --brokers 1 --base-port 0
                 thalweg server --check --config ~/.local/state/thalweg/local/broker-1/broker.properties
+                export THALWEG_BOOTSTRAP=$(thalweg local status --output json | sed -n 's/.*"client":"\\([^"]*\\).*/\\1/p')
+                thalweg topic create orders
+                for codec in lz4 snappy zstd; do printf "$codec%0500d" 0 | thalweg produce orders --compression $codec; done
+                thalweg consume orders --from earliest --until-end --format '%v%n'
                 """);
 
         assertThat(said).contains("broker 1 is ready", "which is running", "problems: 0");
+        assertThat(said).contains("lz4000", "snappy000", "zstd000").doesNotContain("WARNING:");
     }
 
     @Test
     void shouldUseTheClassArchiveThatIsMadeWhereItIsInstalled() throws Exception {
-        // Java 17 archives no classes of jars that have a space in their path.
-        bash("cp -R 'some where' moved");
-        String source = "THALWEG_JAVA_OPTS=-Xlog:class+load moved/bin/thalweg --version | grep ' io.thalweg.cli.Main '";
+        bash("cp -R 'some where' 'else where'");
+        String launcher = "'else where/bin/thalweg'";
+        String source = "THALWEG_JAVA_OPTS=-Xlog:class+load " + launcher + " --version | grep ' io.thalweg.cli.Main '";
         assertThat(bash(source)).doesNotContain("shared objects file");
 
-        bash("moved/bin/thalweg archive-classes");
+        bash(launcher + " archive-classes");
 
         assertThat(bash(source)).contains("shared objects file");
-        bash("rm -f moved/classes.jsa; moved/bin/thalweg archive-classes --user");
+        bash("rm -f 'else where/classes.jsa'; " + launcher + " archive-classes --user");
         assertThat(bash(source)).contains("shared objects file");
     }
 
@@ -151,13 +157,30 @@ final class PackagesIT {
     }
 
     @Test
-    void shouldKeepTheNativeLibrariesOfEveryPlatformInTheArchive() throws Exception {
+    void shouldHaveOnlyTheNativeLibrariesForLinuxAndMacOsInTheArchive() throws Exception {
         assertThat(nativeLibraries("some where/lib"))
+                .containsExactlyInAnyOrderElementsOf(libraries(AMD64 + "|" + ARM64, "android|freebsd|sunos|\\.dll"))
                 .contains(
                         "librocksdbjni-osx-arm64.jnilib",
                         "librocksdbjni-osx-x86_64.jnilib",
                         "librocksdbjni-linux-aarch64.so",
                         "librocksdbjni-linux64-musl.so");
+    }
+
+    @Test
+    void shouldAddTheSdkWithSourcesAndJavadocToTheDirectoryOfTheArchive() throws Exception {
+        String top = bash("tar -tzf " + ARCHIVE + " | cut -d/ -f1 | uniq").strip();
+        List<String> files = bash("tar -tzf " + SDK + " | grep -v '/$'").lines().toList();
+
+        assertThat(folder.resolve("some where/sdk")).doesNotExist();
+        assertThat(files)
+                .allMatch(file -> file.startsWith(top + "/sdk/"))
+                .contains(top + "/sdk/LICENSE", top + "/sdk/THIRD-PARTY.txt");
+        for (String artifact : List.of("client", "serde-jackson2", "spring-boot-starter", "testkit")) {
+            assertThat(files)
+                    .anyMatch(file -> file.matches(".*/thalweg-" + artifact + "-[^/]*-sources\\.jar"))
+                    .anyMatch(file -> file.matches(".*/thalweg-" + artifact + "-[^/]*-javadoc\\.jar"));
+        }
     }
 
     @Test
@@ -225,11 +248,17 @@ final class PackagesIT {
         assertThat(said).contains("→ by lz4", "→ by snappy", "→ by zstd", "Kafka clients:   127.0.0.1:9092");
     }
 
-    /** Selects from the archive by name, whereas the build reads the header of each library. */
     private static List<String> linuxLibraries(String architectures) throws IOException {
-        return nativeLibraries("some where/lib").stream()
-                .filter(name -> name.matches("(?i).*(" + architectures + ").*\\.so"))
-                .filter(name -> !name.matches("(?i).*(musl|android|freebsd|sunos).*"))
+        return libraries(architectures, "musl|android|freebsd|sunos|\\.(dll|dylib|jnilib)");
+    }
+
+    /** Selects from the original jars by name, whereas the build reads the header of each library. */
+    private static List<String> libraries(String architectures, String excluded) throws IOException {
+        return nativeLibraries(
+                        Path.of("../cli/target/thalweg/lib").toAbsolutePath().toString())
+                .stream()
+                .filter(name -> name.matches("(?i).*(" + architectures + ").*"))
+                .filter(name -> !name.matches("(?i).*(" + excluded + ").*"))
                 .toList();
     }
 
