@@ -31,8 +31,7 @@ public record RepairSettings(
                     AUTOMATIC_DEMOTION,
                     "true",
                     "true or false",
-                    "Whether a broker with a slow disk, a slow network or repeated pauses is demoted. Requires feature"
-                            + " level 4."),
+                    "Whether a broker with a slow disk, a slow network or repeated pauses is demoted."),
             new Setting(
                     PROBATION,
                     "30s",
@@ -43,8 +42,7 @@ public record RepairSettings(
                     REREPLICATION_AFTER,
                     "15m",
                     SettingCatalogue.DURATION + "1s to 30d, or never",
-                    "How long a broker may be down before its replicas are rebuilt on other brokers. Requires feature"
-                            + " level 4."),
+                    "How long a broker may be down before its replicas are rebuilt on other brokers."),
             new Setting(
                     REREPLICATION_RATE,
                     "52428800",
@@ -54,6 +52,5 @@ public record RepairSettings(
                     REREPLICATION_VOTERS,
                     "true",
                     "true or false",
-                    "Whether another broker replaces a voter that has been down for rereplication.after. Requires"
-                            + " feature level 6."));
+                    "Whether another broker replaces a voter that has been down for rereplication.after."));
 }

@@ -20,19 +20,14 @@ public record Setting(String key, @Nullable String defaultValue, String allowed,
         return environmentName(key);
     }
 
-    /** The name in release 0.2.0, which is still accepted; null if the key has not been renamed. */
-    private @Nullable String formerKey() {
+    /** The documented alias of a key that ends in {@code .ca}; null for other keys. */
+    private @Nullable String alias() {
         return key.endsWith(".ca") ? key.replaceFirst("ca$", "authorities") : null;
     }
 
-    /** The key, followed by the former key if there is one. */
+    /** The key, followed by its alias if there is one. */
     public List<String> names() {
-        return Stream.concat(Stream.of(key), Stream.ofNullable(formerKey())).toList();
-    }
-
-    /** Returns this setting as it is listed under one of its {@link #names}. */
-    Setting named(String name) {
-        return name.equals(key) ? this : new Setting(name, defaultValue, allowed, "The former name of " + key + ".");
+        return Stream.concat(Stream.of(key), Stream.ofNullable(alias())).toList();
     }
 
     static String environmentName(String name) {

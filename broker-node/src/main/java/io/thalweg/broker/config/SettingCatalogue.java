@@ -99,7 +99,7 @@ public final class SettingCatalogue {
                     "1000",
                     CONNECTIONS,
                     "The rate at which each client port serves the new connections of addresses that keep"
-                            + " reconnecting; a TLS connection counts as ten. Requires feature level 4."),
+                            + " reconnecting; a TLS connection counts as ten."),
             new Setting(
                     EXTERNAL_BIND,
                     "",
@@ -132,7 +132,7 @@ public final class SettingCatalogue {
                     KAFKA_SENDFILE,
                     "true",
                     "true or false",
-                    "Whether Kafka's Java consumer may get large batches with sendfile, from feature level 6. The"
+                    "Whether Kafka's Java consumer may get large batches with sendfile. The"
                             + " broker then leaves their checksums to the consumer. Set it to false if consumers use"
                             + " check.crcs=false."),
             new Setting(
@@ -161,8 +161,8 @@ public final class SettingCatalogue {
                     "2s",
                     DURATION + "2s to 60s",
                     "The time without a heartbeat after which the metadata leader fences this broker and elects new"
-                            + " leaders for its partitions. If you do not set it, it is longer than 2s in three"
-                            + " cases. It is 6s below feature level 4, and 10s while a broker is short of CPU time. If"
+                            + " leaders for its partitions. If you do not set it, it is longer than 2s in two"
+                            + " cases. It is 10s while a broker is short of CPU time. If"
                             + " you raise metadata.election.timeout, it is three times that timeout, up to 6s."),
             new Setting(
                     ELECTION_TIMEOUT,
@@ -206,8 +206,7 @@ public final class SettingCatalogue {
                     OFFSETS_RETENTION,
                     "never",
                     "a duration such as 12h or 30d, from 1s to 3650d, or never",
-                    "How long a consumer group without members or commits keeps its offsets. Requires feature level"
-                            + " 6. Use the same value on all brokers."),
+                    "How long a consumer group without members or commits keeps its offsets. Use the same value on all brokers."),
             new Setting(
                     SHUTDOWN_TIMEOUT,
                     "285s",
@@ -241,7 +240,7 @@ public final class SettingCatalogue {
 
     private SettingCatalogue() {}
 
-    /** Returns the setting of that key or former key, or null. */
+    /** Returns the setting of that key or alias, or null. */
     static @Nullable Setting find(String key) {
         Setting listed = BY_KEY.get(key);
         return listed != null ? listed : KafkaListenerKeys.find(key);

@@ -81,7 +81,7 @@ final class SettingsSources {
                 keyByVariable.put(Setting.environmentName(key), key);
             }
         }
-        // Sorted, so that a variable ending in _CA overrides its former name, which ends in _AUTHORITIES.
+        // Sorted, so that a variable ending in _CA overrides its alias, which ends in _AUTHORITIES.
         for (Map.Entry<String, String> variable : new TreeMap<>(environment).entrySet()) {
             String name = variable.getKey();
             String key = keyByVariable.get(name);

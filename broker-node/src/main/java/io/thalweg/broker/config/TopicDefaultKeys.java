@@ -11,7 +11,7 @@ final class TopicDefaultKeys {
                     TopicDefaults.brokerName(name),
                     "",
                     "a value of the topic setting " + name,
-                    "The " + name + " of new topics, unless the cluster stores a default. Requires feature level 6."))
+                    "The " + name + " of new topics, unless the cluster stores a default."))
             .toList();
 
     private TopicDefaultKeys() {}

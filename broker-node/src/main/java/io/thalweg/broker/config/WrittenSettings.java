@@ -62,18 +62,17 @@ final class WrittenSettings {
         return value;
     }
 
-    /** Without the query of a URL, which may hold a key. A renamed setting is listed under both names. */
+    /** Without the query of a URL, which may hold a key. */
     List<ShownSetting> shown() {
         Stream<Setting> ofListeners =
                 kafkaListeners().stream().flatMap(name -> KafkaListenerKeys.settingsOf(name).stream());
         return Stream.concat(SettingCatalogue.ALL.stream(), ofListeners)
                 .distinct()
-                .flatMap(setting -> {
+                .map(setting -> {
                     SettingValue value =
                             Objects.requireNonNullElse(value(setting.key()), new SettingValue("", "default"));
                     String text = value.text().replaceFirst("^(https://[^?]*\\?).*", "$1…");
-                    return setting.names().stream()
-                            .map(name -> new ShownSetting(setting.named(name), text, value.origin()));
+                    return new ShownSetting(setting, text, value.origin());
                 })
                 .toList();
     }

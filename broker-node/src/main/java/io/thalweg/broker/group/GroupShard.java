@@ -144,12 +144,8 @@ public final class GroupShard {
         }
     }
 
-    /**
-     * A member without a stream joins, stays or leaves.
-     *
-     * @param storeType whether all brokers can read the row of a group's type
-     */
-    public Answered<HeartbeatAnswer> onMemberHeartbeat(HeartbeatRequest request, boolean storeType, long nowMillis) {
+    /** A member without a stream joins, stays or leaves. */
+    public Answered<HeartbeatAnswer> onMemberHeartbeat(HeartbeatRequest request, long nowMillis) {
         int others = classic.size(request.group());
         if ((others > 0 || isShareGroup(request.group())) && request.epoch() == HeartbeatRequest.JOIN) {
             GroupRejection why = others > 0
@@ -160,7 +156,7 @@ public final class GroupShard {
         }
         return byHeartbeatRules(request.group(), rules -> {
             HeartbeatAnswer answer = rules.onHeartbeat(request, nowMillis);
-            if (storeType && answer.error() == HeartbeatError.NONE) {
+            if (answer.error() == HeartbeatError.NONE) {
                 rules.storeType(classic);
             }
             return answer;

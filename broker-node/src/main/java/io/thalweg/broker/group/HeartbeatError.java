@@ -18,7 +18,5 @@ public enum HeartbeatError {
     /** Final: no further member is let in. */
     GROUP_MAX_SIZE_REACHED,
     /** Final: another member has the id. */
-    INVALID_REQUEST,
-    /** The cluster's feature level does not allow heartbeat members yet. */
-    COORDINATOR_NOT_AVAILABLE
+    INVALID_REQUEST
 }

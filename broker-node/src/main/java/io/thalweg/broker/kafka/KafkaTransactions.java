@@ -10,7 +10,6 @@ import io.thalweg.broker.transaction.TransactionError;
 import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.ErrorReason;
@@ -20,50 +19,25 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /** What all Kafka requests that belong to a transaction have in common. Pure. */
 public final class KafkaTransactions {
-    /** The response to a transactional producer below the feature level. */
-    private static final String UNAVAILABLE = "Transactions require feature level " + FeatureLevel.TRANSACTIONS
-            + ". Upgrade every broker, then run `thalweg cluster features --finalise " + FeatureLevel.TRANSACTIONS
-            + "`.";
 
     private KafkaTransactions() {}
-
-    public static boolean areAvailable(ClusterImage image) {
-        return image.counters().featureLevel() >= FeatureLevel.TRANSACTIONS;
-    }
 
     /**
      * The id in whose name a producer writes. The permission is checked first.
      *
-     * @throws ApiException if the caller may not use the id, the id is invalid, or the feature level is too low
+     * @throws ApiException if the caller may not use the id, or the id is invalid
      */
-    public static TransactionalId writable(String name, Caller caller, ClusterImage image) {
+    public static TransactionalId writable(String name, Caller caller) {
         Right right = Right.transactionalId(Operation.WRITE, name);
         if (!caller.admits(right)) {
             throw Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED.exception(
                     "The user lacks the permission write on " + right.resourceText() + ".");
-        }
-        if (!areAvailable(image)) {
-            throw Errors.UNSUPPORTED_VERSION.exception(UNAVAILABLE);
         }
         try {
             return TransactionalId.named(name);
         } catch (IllegalArgumentException e) {
             throw Errors.INVALID_REQUEST.exception(e.getMessage());
         }
-    }
-
-    /**
-     * The id whose coordinator a client looks for, which is the first request of a producer.
-     *
-     * @throws ApiException as {@link #writable} does
-     */
-    public static TransactionalId findable(String name, Caller caller, ClusterImage image) {
-        TransactionalId id = describable(name, caller);
-        if (!areAvailable(image)) {
-            // Only after this error do both the Java client and librdkafka give up and show the message.
-            throw Errors.CLUSTER_AUTHORIZATION_FAILED.exception(UNAVAILABLE);
-        }
-        return id;
     }
 
     /** @throws ApiException if the caller may not describe the id, or the id is invalid */

@@ -88,7 +88,7 @@ public final class LinkProbes implements AutoCloseable {
             usedMillis = start;
             boolean upkeep = probes++ % PROBES_PER_UPKEEP == 0;
             ProbeStream open = stream;
-            if (upkeep && (open == null || open.needsReplacement())) {
+            if (upkeep && (open == null || open.isClosed())) {
                 stream = ProbeStream.open(streams.open(peer), start);
             }
             if (open == null || !open.isReady() || callsLeft > 0) {

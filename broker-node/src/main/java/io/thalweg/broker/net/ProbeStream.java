@@ -31,7 +31,6 @@ final class ProbeStream extends ClientCall.Listener<ProbeLinkResponse> {
     private final ClientCall<ProbeLinkRequest, ProbeLinkResponse> call;
     private volatile CompletableFuture<Boolean> response = new CompletableFuture<>();
     private volatile boolean closed;
-    private volatile boolean unsupported;
     private long sentMillis;
 
     private ProbeStream(ManagedChannel channel) {
@@ -65,9 +64,8 @@ final class ProbeStream extends ClientCall.Listener<ProbeLinkResponse> {
         return response.isDone() && !closed;
     }
 
-    /** Whether another stream may succeed where this one has ended. Releases up to 0.4.0 reject every stream. */
-    boolean needsReplacement() {
-        return closed && !unsupported;
+    boolean isClosed() {
+        return closed;
     }
 
     void closeIfWaitingSince(long millis) {
@@ -90,7 +88,6 @@ final class ProbeStream extends ClientCall.Listener<ProbeLinkResponse> {
 
     @Override
     public void onClose(Status status, Metadata trailers) {
-        unsupported = status.getCode() == Status.Code.UNIMPLEMENTED;
         close();
     }
 

@@ -34,7 +34,6 @@ final class LogReplacement {
     private ReplicaLog current;
     private @Nullable ReplicaLog previous;
     private boolean currentIsSecond;
-    private boolean allowed;
     private boolean previousInQuarantine;
     private boolean spaceNeeded;
     private boolean previousDamaged;
@@ -55,11 +54,6 @@ final class LogReplacement {
 
     ReplicaLog current() {
         return current;
-    }
-
-    /** Whether the feature level permits a second log in the store. */
-    void allow(boolean value) {
-        allowed = value;
     }
 
     /** Whether {@link #beginAgain} may be called. If not, the previous log must reach the quarantine first. */
@@ -95,7 +89,7 @@ final class LogReplacement {
     }
 
     private boolean isWorthKeeping() {
-        return allowed && isCompacted() && isUsable(current);
+        return isCompacted() && isUsable(current);
     }
 
     /** The tables of an internal topic are bound to one log. */

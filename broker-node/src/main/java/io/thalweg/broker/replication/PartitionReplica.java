@@ -88,11 +88,6 @@ public final class PartitionReplica {
             ProducerStore producers,
             ProducerStore secondProducers) {}
 
-    /** Whether the feature level permits keeping a previous log. False until told otherwise. */
-    public void allowPreviousLog(boolean allowed) {
-        context.replacement().allow(allowed);
-    }
-
     /**
      * Whether epochs begin by adoption, without an EpochStart batch. False until told otherwise. A leader reads
      * this when its epoch begins; a follower obeys its leader.

@@ -10,9 +10,7 @@ import io.grpc.ServerCallHandler;
 import io.grpc.ServerInterceptor;
 import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.metadata.codec.CanonicalBytes;
-import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.CallAttempt;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.UserAttempt;
 import java.nio.ByteBuffer;
 import java.util.HexFormat;
@@ -48,9 +46,9 @@ public final class AttemptHeader implements ServerInterceptor {
         return new UserAttempt(hashOf(user), new UUID(id.getLong(), id.getLong()), attempt.number());
     }
 
-    /** The current attempt, or null if it has no header or coordinators cannot store its result yet. */
-    public static @Nullable UserAttempt forCoordinator(ClusterImage image, String user) {
-        return image.counters().featureLevel() < FeatureLevel.CALL_RESULTS ? null : identify(Context.current(), user);
+    /** Identifies the attempt of the current call. */
+    public static @Nullable UserAttempt current(String user) {
+        return identify(Context.current(), user);
     }
 
     /** See {@link UserAttempt#user}. */

@@ -22,19 +22,6 @@ public record Failure(ErrorReason reason, String message, Map<String, String> de
         return new Failure(reason, message, Map.of());
     }
 
-    /**
-     * Creates the failure of a request that the cluster's feature level does not allow.
-     *
-     * @param subject with its verb, such as "Queues need"
-     */
-    public static Failure needsLevel(String subject, int level) {
-        return new Failure(
-                ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                subject + " feature level " + level + ": upgrade all brokers, then run `thalweg cluster features"
-                        + " --finalise " + level + "`.",
-                Map.of("level", Integer.toString(level)));
-    }
-
     /** Creates the failure of a malformed request. */
     public static Failure invalid(String message) {
         return of(ErrorReason.ERROR_REASON_INVALID_REQUEST, message);

@@ -38,7 +38,6 @@ final class KeyFilter {
     private final List<byte[]> loaded = new ArrayList<>();
 
     private long coveredEnd = Long.MAX_VALUE;
-    private boolean allowed;
     private boolean lacksSpace;
     private boolean stored;
     private boolean deleting;
@@ -63,10 +62,6 @@ final class KeyFilter {
 
     static boolean isPage(long page) {
         return page >= FIRST_PAGE && page < FIRST_PAGE + SLICES;
-    }
-
-    void allow() {
-        allowed = true;
     }
 
     /** The coordinator needs the space for unfinished records. This owner stores no further filter. */
@@ -149,7 +144,7 @@ final class KeyFilter {
     }
 
     boolean needsRefresh(long records) {
-        return allowed && !lacksSpace && staleSlices >= 1 && records >= (stored ? 1 : minRecords);
+        return !lacksSpace && staleSlices >= 1 && records >= (stored ? 1 : minRecords);
     }
 
     /** Deletes the pages if they are invalid or no longer useful, and returns whether it did. */

@@ -12,7 +12,6 @@ final class Locks {
     private final UnfinishedRanges ranges;
     private final PageWrites writes;
     private final Failures failures;
-    private boolean storesNativeLocks;
 
     Locks(long stateEpoch, long ownerEpoch, UnfinishedRanges ranges, PageWrites writes, Failures failures) {
         this.stateEpoch = stateEpoch;
@@ -22,15 +21,11 @@ final class Locks {
         this.failures = failures;
     }
 
-    void storeNativeLocks() {
-        storesNativeLocks = true;
-    }
-
     LockGrant acquire(
             List<OffsetRange> wanted, int maxRecords, @Nullable String member, int lockMillis, ShareTime now) {
         List<UnfinishedRange> chosen = choose(wanted, maxRecords);
         // Kafka's consumers give their records up when the leader changes, so a stored lock would only delay those.
-        chosen.forEach(range -> range.lockStored = range.isKeyed() || (storesNativeLocks && member == null));
+        chosen.forEach(range -> range.lockStored = range.isKeyed() || member == null);
         long ticket = chosen.stream().anyMatch(range -> range.lockStored) ? writes.request() : writes.startTicket();
         List<LockGrant.Locked> granted = new ArrayList<>();
         for (UnfinishedRange range : chosen) {

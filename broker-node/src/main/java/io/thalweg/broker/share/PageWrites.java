@@ -104,10 +104,6 @@ final class PageWrites {
         return ticket <= storedTicket;
     }
 
-    boolean isInProgress() {
-        return inProgress != null;
-    }
-
     boolean isNeeded() {
         return inProgress == null && (requested || snapshot != null);
     }

@@ -35,7 +35,6 @@ public final class Schedule {
     private final UnfinishedRanges ranges;
     private final PageWrites writes;
     private final Failures failures;
-    private boolean defers;
 
     /** Whether the index was needed. It is then completed, because unlinked records are never found to be due. */
     private boolean linking;
@@ -45,18 +44,7 @@ public final class Schedule {
         this.ranges = ranges;
         this.writes = writes;
         this.failures = failures;
-        // The previous owner may have seen the feature level before this broker.
-        defers = deferred.records() > 0;
         ranges.onKeyFinished(deferred::unpark);
-    }
-
-    void allowDeferring() {
-        defers = true;
-    }
-
-    /** Needs feature level 5. */
-    public void allowKeyFilter() {
-        deferred.filter().allow();
     }
 
     /** Sets the topic's retention by age; {@code Long.MAX_VALUE} if it has none. */
@@ -117,9 +105,8 @@ public final class Schedule {
 
     /** Returns whether a record that was just read has been deferred. */
     boolean defer(DueRecord record, boolean early, int maxUnfinished, ShareTime now) {
-        boolean overflows =
-                defers && isSaturated(maxUnfinished) && ranges.hasKey(record.keyHash()) && deferred.hasSpace();
-        boolean waits = defers && (early || overflows || deferred.hasKey(record.keyHash()));
+        boolean overflows = isSaturated(maxUnfinished) && ranges.hasKey(record.keyHash()) && deferred.hasSpace();
+        boolean waits = early || overflows || deferred.hasKey(record.keyHash());
         if (waits) {
             deferred.add(record, record.dueMillis() < now.wallMillis() + SOON_MILLIS);
         }
@@ -195,7 +182,7 @@ public final class Schedule {
         }
     }
 
-    /** Such ranges were read below feature level 4, or were dying when the group lost its dead-letter topic. */
+    /** Such ranges were stored below feature level 4, or were dying when the group lost its dead-letter topic. */
     private void reviewScheduledRanges() {
         if (ranges.in(State.SCHEDULED).isEmpty()) {
             return;
@@ -205,7 +192,7 @@ public final class Schedule {
                 ranges.move(range, State.WAITING, 0);
                 ranges.changed(range);
             }
-        } else if (defers && ranges.count(State.WRITING_DEAD_LETTER) == 0) {
+        } else if (ranges.count(State.WRITING_DEAD_LETTER) == 0) {
             deferred.forgetKeys();
             UnfinishedRange first;
             while ((first = ranges.firstUpTo(State.SCHEDULED, Long.MAX_VALUE)) != null) {

@@ -4,7 +4,6 @@ package io.thalweg.broker.share;
 public enum ShareError {
     INVALID_REQUEST,
     INVALID_SETTING,
-    FEATURE_LEVEL_UNSUPPORTED,
     /** The name belongs to a consumer group. */
     WRONG_GROUP_TYPE,
     GROUP_NOT_FOUND,

@@ -82,12 +82,6 @@ public final class SharePartition {
         schedule = new Schedule(deferred, ranges, writes, failures);
     }
 
-    /** From now on, defers scheduled records and stores all native locks. Needs feature level 4. */
-    public void allowExtendedState() {
-        schedule.allowDeferring();
-        locks.storeNativeLocks();
-    }
-
     public Schedule schedule() {
         return schedule;
     }
@@ -405,11 +399,6 @@ public final class SharePartition {
         return writes.isNeeded();
     }
 
-    /** Returns whether {@link #nextWrite} has been called, and its result has not been reported. */
-    public boolean isWriting() {
-        return writes.isInProgress();
-    }
-
     /** Returns whether everything is stored, including the changes that can wait for the periodic write. */
     public boolean isClean() {
         return writes.isClean(readPosition);
@@ -417,7 +406,7 @@ public final class SharePartition {
 
     /**
      * Returns the next write, which is empty if nothing has changed. Its rows take about {@link
-     * PartitionLimits#maxWriteBytes} at most; larger changes take several writes. Only if not {@link #isWriting}.
+     * PartitionLimits#maxWriteBytes} at most; larger changes take several writes. Only one write may be in progress.
      */
     public ShareWrite nextWrite() {
         return writes.next(readPosition);

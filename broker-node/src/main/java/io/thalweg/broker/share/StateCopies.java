@@ -76,7 +76,7 @@ public final class StateCopies {
         return out.finish(List.of(state));
     }
 
-    /** Returns the state without its {@link KeyFilter}, in the form that feature level 4 can read. */
+    /** Returns the state without its {@link KeyFilter}, in the form that exports and imports use. */
     public static SavedState portable(SavedState state) {
         Map<Long, byte[]> pages = new TreeMap<>(state.pages());
         pages.keySet().removeIf(KeyFilter::isPage);

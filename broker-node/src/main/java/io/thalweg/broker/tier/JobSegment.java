@@ -32,7 +32,6 @@ public final class JobSegment {
     private final TierExpiry expiry;
     private final TierParts parts;
     private final BatchSeed seed;
-    private final boolean wideGaps;
 
     /** Consecutive ranges, by their end. */
     private final NavigableMap<Long, Piece> pieces = new TreeMap<>();
@@ -45,12 +44,10 @@ public final class JobSegment {
     /** One kept block, or removed records that end in this segment. */
     private record Piece(TierSegment segment, @Nullable StoredBatches kept) {}
 
-    /** @param wideGaps whether the feature level allows {@link CopiedBatches#wideGap} */
-    public JobSegment(TierExpiry expiry, TierParts parts, BatchSeed seed, boolean wideGaps) {
+    public JobSegment(TierExpiry expiry, TierParts parts, BatchSeed seed) {
         this.expiry = expiry;
         this.parts = parts;
         this.seed = seed;
-        this.wideGaps = wideGaps;
     }
 
     /**
@@ -142,8 +139,7 @@ public final class JobSegment {
                 .leaderEpoch();
         List<RecordBatch> gaps = new ArrayList<>();
         for (long offset = from; offset < to; offset = gaps.get(gaps.size() - 1).nextOffset()) {
-            RecordBatch gap =
-                    wideGaps ? CopiedBatches.wideGap(offset, to, seed, 0) : CopiedBatches.gap(offset, to, seed);
+            RecordBatch gap = CopiedBatches.wideGap(offset, to, seed, 0);
             gap.stamp(offset, epoch, 0);
             gaps.add(gap);
         }

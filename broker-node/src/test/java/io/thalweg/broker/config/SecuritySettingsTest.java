@@ -115,7 +115,7 @@ final class SecuritySettingsTest {
         assertThat(current.shown())
                 .filteredOn(shown -> shown.value().equals("/given"))
                 .extracting(shown -> shown.setting().key())
-                .containsExactly(prefix + ".ca", prefix + ".authorities");
+                .containsExactly(prefix + ".ca");
     }
 
     @ParameterizedTest

@@ -34,7 +34,6 @@ class HeartbeatProtocolTest {
     private final CommittedTable table = new CommittedTable();
     private GroupShard shard = new GroupShard(ReadRights.ALL);
     private long now = 1;
-    private boolean storeType;
 
     @BeforeEach
     void tellTopics() {
@@ -67,7 +66,7 @@ class HeartbeatProtocolTest {
     void shouldWriteNoRowForAHeartbeatThatChangesNothing() {
         join("a", "");
 
-        assertThat(shard.onMemberHeartbeat(request("a", 1, "", ALL, BOTH), storeType, now)
+        assertThat(shard.onMemberHeartbeat(request("a", 1, "", ALL, BOTH), now)
                         .decision()
                         .rows())
                 .isEmpty();
@@ -279,10 +278,8 @@ class HeartbeatProtocolTest {
                 .map(group -> LongStream.range(0, 35)
                         .mapToObj(member -> new HeartbeatRequest(
                                 new GroupId(group), new MemberId("m" + member), 0, "", ORIGIN, large, Set.of()))
-                        .takeWhile(request -> shard.onMemberHeartbeat(request, storeType, now)
-                                        .answer()
-                                        .error()
-                                == HeartbeatError.NONE)
+                        .takeWhile(request ->
+                                shard.onMemberHeartbeat(request, now).answer().error() == HeartbeatError.NONE)
                         .count())
                 .toList();
 
@@ -295,19 +292,7 @@ class HeartbeatProtocolTest {
     }
 
     @Test
-    void shouldLeaveNothingBehindTheLastMember() {
-        join("a", "");
-
-        beat("a", HeartbeatRequest.LEAVE, null);
-        beat("a", 1, null);
-
-        assertThat(shard.describe(GROUP)).isNull();
-        assertThat(table.isEmpty()).isTrue();
-    }
-
-    @Test
     void shouldKeepTheTypeOfAnEmptyGroupThroughAFailoverUntilItIsDeleted() {
-        storeType = true;
         join("a", "");
         commit("a", 1, BOTH);
         beat("a", HeartbeatRequest.LEAVE, null);
@@ -323,11 +308,11 @@ class HeartbeatProtocolTest {
 
     @Test
     void shouldRemoveATypedGroupThatHasLongHadNoMembersOrOffsets() {
-        storeType = true;
         join("a", "");
         beat("a", HeartbeatRequest.LEAVE, null);
-
+        beat("a", 1, null);
         table.keep(shard.onTick(now));
+
         table.keep(shard.onTick(now + ConsumerGroup.UNUSED_MILLIS - 1));
         assertThat(shard.describe(GROUP)).isNotNull();
         table.keep(shard.onTick(now + ConsumerGroup.UNUSED_MILLIS));
@@ -363,7 +348,7 @@ class HeartbeatProtocolTest {
     }
 
     private HeartbeatAnswer send(HeartbeatRequest request) {
-        Answered<HeartbeatAnswer> answered = shard.onMemberHeartbeat(request, storeType, now);
+        Answered<HeartbeatAnswer> answered = shard.onMemberHeartbeat(request, now);
         table.keep(answered.decision());
         return answered.answer();
     }

@@ -155,8 +155,8 @@ final class HeartbeatWalk {
         }
 
         private HeartbeatAnswer send(long shown, Changes changes, @Nullable Set<PartitionId> owned) {
-            var answered = shard.onMemberHeartbeat(
-                    new HeartbeatRequest(GROUP, id, shown, "", ORIGIN, changes, owned), true, NOW);
+            var answered =
+                    shard.onMemberHeartbeat(new HeartbeatRequest(GROUP, id, shown, "", ORIGIN, changes, owned), NOW);
             table.keep(answered.decision());
             return answered.answer();
         }

@@ -72,7 +72,7 @@ final class ReadRightsTest {
         var id = new MemberId("pay");
         if (heartbeats) {
             shard.onMemberHeartbeat(
-                    new HeartbeatRequest(GROUP, id, 1, "", renewed, HeartbeatRequest.Changes.NONE, null), true, 1);
+                    new HeartbeatRequest(GROUP, id, 1, "", renewed, HeartbeatRequest.Changes.NONE, null), 1);
         } else {
             shard.onJoin(new JoinRequest(GROUP, "pay", "", renewed, subscription, id), new MemberConnection(1), 1);
         }

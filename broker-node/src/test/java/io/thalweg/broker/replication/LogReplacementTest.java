@@ -32,7 +32,6 @@ final class LogReplacementTest {
     void haveAnOldLog() {
         LeaderEpoch old = new LeaderEpoch(30);
         fixture.compacted();
-        fixture.replica.allowPreviousLog(true);
         fixture.view(2, 30);
         fixture.replica.onLeaderConnected(stream(2));
         hear(new LeaderMessage.Matched(old, 0, 0, 0));
@@ -163,16 +162,6 @@ final class LogReplacementTest {
         fixture.replica.onDiskSpace(false);
 
         assertThat(steps(copyOneBatch())).containsExactly(Step.DELETE_PREVIOUS);
-    }
-
-    @Test
-    void shouldReportAnIncompleteLogBelowTheFeatureLevel() {
-        fixture.replica.allowPreviousLog(false);
-
-        assertThat(steps(reset(100))).containsExactly(Step.MARK_INCOMPLETE);
-
-        fixture.view(null, 41);
-        assertThat(fixture.replica.offer()).isEqualTo(new LogOffer(0, 100, 100, 100, false, false));
     }
 
     private List<ReplicaAction> reset(long logStart) {

@@ -45,7 +45,6 @@ final class TrimmedLogRecoveryTest {
     void shouldRankAnInternalLogLastUntilItHasTheWholeSnapshot() {
         // given
         fixture.internal();
-        fixture.replica.allowPreviousLog(true);
         followAfterFiveRecords(false);
 
         // when

@@ -16,7 +16,6 @@ import io.thalweg.broker.runtime.testing.Appends;
 import io.thalweg.broker.runtime.testing.ReplicatedPartition;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.Map;
@@ -33,11 +32,8 @@ final class FollowerReadsTest {
     private static final BrokerId FOLLOWER = new BrokerId(2);
     private static final ReadMode ANY = ReadMode.COMMITTED.orFollower();
 
-    private ReplicatedPartition partition = start(FeatureLevel.SUPPORTED);
-
-    private static ReplicatedPartition start(int level) {
-        return new ReplicatedPartition(Map.of("retention.ms", "-1"), id -> new MemoryLogStore(), level);
-    }
+    private final ReplicatedPartition partition =
+            new ReplicatedPartition(Map.of("retention.ms", "-1"), id -> new MemoryLogStore());
 
     @AfterEach
     void stop() {
@@ -162,20 +158,6 @@ final class FollowerReadsTest {
             partition.broker(2).skip(Duration.ofSeconds(2));
             return partition.broker(2).tailBytes() == 0;
         });
-    }
-
-    @Test
-    void shouldServeOnlyFromFeatureLevel3On() {
-        partition.close();
-        partition = start(FeatureLevel.FOLLOWER_READS - 1);
-        write("a");
-        assertThat(isSentToLeader(read(0, ANY))).isTrue();
-        assertThat(redirect(0)).isNull();
-
-        partition.finalise(FeatureLevel.FOLLOWER_READS);
-
-        awaitUntil(() -> found(read(0, ANY)).records() == 1);
-        assertThat(redirect(0)).isEqualTo(FOLLOWER);
     }
 
     private void write(String... values) {

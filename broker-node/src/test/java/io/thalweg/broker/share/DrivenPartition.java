@@ -12,6 +12,7 @@ import java.util.Arrays;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
+import java.util.NavigableMap;
 import java.util.OptionalInt;
 import java.util.OptionalLong;
 import java.util.Set;
@@ -36,6 +37,7 @@ final class DrivenPartition {
 
     private final ShareShard shard = new ShareShard(ShardLimits.DEFAULT, id -> false, 1, 0);
     private final Map<byte[], byte[]> rows = new TreeMap<>(Arrays::compareUnsigned);
+    private final NavigableMap<Long, DueRecord> log = new TreeMap<>();
     private final PartitionLimits limits;
 
     /** @param settings as {@code name=value}, on top of the native defaults */
@@ -130,7 +132,24 @@ final class DrivenPartition {
     }
 
     void addDueIn(long key, long millis) {
+        log.put(partition.readPosition(), new DueRecord(partition.readPosition(), key, wallMillis + millis, millis));
         partition.addRecord(partition.readPosition(), key, wallMillis + millis, wallMillis, Long.MAX_VALUE, now());
+    }
+
+    /** Indexes the deferred records and promotes those that are due, as a leader does. */
+    void promote(int wanted) {
+        partition.promote(wanted, now());
+        OptionalLong from = partition.schedule().offsetToIndex(wanted, now());
+        while (from.isPresent()) {
+            partition
+                    .schedule()
+                    .index(
+                            from.getAsLong(),
+                            partition.readPosition(),
+                            List.copyOf(log.tailMap(from.getAsLong()).values()));
+            partition.promote(wanted, now());
+            from = partition.schedule().offsetToIndex(wanted, now());
+        }
     }
 
     List<Job> receive(int maxRecords) {
@@ -138,6 +157,7 @@ final class DrivenPartition {
     }
 
     List<Job> receive(@Nullable String member, int maxRecords) {
+        promote(maxRecords);
         LockGrant grant = partition.acquire(partition.peek(maxRecords, now()), member, 0, now());
         if (!partition.isStored(grant.ticket())) {
             store();

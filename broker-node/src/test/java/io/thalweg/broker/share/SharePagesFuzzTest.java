@@ -67,7 +67,15 @@ final class SharePagesFuzzTest implements FuzzRules {
         queue.addKeys(0, 0);
 
         assertThat(HexFormat.of().formatHex(queue.writeOnce().pages().getOrDefault(0L, new byte[0])))
-                .isEqualTo(PAGE);
+                .as("the scheduled record is deferred")
+                .isEqualTo(PAGE.replace("030009d00f0000000000000004040100cf0f", "04010000"));
+        var ranges = new UnfinishedRanges();
+        SharePages.restore(
+                new ShareState(
+                        1, 2, OptionalLong.of(256), Map.of(0L, HexFormat.of().parseHex(PAGE)), SETTINGS),
+                ranges,
+                NOW);
+        assertThat(HexFormat.of().formatHex(SharePages.encode(0, ranges))).isEqualTo(PAGE);
         SharePartition restored = restore(0, HexFormat.of().parseHex(PAGE));
         assertThat(restored.figures(0, OptionalLong.empty(), NOW))
                 .isEqualTo(new ShareFigures(0, 6, 1, 2, 0, 0, 0, 0, false));

@@ -155,9 +155,10 @@ final class SharePartitionFailuresTest {
 
         queue.monotonicMillis += YEAR_MILLIS;
         queue.pass(59_999);
-
-        assertThat(queue.figures().scheduled()).isEqualTo(1);
         assertThat(queue.offsets()).isEmpty();
+        assertThat(queue.figures().scheduled())
+                .as("with the record behind its key")
+                .isEqualTo(2);
         queue.pass(1);
         assertThat(queue.offsets()).containsExactly(0L);
     }
@@ -168,9 +169,11 @@ final class SharePartitionFailuresTest {
         var without = new DrivenPartition(SCHEDULED);
 
         for (DrivenPartition queue : List.of(with, without)) {
-            queue.partition.addRecord(0, 0, Long.MAX_VALUE, queue.wallMillis, queue.wallMillis + 10, queue.now());
+            queue.addDueIn(0, YEAR_MILLIS);
             queue.store();
             queue.failOver();
+            queue.partition.schedule().setRetentionMillis(10);
+            queue.promote(1);
         }
 
         assertThat(with.dying())

@@ -99,7 +99,7 @@ final class SharePartitionLocksTest {
                         queue.ack(1, 0, real, ACCEPT),
                         queue.ack(0, 0, new LockClaim.Delivery(state - 1, owner, 1), ACCEPT),
                         queue.ack(0, 0, new LockClaim.Delivery(state, owner + 1, 1), ACCEPT),
-                        queue.ack(0, 0, new LockClaim.Delivery(state, owner - 1, 1), RELEASE),
+                        queue.ack(0, 0, new LockClaim.Delivery(state, owner - 1, 2), RELEASE),
                         queue.ack(0, 0, new LockClaim.Delivery(state, owner, 2), ACCEPT),
                         queue.ack(1, 1, new LockClaim.Delivery(state, owner, 0), ACCEPT),
                         queue.ack(0, 0, new LockClaim.Member("stranger"), ACCEPT)))
@@ -154,10 +154,10 @@ final class SharePartitionLocksTest {
     }
 
     @Test
-    void shouldOfferUnorderedRecordsAgainAfterAFailoverAndHonorTheirAccepts() {
+    void shouldOfferTheUnorderedRecordsOfAMemberAgainAfterAFailoverAndHonorTheirAccepts() {
         var queue = new DrivenPartition("share.delivery.count.limit=1");
         queue.addPlain(2);
-        List<Job> jobs = queue.receive(2);
+        List<Job> jobs = queue.receive("a", 2);
         assertThat(queue.partition.needsWrite()).isFalse();
         queue.store();
 

@@ -131,7 +131,6 @@ final class ProducerTransferTest {
                 store.recover(),
                 ReplicationSettings.DEFAULTS,
                 new ProducerCache(1_000).open());
-        follower.replica().allowPreviousLog(true);
         view(compacted);
         execute(follower.replica().onLeaderConnected(STREAM));
     }

@@ -57,7 +57,6 @@ final class SimReplica {
                 SimPlan.SETTINGS,
                 new ProducerCache(large ? LARGE_PRODUCER_CACHE_BYTES : PRODUCER_CACHE_BYTES).open());
         SimReplica replica = new SimReplica(broker, partition.uid(), seed(partition), opened);
-        replica.core.allowPreviousLog(true);
         for (StoredLog log : stored) {
             TreeMap<Long, Long> known = log.id().equals(replica.log()) ? replica.chains : replica.previousChains;
             known.clear();

@@ -15,6 +15,6 @@ public enum ClassicError {
     /** A commit names a share group. */
     GROUP_ID_NOT_FOUND,
 
-    /** Try again: the cluster's feature level does not allow classic groups yet, or the coordinator is full. */
+    /** Try again: the coordinator is full. */
     COORDINATOR_NOT_AVAILABLE
 }

@@ -236,10 +236,7 @@ final class AlterConfigsApi {
 
     private CompletableFuture<Void> alterGroup(Alteration wanted, boolean validateOnly, KafkaCall call) {
         GroupId group = ShareCalls.require(
-                call.caller(),
-                Operation.ALTER_CONFIGS,
-                wanted.resource().name(),
-                parts.view().image());
+                call.caller(), Operation.ALTER_CONFIGS, wanted.resource().name());
         Changes changes = Changes.of(wanted, Errors.INVALID_CONFIG);
         Map<String, String> set = changes.set();
         Set<String> unset = changes.unset();

@@ -14,7 +14,6 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareSetting;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.GroupSetting;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AdminServiceGrpc;
@@ -78,11 +77,7 @@ final class GroupConfigs {
     }
 
     private CompletableFuture<List<ShownConfig>> describeShare(String name, KafkaCall call) {
-        return ShareCalls.group(
-                        call.caller(),
-                        Operation.DESCRIBE_CONFIGS,
-                        name,
-                        parts.view().image())
+        return ShareCalls.group(call.caller(), Operation.DESCRIBE_CONFIGS, name)
                 .thenCompose(groups::describe)
                 .thenApply(group -> shown(group.storedSettings()))
                 .exceptionally(problem -> {
@@ -126,7 +121,6 @@ final class GroupConfigs {
             boolean validateOnly,
             ApiKeys api,
             KafkaCall call) {
-        boolean supported = parts.view().image().counters().featureLevel() >= FeatureLevel.GROUP_SETTINGS;
         var request =
                 AlterGroupSettingsRequest.newBuilder().setGroup(group.value()).setValidateOnly(validateOnly);
         Map<String, String> shareSet = new TreeMap<>();
@@ -134,7 +128,7 @@ final class GroupConfigs {
             if (name.startsWith("streams.")) {
                 throw Errors.INVALID_CONFIG.exception(
                         "Streams groups are not supported. Use group.protocol=classic, and configure the application.");
-            } else if (name.startsWith(CONSUMER_PREFIX) || (supported && GroupSetting.find(name) != null)) {
+            } else if (name.startsWith(CONSUMER_PREFIX) || GroupSetting.find(name) != null) {
                 request.putSet(name, value);
             } else {
                 shareSet.put(name, value);
@@ -142,8 +136,7 @@ final class GroupConfigs {
         });
         Stream.of(GroupSetting.values())
                 .map(GroupSetting::key)
-                .filter(name ->
-                        supported && !set.containsKey(name) && (api == ApiKeys.ALTER_CONFIGS || unset.contains(name)))
+                .filter(name -> !set.containsKey(name) && (api == ApiKeys.ALTER_CONFIGS || unset.contains(name)))
                 .forEach(request::addUnset);
         Set<String> shareUnset = new TreeSet<>(unset);
         shareUnset.removeIf(name -> name.startsWith(CONSUMER_PREFIX) && GroupSetting.find(name) != null);

@@ -4,11 +4,8 @@ import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.ClientSoftware;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.kafka.KafkaRelease;
-import io.thalweg.broker.kafka.KafkaTransactions;
 import io.thalweg.broker.kafka.NewTopics;
-import io.thalweg.broker.kafka.share.ShareCalls;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.concurrent.CompletableFuture;
 import thalweg.shaded.kafka.common.message.ApiVersionsRequestData;
 import thalweg.shaded.kafka.common.message.ApiVersionsResponseData;
@@ -46,20 +43,17 @@ public final class ClusterApis {
 
     /** Clients keep the features with the highest epoch. The feature level serves as that, because it only rises. */
     static ApiVersionsResponseData withFeatures(ApiVersionsResponseData response, int version, ClusterImage image) {
-        if (image.counters().featureLevel() >= FeatureLevel.KAFKA_RECORDS) {
-            short release = KafkaRelease.METADATA_VERSION;
-            addFeature(response, version, "metadata.version", release, release);
-            addFeature(response, version, "group.version", DISABLED, GROUP_VERSION);
+        int level = image.counters().featureLevel();
+        if (level == 0) {
+            // This broker has no metadata yet.
+            return response;
         }
-        if (KafkaTransactions.areAvailable(image)) {
-            addFeature(response, version, TRANSACTION_FEATURE, DISABLED, TRANSACTION_VERSION);
-        }
-        if (ShareCalls.areAvailable(image)) {
-            addFeature(response, version, SHARE_FEATURE, DISABLED, SHARE_VERSION);
-        }
-        return response.finalizedFeatures().isEmpty()
-                ? response
-                : response.setFinalizedFeaturesEpoch(image.counters().featureLevel());
+        short release = KafkaRelease.METADATA_VERSION;
+        addFeature(response, version, "metadata.version", release, release);
+        addFeature(response, version, "group.version", DISABLED, GROUP_VERSION);
+        addFeature(response, version, TRANSACTION_FEATURE, DISABLED, TRANSACTION_VERSION);
+        addFeature(response, version, SHARE_FEATURE, DISABLED, SHARE_VERSION);
+        return response.setFinalizedFeaturesEpoch(level);
     }
 
     private static void addFeature(

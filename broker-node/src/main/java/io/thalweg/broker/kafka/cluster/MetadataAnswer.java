@@ -102,7 +102,7 @@ final class MetadataAnswer {
             return describe(topic);
         } else if (TopicNames.problem(name, TopicNames.isReserved(name)) != null) {
             error = Errors.INVALID_TOPIC_EXCEPTION;
-        } else if (!isCreatable(image, name) && request.allowAutoTopicCreation()) {
+        } else if (!isCreatable(name) && request.allowAutoTopicCreation()) {
             // A producer would wait for it in vain. Tools that merely look for Kafka's own topics hear "unknown".
             error = Errors.INVALID_TOPIC_EXCEPTION;
         } else {
@@ -112,9 +112,8 @@ final class MetadataAnswer {
     }
 
     /** Whether a client's topic can have this name. */
-    static boolean isCreatable(ClusterImage image, String name) {
-        return TopicNames.problem(name, false) == null
-                && !TopicNames.needsLaterLevel(name, image.counters().featureLevel());
+    static boolean isCreatable(String name) {
+        return TopicNames.problem(name, false) == null;
     }
 
     private MetadataResponseTopic byId(Uuid id) {

@@ -72,7 +72,7 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
         ClusterImage image = parts.view().image();
         return request.topics().stream()
                 .map(MetadataRequestTopic::name)
-                .filter(name -> name != null && image.topic(name) == null && MetadataAnswer.isCreatable(image, name))
+                .filter(name -> name != null && image.topic(name) == null && MetadataAnswer.isCreatable(name))
                 .filter(name -> call.caller().may(Right.topic(Operation.DESCRIBE, name)))
                 .distinct()
                 .toList();

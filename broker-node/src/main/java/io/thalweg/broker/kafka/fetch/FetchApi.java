@@ -6,8 +6,6 @@ import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.runtime.access.ReadMode;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
@@ -96,12 +94,7 @@ final class FetchApi implements ApiTable.Handler<FetchRequestData> {
     private boolean sendsFiles(KafkaConnection connection) {
         return ClientSoftware.of(connection).verifiesChecksums()
                 && !connection.admission().usesTls()
-                && allowsFiles(sendfile, parts.view().image());
-    }
-
-    /** Until the upgrade is finalized, consumers get verified copies, as they do from older brokers. */
-    static boolean allowsFiles(boolean sendfile, ClusterImage image) {
-        return sendfile && image.counters().featureLevel() >= FeatureLevel.KAFKA_SENDFILE;
+                && sendfile;
     }
 
     private ConnectionState open(KafkaConnection connection) {

@@ -90,7 +90,7 @@ final class FindCoordinator {
             String key, KafkaCall call, AtomicReference<CompletableFuture<?>> creation) {
         TransactionalId id;
         try {
-            id = KafkaTransactions.findable(key, call.caller(), view.image());
+            id = KafkaTransactions.describable(key, call.caller());
         } catch (ApiException e) {
             return CompletableFuture.completedFuture(refused(key, Errors.forException(e), KafkaErrors.message(e)));
         }

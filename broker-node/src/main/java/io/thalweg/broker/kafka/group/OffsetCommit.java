@@ -12,7 +12,6 @@ import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.admin.FreshImages;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.ArrayList;
@@ -92,7 +91,7 @@ public final class OffsetCommit {
                         .setErrorCode(error.code());
                 answers.partitions().add(answer);
                 if (partition != null && error == Errors.NONE) {
-                    offsets.put(partition, offset(position, image.counters().featureLevel()));
+                    offsets.put(partition, offset(position));
                     taken.add(answer);
                 }
             }
@@ -156,11 +155,7 @@ public final class OffsetCommit {
                 : Errors.NONE;
     }
 
-    /** Older brokers cannot read a negative offset. Without an offset, clients also apply their reset policy. */
-    static CommittedOffset offset(OffsetCommitRequestPartition position, int featureLevel) {
-        if (position.committedOffset() < 0 && featureLevel < FeatureLevel.KAFKA_GROUP_ROWS) {
-            return CommittedOffset.REMOVAL;
-        }
+    static CommittedOffset offset(OffsetCommitRequestPartition position) {
         long epoch = Math.max(KafkaIds.UNKNOWN, position.committedLeaderEpoch());
         return new CommittedOffset(position.committedOffset(), epoch, metadata(position), true);
     }

@@ -20,7 +20,6 @@ import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
@@ -132,15 +131,13 @@ final class KafkaIntake {
                     Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED, "A transactional batch needs a transactional id.");
         }
         try {
-            transactionalId = KafkaTransactions.writable(name, caller, image);
+            transactionalId = KafkaTransactions.writable(name, caller);
             return transactionalId;
         } catch (ApiException e) {
             Errors error = Errors.forException(e);
-            ErrorReason reason = switch (error) {
-                case TRANSACTIONAL_ID_AUTHORIZATION_FAILED -> ErrorReason.ERROR_REASON_FORBIDDEN;
-                case UNSUPPORTED_VERSION -> ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED;
-                default -> ErrorReason.ERROR_REASON_INVALID_REQUEST;
-            };
+            ErrorReason reason = error == Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED
+                    ? ErrorReason.ERROR_REASON_FORBIDDEN
+                    : ErrorReason.ERROR_REASON_INVALID_REQUEST;
             throw new RefusedException(error, reason, String.valueOf(e.getMessage()));
         }
     }
@@ -159,8 +156,7 @@ final class KafkaIntake {
         return partition;
     }
 
-    private Topic writable(String topicName) throws RejectedException, RefusedException {
-        requireServed();
+    private Topic writable(String topicName) throws RejectedException {
         rights.require(ByteString.EMPTY, topicName);
         Topic topic = PartitionLookup.topic(image, ByteString.EMPTY, topicName);
         BatchIntake.requireWritable(topic);
@@ -187,17 +183,6 @@ final class KafkaIntake {
             default ->
                 throw invalid(Errors.INVALID_REQUIRED_ACKS, "acks must be 0, 1 or all, not " + request.acks() + ".");
         };
-    }
-
-    private void requireServed() throws RefusedException {
-        if (image.counters().featureLevel() < FeatureLevel.KAFKA_RECORDS) {
-            throw new RefusedException(
-                    Errors.UNSUPPORTED_FOR_MESSAGE_FORMAT,
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "Writes from Kafka clients require feature level " + FeatureLevel.KAFKA_RECORDS
-                            + ". Upgrade every broker, then run `thalweg cluster features --finalise "
-                            + FeatureLevel.KAFKA_RECORDS + "`.");
-        }
     }
 
     private RecordBatch validate(ByteBuffer bytes, PartitionId partition, int maxBytes) throws RefusedException {

@@ -45,11 +45,7 @@ final class ChangeShareOffsets {
 
     CompletableFuture<AlterShareGroupOffsetsResponseData> alter(
             AlterShareGroupOffsetsRequestData request, KafkaCall call) {
-        return ShareCalls.group(
-                        call.caller(),
-                        Operation.READ,
-                        request.groupId(),
-                        parts.view().image())
+        return ShareCalls.group(call.caller(), Operation.READ, request.groupId())
                 .thenCompose(group -> parts.freshImages()
                         .next()
                         .thenComposeAsync(image -> alter(group, request, call, image), parts.readers()))
@@ -96,11 +92,7 @@ final class ChangeShareOffsets {
 
     CompletableFuture<DeleteShareGroupOffsetsResponseData> delete(
             DeleteShareGroupOffsetsRequestData request, KafkaCall call) {
-        return ShareCalls.group(
-                        call.caller(),
-                        Operation.DELETE,
-                        request.groupId(),
-                        parts.view().image())
+        return ShareCalls.group(call.caller(), Operation.DELETE, request.groupId())
                 .thenCompose(group -> parts.freshImages()
                         .next()
                         .thenComposeAsync(image -> delete(group, request, call, image), parts.readers()))

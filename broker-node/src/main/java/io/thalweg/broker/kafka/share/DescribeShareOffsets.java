@@ -74,11 +74,7 @@ final class DescribeShareOffsets implements ApiTable.Handler<DescribeShareGroupO
     private CompletableFuture<DescribeShareGroupOffsetsResponseGroup> describe(
             DescribeShareGroupOffsetsRequestGroup asked, Caller caller, List<Started> started) {
         var response = new DescribeShareGroupOffsetsResponseGroup().setGroupId(asked.groupId());
-        return ShareCalls.group(
-                        caller,
-                        Operation.DESCRIBE,
-                        asked.groupId(),
-                        parts.view().image())
+        return ShareCalls.group(caller, Operation.DESCRIBE, asked.groupId())
                 .thenCompose(group -> startOffsets(group)
                         .thenAcceptAsync(
                                 offsets -> wanted(asked, offsets.keySet(), caller)

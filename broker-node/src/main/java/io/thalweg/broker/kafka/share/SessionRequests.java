@@ -88,8 +88,7 @@ final class SessionRequests {
         if (groupName == null) {
             throw Errors.INVALID_REQUEST.exception("The request names no group.");
         }
-        GroupId group = ShareCalls.require(
-                call.caller(), Operation.READ, groupName, parts.view().image());
+        GroupId group = ShareCalls.require(call.caller(), Operation.READ, groupName);
         return new ShareSession.Member(group, ShareGroupHeartbeat.memberId(id));
     }
 

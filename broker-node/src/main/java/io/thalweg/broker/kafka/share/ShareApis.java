@@ -29,7 +29,7 @@ public final class ShareApis {
                 1,
                 1,
                 ShareGroupHeartbeatRequestData.class,
-                new ShareGroupHeartbeat(parts.view(), shares.groups()));
+                new ShareGroupHeartbeat(shares.groups()));
         table.add(
                 ApiKeys.SHARE_GROUP_DESCRIBE,
                 1,

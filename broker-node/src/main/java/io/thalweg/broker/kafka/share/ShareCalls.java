@@ -8,8 +8,6 @@ import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.access.Operation;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -20,41 +18,28 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 /** What all requests about share groups have in common: their preconditions and their errors. Pure. */
 public final class ShareCalls {
 
-    private static final String UNAVAILABLE = "Share groups require feature level " + FeatureLevel.QUEUES
-            + ". Upgrade every broker, then run `thalweg cluster features --finalise " + FeatureLevel.QUEUES + "`.";
-
     private ShareCalls() {}
 
-    public static boolean areAvailable(ClusterImage image) {
-        return image.counters().featureLevel() >= FeatureLevel.QUEUES;
-    }
-
     /**
-     * Checks the permission, the name and the feature level, in this order.
+     * Checks the permission, and then the name.
      *
      * @throws ApiException if a check fails
      */
-    public static GroupId require(Caller caller, Operation operation, String name, ClusterImage image) {
-        GroupId group;
+    public static GroupId require(Caller caller, Operation operation, String name) {
         try {
             caller.require(Right.group(operation, name));
-            group = new GroupId(name);
+            return new GroupId(name);
         } catch (RejectedException e) {
             throw Errors.GROUP_AUTHORIZATION_FAILED.exception(e.getMessage());
         } catch (IllegalArgumentException e) {
             throw Errors.INVALID_GROUP_ID.exception(e.getMessage());
         }
-        if (!areAvailable(image)) {
-            throw Errors.UNSUPPORTED_VERSION.exception(UNAVAILABLE);
-        }
-        return group;
     }
 
     /** As {@link #require}, but a failed check fails the future. */
-    public static CompletableFuture<GroupId> group(
-            Caller caller, Operation operation, String name, ClusterImage image) {
+    public static CompletableFuture<GroupId> group(Caller caller, Operation operation, String name) {
         try {
-            return CompletableFuture.completedFuture(require(caller, operation, name, image));
+            return CompletableFuture.completedFuture(require(caller, operation, name));
         } catch (ApiException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -90,7 +75,6 @@ public final class ShareCalls {
         return switch (reason) {
             case INVALID_REQUEST -> Errors.INVALID_REQUEST;
             case INVALID_SETTING -> Errors.INVALID_CONFIG;
-            case FEATURE_LEVEL_UNSUPPORTED -> Errors.UNSUPPORTED_VERSION;
             case WRONG_GROUP_TYPE, GROUP_NOT_FOUND -> Errors.GROUP_ID_NOT_FOUND;
             case GROUP_NOT_EMPTY -> Errors.NON_EMPTY_GROUP;
             case UNKNOWN_MEMBER -> Errors.UNKNOWN_MEMBER_ID;

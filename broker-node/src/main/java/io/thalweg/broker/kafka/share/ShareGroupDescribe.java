@@ -53,7 +53,7 @@ final class ShareGroupDescribe implements ApiTable.Handler<ShareGroupDescribeReq
     }
 
     private CompletableFuture<DescribedGroup> describe(String name, Caller caller, boolean withOperations) {
-        return ShareCalls.group(caller, Operation.DESCRIBE, name, parts.view().image())
+        return ShareCalls.group(caller, Operation.DESCRIBE, name)
                 .thenCompose(groups::describe)
                 .thenApplyAsync(group -> described(group, caller), parts.readers())
                 .thenApply(group -> withOperations

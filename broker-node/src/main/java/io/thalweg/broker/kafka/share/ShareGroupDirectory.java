@@ -21,7 +21,7 @@ import thalweg.shaded.kafka.common.message.ListGroupsResponseData.ListedGroup;
 import thalweg.shaded.kafka.common.protocol.ApiKeys;
 import thalweg.shaded.kafka.common.protocol.Errors;
 
-/** Lists and deletes share groups. Below their feature level there are none. Thread-safe. */
+/** Lists and deletes share groups. Thread-safe. */
 public final class ShareGroupDirectory implements OtherGroups {
 
     private final ImageView view;
@@ -61,7 +61,7 @@ public final class ShareGroupDirectory implements OtherGroups {
         ClusterImage image = view.image();
         Topic topic = image.topic(GroupCoordinators.TOPIC);
         List<CompletableFuture<List<ShareGroupDescription>>> lists = new ArrayList<>();
-        if (topic != null && ShareCalls.areAvailable(image)) {
+        if (topic != null) {
             for (int shard = 0; shard < topic.partitions().size(); shard++) {
                 Partition partition = image.partition(new PartitionId(topic.id(), shard));
                 if (partition != null && shards.test(partition)) {
@@ -79,8 +79,7 @@ public final class ShareGroupDirectory implements OtherGroups {
     /** Looks the group up first, so that the deletion of a consumer group is not audited as a failure here. */
     @Override
     public CompletableFuture<Boolean> delete(GroupId group, KafkaCall call) {
-        ClusterImage image = view.image();
-        if (!ShareCalls.areAvailable(image) || image.topic(GroupCoordinators.TOPIC) == null) {
+        if (view.image().topic(GroupCoordinators.TOPIC) == null) {
             return CompletableFuture.completedFuture(false);
         }
         return groups.describe(group)

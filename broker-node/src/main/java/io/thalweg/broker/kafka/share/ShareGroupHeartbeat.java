@@ -5,7 +5,6 @@ import io.thalweg.broker.group.GroupText;
 import io.thalweg.broker.kafka.ApiTable;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
-import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
@@ -32,18 +31,16 @@ final class ShareGroupHeartbeat implements ApiTable.Handler<ShareGroupHeartbeatR
     private static final int LEAVE = -1;
     private static final int MAX_TEXT_BYTES = 249;
 
-    private final ImageView view;
     private final ShareGroups groups;
 
-    ShareGroupHeartbeat(ImageView view, ShareGroups groups) {
-        this.view = view;
+    ShareGroupHeartbeat(ShareGroups groups) {
         this.groups = groups;
     }
 
     @Override
     public CompletableFuture<ShareGroupHeartbeatResponseData> answer(
             ShareGroupHeartbeatRequestData request, KafkaCall call) {
-        return ShareCalls.group(call.caller(), Operation.READ, request.groupId(), view.image())
+        return ShareCalls.group(call.caller(), Operation.READ, request.groupId())
                 .thenCompose(group -> QueueFailures.attributed(
                         groups.heartbeat(heartbeat(group, request, call)),
                         joined -> request.memberEpoch() == JOIN,

@@ -44,7 +44,7 @@ final class AddParticipants {
     CompletableFuture<AddPartitionsToTxnResponseData> partitions(
             AddPartitionsToTxnRequestData request, KafkaCall call) {
         ClusterImage image = view.image();
-        TransactionalId id = KafkaTransactions.writable(request.v3AndBelowTransactionalId(), call.caller(), image);
+        TransactionalId id = KafkaTransactions.writable(request.v3AndBelowTransactionalId(), call.caller());
         var response = new AddPartitionsToTxnResponseData();
         Set<PartitionId> partitions = new LinkedHashSet<>();
         List<AddPartitionsToTxnPartitionResult> valid = new ArrayList<>();
@@ -83,7 +83,7 @@ final class AddParticipants {
     /** The participant for a group's offsets is the group's coordinator partition. */
     CompletableFuture<AddOffsetsToTxnResponseData> offsets(AddOffsetsToTxnRequestData request, KafkaCall call) {
         ClusterImage image = view.image();
-        TransactionalId id = KafkaTransactions.writable(request.transactionalId(), call.caller(), image);
+        TransactionalId id = KafkaTransactions.writable(request.transactionalId(), call.caller());
         var transaction = new TransactionRef(request.producerId(), request.producerEpoch());
         return GroupCalls.group(call.caller(), Operation.READ, request.groupId())
                 .thenCompose(group ->

@@ -2,7 +2,6 @@ package io.thalweg.broker.kafka.transaction;
 
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaTransactions;
-import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.transaction.coordinator.EndRequest;
@@ -21,12 +20,10 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 final class ProducerRequests {
     private static final int FIRST_END_THAT_RAISES_EPOCH = 5;
 
-    private final ImageView view;
     private final ProducerIds ids;
     private final TransactionCalls calls;
 
-    ProducerRequests(ImageView view, ProducerIds ids, TransactionCalls calls) {
-        this.view = view;
+    ProducerRequests(ProducerIds ids, TransactionCalls calls) {
         this.ids = ids;
         this.calls = calls;
     }
@@ -37,7 +34,7 @@ final class ProducerRequests {
             call.caller().record(ClientEvent.PRODUCER_IDS);
             return initIdempotent();
         }
-        TransactionalId id = KafkaTransactions.writable(name, call.caller(), view.image());
+        TransactionalId id = KafkaTransactions.writable(name, call.caller());
         boolean isNew = request.producerId() < 0;
         if (isNew != (request.producerEpoch() < 0)) {
             throw Errors.INVALID_REQUEST.exception("A producer id and its epoch must be sent together.");
@@ -66,7 +63,7 @@ final class ProducerRequests {
 
     CompletableFuture<EndTxnResponseData> end(EndTxnRequestData request, KafkaCall call) {
         var end = new EndRequest(
-                KafkaTransactions.writable(request.transactionalId(), call.caller(), view.image()),
+                KafkaTransactions.writable(request.transactionalId(), call.caller()),
                 new TransactionRef(request.producerId(), request.producerEpoch()),
                 request.committed(),
                 call.version() >= FIRST_END_THAT_RAISES_EPOCH

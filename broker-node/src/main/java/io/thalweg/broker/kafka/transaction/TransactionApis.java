@@ -19,7 +19,7 @@ public final class TransactionApis {
 
     public static void addTo(ApiTable table, KafkaParts parts, AuditLog audit) {
         var calls = new TransactionCalls(parts.groups().transactions(), parts.listener());
-        var producers = new ProducerRequests(parts.view(), parts.data().producerIds(), calls);
+        var producers = new ProducerRequests(parts.data().producerIds(), calls);
         var participants = new AddParticipants(parts.view(), calls);
         var offsets = new TxnOffsetCommit(parts, calls);
         var descriptions = new DescribeTransactions(parts.view(), calls);

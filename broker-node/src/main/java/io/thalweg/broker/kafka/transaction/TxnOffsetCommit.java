@@ -48,7 +48,7 @@ final class TxnOffsetCommit implements ApiTable.Handler<TxnOffsetCommitRequestDa
 
     @Override
     public CompletableFuture<TxnOffsetCommitResponseData> answer(TxnOffsetCommitRequestData request, KafkaCall call) {
-        TransactionalId id = KafkaTransactions.writable(request.transactionalId(), call.caller(), view.image());
+        TransactionalId id = KafkaTransactions.writable(request.transactionalId(), call.caller());
         return checks.commit(plain(request), call, (group, offsets) -> store(id, group, offsets, request, call))
                 .thenApply(TxnOffsetCommit::transactional);
     }

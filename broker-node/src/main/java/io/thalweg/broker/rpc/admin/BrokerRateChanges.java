@@ -26,11 +26,10 @@ record BrokerRateChanges(FreshImages images, MetadataChanges proposals) {
                 request.getBrokerId(),
                 request.getSetMap(),
                 request.getUnsetList().stream().distinct().toList());
-        // kafka-reassign-partitions --verify always removes the rates, so this must succeed at every feature level.
+        // kafka-reassign-partitions --verify always removes the rates, also where there are none.
         if (command.set().isEmpty() && image.rates().of(command.broker()).isEmpty()) {
             return proposals.unchanged(image);
         }
-        // The trial also keeps the command from voters of an older release, which cannot read it.
         if (CommandApply.apply(image, command, image.index() + 1).reply() instanceof CommandReply.Rejected rejected) {
             return CompletableFuture.failedFuture(new RejectedException(Replies.failure(rejected)));
         }

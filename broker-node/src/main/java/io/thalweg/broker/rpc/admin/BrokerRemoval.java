@@ -12,7 +12,6 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Drain;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.planning.PlannedMove;
 import io.thalweg.metadata.planning.ReassignmentPlan;
@@ -99,7 +98,7 @@ final class BrokerRemoval {
                     Map.of("broker", id.toString())));
         }
         try {
-            MoveBatches.checkThrottle(image, request.getThrottle());
+            MoveBatches.checkThrottle(request.getThrottle());
         } catch (RejectedException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -107,7 +106,7 @@ final class BrokerRemoval {
                 .fold(
                         plan -> request.getDryRun()
                                 ? CompletableFuture.completedFuture(dryRun(image, id, plan))
-                                : drained(image, broker).thenCompose(nothing -> moved(image, id, plan, request)),
+                                : drained(broker).thenCompose(nothing -> moved(image, id, plan, request)),
                         rejected -> failed(Replies.failure(rejected)));
     }
 
@@ -123,12 +122,10 @@ final class BrokerRemoval {
                 .build();
     }
 
-    private CompletableFuture<Long> drained(ClusterImage image, Broker broker) {
-        boolean marks = image.counters().featureLevel() >= FeatureLevel.FULL_PLACEMENT;
-        boolean done = marks ? broker.drain() == Drain.DECOMMISSION : broker.draining();
-        return done
+    private CompletableFuture<Long> drained(Broker broker) {
+        return broker.drain() == Drain.DECOMMISSION
                 ? CompletableFuture.completedFuture(0L)
-                : proposals.accepted(new Command.DrainBroker(broker.id(), true, marks), false);
+                : proposals.accepted(new Command.DrainBroker(broker.id(), true, true), false);
     }
 
     private CompletableFuture<DecommissionBrokerResponse> moved(

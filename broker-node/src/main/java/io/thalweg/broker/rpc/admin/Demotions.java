@@ -7,11 +7,8 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.Succession;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Degradation;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.DemoteBrokerRequest;
 import io.thalweg.proto.v1.DemoteBrokerResponse;
-import io.thalweg.proto.v1.ErrorReason;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** Demotes and restores brokers for an operator. Thread-safe, never blocks. */
@@ -25,26 +22,13 @@ record Demotions(FreshImages images, MetadataChanges proposals, DrainWait drains
         BrokerId broker = new BrokerId(request.getBrokerId());
         Degradation.Cause cause = request.getDemote() ? Degradation.Cause.OPERATOR : Degradation.Cause.NONE;
         return log.tell(
-                        proposals.once(
-                                marked -> images.next().thenCompose(image -> propose(marked, image, broker, cause))),
+                        proposals.once(marked -> images.next()
+                                .thenCompose(image -> marked.accepted(
+                                        new Command.DegradeBroker(broker, cause, "", image.index()), false))),
                         index -> Deeds.demoted(request))
                 .thenCompose(index -> drains.until(image -> isReplaced(image, broker), broker, waitMillis))
                 .thenApply(left ->
                         DemoteBrokerResponse.newBuilder().setLeadersLeft(left).build());
-    }
-
-    private static CompletableFuture<Long> propose(
-            MetadataChanges marked, ClusterImage image, BrokerId broker, Degradation.Cause cause) {
-        // Voters of an older release cannot read the command, so it must not reach the log.
-        if (image.counters().featureLevel() < FeatureLevel.DEMOTION) {
-            return CompletableFuture.failedFuture(new RejectedException(new Failure(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "Demoting a broker needs feature level " + FeatureLevel.DEMOTION
-                            + ": upgrade all brokers, then run `thalweg cluster features --finalise "
-                            + FeatureLevel.DEMOTION + "`. Until then, drain or stop the broker.",
-                    Map.of("level", Integer.toString(FeatureLevel.DEMOTION)))));
-        }
-        return marked.accepted(new Command.DegradeBroker(broker, cause, "", image.index()), false);
     }
 
     private static boolean isReplaced(ClusterImage image, BrokerId broker) {

@@ -45,7 +45,6 @@ record GroupSettingCalls(FreshImages images, MetadataChanges proposals, int defa
                         .build());
     }
 
-    /** The trial keeps the command out of the log while voters of an older release cannot read it. */
     private CompletableFuture<Long> propose(Command.ConfigureGroup command, ClusterImage image, boolean validateOnly) {
         Applied trial = CommandApply.apply(image, command, image.index() + 1);
         Map<String, String> after = new TreeMap<>(trial.image().groupSettings(command.group()));

@@ -40,37 +40,35 @@ public final class MetadataChanges {
     private final MetadataLink metadata;
     private final ImageView view;
     private final Supplier<UUID> ids;
-    private final LegacyRetries legacy;
     private final @Nullable RunningAttempt running;
 
-    /** @param response is stored with the next change */
-    private record RunningAttempt(UserAttempt attempt, long execution, AtomicInteger steps, CallResponse response) {
-
-        RunningAttempt(UserAttempt attempt, long execution) {
-            this(attempt, execution, new AtomicInteger(), CallResponse.EMPTY);
+    /**
+     * @param numbered whether the client numbers its attempts, so that a retry can find a stored result
+     * @param response is stored with the next change
+     */
+    private record RunningAttempt(
+            UserAttempt attempt, boolean numbered, long execution, AtomicInteger steps, CallResponse response) {
+        RunningAttempt(UserAttempt attempt, boolean numbered, long execution) {
+            this(attempt, numbered, execution, new AtomicInteger(), CallResponse.EMPTY);
         }
     }
 
     /** @param ids returns random ids for the calls that have none */
     public MetadataChanges(MetadataLink metadata, ImageView view, Supplier<UUID> ids) {
-        this(ids, new LegacyRetries(metadata, view, null), null);
+        this(metadata, view, ids, null);
     }
 
-    private MetadataChanges(Supplier<UUID> ids, LegacyRetries legacy, @Nullable RunningAttempt running) {
-        this.metadata = legacy.metadata();
-        this.view = legacy.view();
+    private MetadataChanges(
+            MetadataLink metadata, ImageView view, Supplier<UUID> ids, @Nullable RunningAttempt running) {
+        this.metadata = metadata;
+        this.view = view;
         this.ids = ids;
-        this.legacy = legacy;
         this.running = running;
     }
 
     /** The image of this broker. */
     public ImageView view() {
         return view;
-    }
-
-    LegacyRetries legacy() {
-        return legacy;
     }
 
     /** Returns a proposer that stores this response with its change, for the retries of the call. */
@@ -80,12 +78,13 @@ public final class MetadataChanges {
 
     /** The same for a response in the caller's own encoding. */
     public MetadataChanges responding(CallResponse response) {
-        return running == null || legacy.mark() == null
+        return running == null || !running.numbered()
                 ? this
                 : new MetadataChanges(
+                        metadata,
+                        view,
                         ids,
-                        legacy,
-                        new RunningAttempt(running.attempt(), running.execution(), running.steps(), response));
+                        new RunningAttempt(running.attempt(), true, running.execution(), running.steps(), response));
     }
 
     /**
@@ -98,11 +97,12 @@ public final class MetadataChanges {
         if (command instanceof Command.Barrier) {
             return metadata.propose(command, waitUntilServed, TIMEOUT_MILLIS);
         }
-        return legacy.applies() ? legacy.propose(command, waitUntilServed) : step(command, waitUntilServed);
+        return step(command, waitUntilServed);
     }
 
     private CompletableFuture<Proposed> step(Command command, boolean waitUntilServed) {
-        RunningAttempt call = running == null ? new RunningAttempt(new UserAttempt(0, ids.get(), 1), 0) : running;
+        RunningAttempt call =
+                running == null ? new RunningAttempt(new UserAttempt(0, ids.get(), 1), false, 0) : running;
         var once = new Command.Once(
                 call.attempt(), call.execution(), call.steps().incrementAndGet(), call.response(), command);
         return metadata.propose(once, waitUntilServed, TIMEOUT_MILLIS);
@@ -114,11 +114,6 @@ public final class MetadataChanges {
                 ErrorReason.ERROR_REASON_TIMED_OUT,
                 "The change may have taken effect; check the current state. "
                         + Replies.failure(problem).message())));
-    }
-
-    /** Waits for the index, and returns an older image if that takes too long. */
-    static CompletableFuture<ClusterImage> ownImage(ImageView view, long index) {
-        return view.atLeast(index).completeOnTimeout(view.image(), OWN_IMAGE_WAIT_SECONDS, TimeUnit.SECONDS);
     }
 
     /**
@@ -135,9 +130,9 @@ public final class MetadataChanges {
         String user = CallerPrincipal.of(context).name();
         UserAttempt attempt = Objects.requireNonNullElseGet(
                 AttemptHeader.identify(context, user), () -> new UserAttempt(AttemptHeader.hashOf(user), ids.get(), 1));
-        var started = new RunningAttempt(attempt, ids.get().getLeastSignificantBits());
-        var marked = new MetadataChanges(
-                ids, new LegacyRetries(metadata, view, AttemptHeader.ATTEMPT.get(context)), started);
+        var started = new RunningAttempt(
+                attempt, AttemptHeader.ATTEMPT.get(context) != null, ids.get().getLeastSignificantBits());
+        var marked = new MetadataChanges(metadata, view, ids, started);
         if (!attempt.isRetry()) {
             // A proxy may send an attempt twice. The second execution changes nothing, and fails.
             return call.apply(marked).exceptionallyCompose(problem -> {
@@ -149,9 +144,6 @@ public final class MetadataChanges {
                         ? repeat.apply(stored)
                         : CompletableFuture.failedFuture(problem);
             });
-        }
-        if (marked.legacy.applies()) {
-            return marked.legacy.fenceEarlierAttempts().thenComposeAsync(fenced -> call.apply(marked), context::run);
         }
         return fence(attempt)
                 .thenComposeAsync(
@@ -182,14 +174,14 @@ public final class MetadataChanges {
      * @return the index of the stored result, or else that of the image
      */
     public CompletableFuture<Long> unchanged(ClusterImage image) {
-        return legacy.mark() == null || legacy.applies()
+        return running == null || !running.numbered()
                 ? CompletableFuture.completedFuture(image.index())
                 : step(new Command.Barrier(), false).thenCompose(this::accepted);
     }
 
     /** For a change that is not a command: checks the fence before it, and stores the result after it if possible. */
     <A extends Message> CompletableFuture<A> around(Supplier<CompletableFuture<A>> change) {
-        if (running == null || legacy.mark() == null || legacy.applies()) {
+        if (running == null || !running.numbered()) {
             return change.get();
         }
         return fence(running.attempt())
@@ -231,6 +223,8 @@ public final class MetadataChanges {
      */
     public CompletableFuture<Long> accepted(Proposed outcome) {
         return Replies.accepted(outcome.reply())
-                .thenCompose(accepted -> ownImage(view, outcome.index()).thenApply(image -> outcome.index()));
+                .thenCompose(accepted -> view.atLeast(outcome.index())
+                        .completeOnTimeout(view.image(), OWN_IMAGE_WAIT_SECONDS, TimeUnit.SECONDS)
+                        .thenApply(image -> outcome.index()));
     }
 }

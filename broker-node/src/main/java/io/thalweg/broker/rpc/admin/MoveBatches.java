@@ -11,7 +11,6 @@ import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.CallResult;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Reassignment;
 import io.thalweg.metadata.model.Topic;
@@ -19,14 +18,12 @@ import io.thalweg.metadata.planning.PlannedMove;
 import io.thalweg.metadata.planning.ReassignmentPlan;
 import io.thalweg.metadata.planning.ReassignmentPlanner;
 import io.thalweg.metadata.planning.SpreadPlanner;
-import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.PartitionMove;
 import io.thalweg.proto.v1.ReassignPartitionsRequest;
 import io.thalweg.proto.v1.ReassignPartitionsResponse;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
-import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -60,7 +57,7 @@ final class MoveBatches {
         return images.next().thenComposeAsync(image -> {
             try {
                 checkForm(request);
-                checkThrottle(image, request.getThrottle());
+                checkThrottle(request.getThrottle());
                 ReassignPartitionsResponse.Builder response = ReassignPartitionsResponse.newBuilder();
                 List<PlannedMove> moves = plan(image, request, response);
                 if (request.getDryRun()) {
@@ -102,18 +99,10 @@ final class MoveBatches {
     }
 
     /** Refuses a throttle that would not be kept. */
-    static void checkThrottle(ClusterImage image, long throttle) throws RejectedException {
+    static void checkThrottle(long throttle) throws RejectedException {
         if (throttle != 0 && throttle < LEAST_THROTTLE) {
             throw new RejectedException(Failure.invalid(
                     "A throttle must be at least " + LEAST_THROTTLE + " bytes per second, not " + throttle + "."));
-        }
-        if (throttle != 0 && image.counters().featureLevel() < FeatureLevel.THROTTLE) {
-            throw new RejectedException(new Failure(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "A throttle needs feature level " + FeatureLevel.THROTTLE
-                            + ": upgrade all brokers, then run `thalweg cluster features --finalise "
-                            + FeatureLevel.THROTTLE + "`.",
-                    Map.of("level", Integer.toString(FeatureLevel.THROTTLE))));
         }
     }
 

@@ -3,7 +3,6 @@ package io.thalweg.broker.rpc.admin;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.planning.MoveGroups;
@@ -41,10 +40,10 @@ final class MovePace {
     CompletableFuture<List<PlannedMove>> next(
             ClusterImage image, List<PlannedMove> moves, List<Partition> running, int maxMoving) {
         int level = image.counters().featureLevel();
-        if (maxMoving > 0 || level < FeatureLevel.MOVE_GROUPS) {
-            int limit = maxMoving > 0 ? maxMoving : MoveGroups.FEW;
-            return CompletableFuture.completedFuture(
-                    moves.stream().limit(Math.max(0, limit - running.size())).toList());
+        if (maxMoving > 0) {
+            return CompletableFuture.completedFuture(moves.stream()
+                    .limit(Math.max(0, maxMoving - running.size()))
+                    .toList());
         }
         MoveGroups groups = new MoveGroups(level, running);
         List<PlannedMove> group = new ArrayList<>();

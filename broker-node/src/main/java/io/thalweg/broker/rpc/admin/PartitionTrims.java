@@ -11,7 +11,6 @@ import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
@@ -56,7 +55,7 @@ final class PartitionTrims {
     CompletableFuture<TrimPartitionResponse> trim(ClusterImage image, TrimPartitionRequest request) {
         try {
             Topic topic = TopicChanges.named(image, request.getTopic(), request.getTopicId());
-            requireTrimmable(image, topic);
+            requireTrimmable(topic);
             Partition stored = PartitionLookup.partition(image, topic, request.getPartition());
             PartitionId partition = stored.id();
             PartitionPositions positions = leaderPositions(partition, request.getOffset());
@@ -118,16 +117,8 @@ final class PartitionTrims {
                         answers);
     }
 
-    private static void requireTrimmable(ClusterImage image, Topic topic) throws RejectedException {
+    private static void requireTrimmable(Topic topic) throws RejectedException {
         TopicChanges.requireOfClients(topic);
-        int level = FeatureLevel.COMPACTION;
-        if (image.counters().featureLevel() < level) {
-            throw new RejectedException(new Failure(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "Trimming needs feature level " + level + ": upgrade all brokers, then run `thalweg cluster"
-                            + " features --finalise " + level + "`.",
-                    Map.of("level", Integer.toString(level))));
-        }
         if (!topic.config().cleanupPolicy().deletes()) {
             throw new RejectedException(new Failure(
                     ErrorReason.ERROR_REASON_INVALID_CONFIG,

@@ -14,7 +14,7 @@ import java.util.concurrent.ConcurrentHashMap;
  * shutdown only for one broker at a time.
  *
  * @param silent the brokers that did not respond
- * @param leaving the brokers that have been told to stop; releases up to 0.4.0 do not report this
+ * @param leaving the brokers that have been told to stop
  */
 public record PeerSurvey(Set<BrokerId> silent, Set<BrokerId> leaving) {
     private static final String PEER = "peer";

@@ -6,7 +6,6 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.BrokerSecurityInfo;
 import io.thalweg.proto.v1.ClientNaming;
 import io.thalweg.proto.v1.ReportReplicasRequest;
@@ -78,7 +77,7 @@ public final class SecurityCensus {
                 .setTlsMode(registeredMode(broker))
                 .build();
         Endpoint peer = broker.listener(PEER);
-        if (peer == null || !broker.active() || !knowsTls(broker)) {
+        if (peer == null || !broker.active()) {
             return CompletableFuture.completedFuture(known);
         }
         return asker.report(
@@ -91,13 +90,6 @@ public final class SecurityCensus {
     }
 
     private static TlsMode registeredMode(Broker broker) {
-        if (!knowsTls(broker)) {
-            return TlsMode.TLS_MODE_OFF;
-        }
         return broker.security().tlsRequired() ? TlsMode.TLS_MODE_REQUIRED : TlsMode.TLS_MODE_UNSPECIFIED;
-    }
-
-    private static boolean knowsTls(Broker broker) {
-        return broker.registration().featureLevel() >= FeatureLevel.ACCESS;
     }
 }

@@ -160,7 +160,7 @@ public record TierEnabler(
     private static CompletableFuture<Long> propose(
             ClusterImage image, TierChange change, Supplier<CompletableFuture<Void>> probe, MetadataChanges proposals) {
         Command command = change.command();
-        // The trial also keeps the probe and the command from brokers of an older release.
+        // A command that would be rejected needs no probe.
         if (CommandApply.apply(image, command, image.index() + 1).reply() instanceof CommandReply.Rejected rejected) {
             return CompletableFuture.failedFuture(new RejectedException(Replies.failure(rejected)));
         }

@@ -32,7 +32,7 @@ record TopicAttachment(TierEnabler tiering, ByteString encodedSource) implements
             return CompletableFuture.failedFuture(
                     new RejectedException(Failure.invalid(String.valueOf(e.getMessage()))));
         }
-        // The trial also keeps the probe and the command from brokers of an older release.
+        // A command that would be rejected needs no probe.
         Command trial = new TierChange.Attach(planned, source).command();
         if (CommandApply.apply(image, trial, image.index() + 1).reply() instanceof CommandReply.Rejected rejected) {
             return CompletableFuture.failedFuture(new RejectedException(Replies.failure(rejected)));

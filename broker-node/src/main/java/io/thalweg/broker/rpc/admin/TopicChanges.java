@@ -9,7 +9,6 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.planning.AlterationPlan;
 import io.thalweg.proto.v1.AlterTopicRequest;
@@ -23,7 +22,6 @@ import io.thalweg.proto.v1.DescribeTopicResponse;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
 import java.util.function.Supplier;
@@ -65,22 +63,14 @@ final class TopicChanges {
 
     CompletableFuture<CreateTopicResponse> create(CreateTopicRequest request, Creation creation) {
         return images.next().thenCompose(image -> {
-            Topic existing = image.topic(request.getName());
-            if (existing != null
-                    && !request.getValidateOnly()
-                    && proposals.legacy().isAsCreatedByThisCall(existing)) {
-                return confirmCreation(image, existing);
-            }
             TopicPlanning.Plan plan;
             try {
                 plan = planning.plan(image, request);
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
-            Command.CreateTopic planned = proposals.legacy().withIdOfCall(plan.command());
-            return creation.command(image, planned)
-                    .thenCompose(proposal ->
-                            create(image, request, new TopicPlanning.Plan(planned, plan.warnings()), proposal));
+            return creation.command(image, plan.command())
+                    .thenCompose(proposal -> create(image, request, plan, proposal));
         });
     }
 
@@ -101,21 +91,6 @@ final class TopicChanges {
                 .responding(response.build())
                 .accepted(proposal, true)
                 .thenApply(index -> response.setMetadataIndex(index).build());
-    }
-
-    /** Responds to a retry without a stored result. Another proposal could undo a concurrent deletion. */
-    private CompletableFuture<CreateTopicResponse> confirmCreation(ClusterImage image, Topic topic) {
-        Partition first =
-                Objects.requireNonNull(image.partition(topic.partitions().get(0)));
-        return proposals
-                .accepted(new Command.Barrier(), true)
-                .thenApply(index -> CreateTopicResponse.newBuilder()
-                        .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
-                        .setPartitions(topic.partitions().size())
-                        .setReplicas(first.replicas().size())
-                        .putAllConfig(ImageAnswers.settings(topic))
-                        .setMetadataIndex(index)
-                        .build());
     }
 
     CompletableFuture<AlterTopicResponse> alter(AlterTopicRequest request) {

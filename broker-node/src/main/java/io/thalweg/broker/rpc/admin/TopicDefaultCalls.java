@@ -27,8 +27,7 @@ record TopicDefaultCalls(FreshImages images, MetadataChanges changes, TopicDefau
         return images.next()
                 .thenApply(image -> DescribeTopicDefaultsResponse.newBuilder()
                         .putAllStored(image.topicDefaults().values())
-                        .putAllConfigured(
-                                (DefaultedSettings.isSupported(image) ? configured : TopicDefaults.NONE).values())
+                        .putAllConfigured(configured.values())
                         .build());
     }
 
@@ -43,13 +42,6 @@ record TopicDefaultCalls(FreshImages images, MetadataChanges changes, TopicDefau
         var command = new Command.SetTopicDefaults(
                 request.getSetMap(), request.getUnsetList().stream().distinct().toList());
         var response = AlterTopicDefaultsResponse.newBuilder();
-        // Kafka's AlterConfigs removes every default that it does not name, so this succeeds at every feature level.
-        if (command.set().isEmpty() && !DefaultedSettings.isSupported(image)) {
-            return proposals
-                    .unchanged(image)
-                    .thenApply(index -> response.setMetadataIndex(index).build());
-        }
-        // The trial also keeps the command from voters of an older release, which cannot read it.
         Applied trial = CommandApply.apply(image, command, image.index() + 1);
         if (trial.reply() instanceof CommandReply.Rejected rejected) {
             return CompletableFuture.failedFuture(new RejectedException(Replies.failure(rejected)));

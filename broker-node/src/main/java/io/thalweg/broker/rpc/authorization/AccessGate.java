@@ -103,7 +103,7 @@ public final class AccessGate implements ServerInterceptor {
         if (need == Need.BROKER && !authorizer.admitsWithout(actor, method, "a broker")) {
             throw new RejectedException(Refusals.reserved(actor.user(), method, "a broker, on the peer port"));
         }
-        CallQuota quota = quotas.begin(actor.user(), connection, authorizer::featureLevel);
+        CallQuota quota = quotas.begin(actor.user(), connection);
         if (quota == null) {
             audit.record(AuditEvent.refused(actor, method, "", "too many connections"));
             throw new RejectedException(Refusals.tooManyConnections(actor.user()));

@@ -87,8 +87,7 @@ public final class Caller {
     }
 
     /**
-     * The roles to store with the user's name, for later checks of the permission to read a topic. Each has an ACL,
-     * so there are none below the feature level of roles.
+     * The roles to store with the user's name, for later checks of the permission to read a topic. Each has an ACL.
      */
     public Set<String> readerRoles() {
         return roles.isEmpty() ? roles : grants().readerRoles();

@@ -11,7 +11,6 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.group.GroupMessages;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.access.Operation;
@@ -86,11 +85,6 @@ public final class CutEndpoint extends CutServiceGrpc.CutServiceImplBase {
 
     private CutCensus.Scope scope(Caller caller, List<ByteString> topicIds) throws RejectedException {
         ClusterImage image = view.image();
-        if (image.counters().featureLevel() < FeatureLevel.CUTS) {
-            throw new RejectedException(Failure.of(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "Cuts need feature level " + FeatureLevel.CUTS + "; upgrade all brokers, and finalize the level."));
-        }
         if (topicIds.size() > MAX_TOPICS) {
             throw new RejectedException(Failure.invalid("A cut may have at most " + MAX_TOPICS + " topics."));
         }

@@ -263,8 +263,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
         answer(client, rights -> {
             GroupId group = rights.group(Operation.READ, request.getGroup());
             var offsets = GroupMessages.offsets(request.getOffsetsList());
-            UserAttempt attempt = AttemptHeader.forCoordinator(
-                    view.image(), Caller.current().actor().user());
+            UserAttempt attempt = AttemptHeader.current(Caller.current().actor().user());
             var reset = rights.commit(false, offsets.keySet(), existing)
                     .thenCompose(
                             exist -> calls.<Boolean>call(outcome -> groups.reset(group, offsets, attempt, outcome)))
@@ -280,8 +279,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
     public void deleteGroup(DeleteGroupRequest request, StreamObserver<DeleteGroupResponse> client) {
         answer(client, rights -> {
             GroupId group = rights.group(Operation.DELETE, request.getGroup());
-            UserAttempt attempt = AttemptHeader.forCoordinator(
-                    view.image(), Caller.current().actor().user());
+            UserAttempt attempt = AttemptHeader.current(Caller.current().actor().user());
             CompletableFuture<Boolean> deleted = calls.call(outcome -> groups.delete(group, attempt, outcome));
             return log.tell(deleted, done -> "Group " + group + " deleted")
                     .thenApply(done -> DeleteGroupResponse.getDefaultInstance());
@@ -293,8 +291,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
         answer(client, rights -> {
             GroupId group = rights.group(Operation.DELETE, request.getGroup());
             MemberId member = GroupMessages.member(request.getMemberId());
-            UserAttempt attempt = AttemptHeader.forCoordinator(
-                    view.image(), Caller.current().actor().user());
+            UserAttempt attempt = AttemptHeader.current(Caller.current().actor().user());
             CompletableFuture<Boolean> removed =
                     calls.call(outcome -> groups.removeMember(group, member, attempt, outcome));
             return log.tell(removed, done -> "Group " + group + ": member " + member + " removed")

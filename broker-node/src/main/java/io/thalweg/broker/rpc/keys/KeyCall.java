@@ -101,7 +101,7 @@ record KeyCall(String topic, ByteString topicId, ByteString key, PeerKeyRequest 
                     Map.of("topic", topic)));
         }
         if (found.hidden() || !found.config().keyIndex()) {
-            throw new RejectedException(KeyFailures.disabled(image, found));
+            throw new RejectedException(KeyFailures.disabled(found));
         }
         return found;
     }

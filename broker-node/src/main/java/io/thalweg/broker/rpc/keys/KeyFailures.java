@@ -5,8 +5,6 @@ import io.thalweg.broker.keys.KeyResult;
 import io.thalweg.broker.keys.KeyedRecord;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.Map;
@@ -17,10 +15,7 @@ import java.util.function.Function;
 final class KeyFailures {
     private KeyFailures() {}
 
-    static Failure disabled(ClusterImage image, Topic topic) {
-        if (image.counters().featureLevel() < FeatureLevel.KEY_INDEX) {
-            return Failure.needsLevel("Calls by key need", FeatureLevel.KEY_INDEX);
-        }
+    static Failure disabled(Topic topic) {
         return unusable(
                 topic,
                 "disabled",

@@ -16,7 +16,6 @@ import io.thalweg.broker.transaction.TransactionNumbers;
 import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.ErrorReason;
@@ -130,18 +129,9 @@ public final class Appender {
     private void submit(AppendRequest request, Object writer, Consumer<Outcome> answer) {
         RecordBatch batch = request.batch();
         ClusterImage image = parts.view().image();
-        Failure misplaced = batch.isTransactional() ? checkTransactional(request, image) : null;
+        Failure misplaced = batch.isTransactional() ? checkTransactional(request) : null;
         if (misplaced != null) {
             answer.accept(Outcome.failed(misplaced));
-        } else if (StoredForm.needsDeclaredSizesLevel(batch)
-                && image.counters().featureLevel() < FeatureLevel.DECLARED_SIZES) {
-            String message = "Copying a batch above 15 MiB needs feature level " + FeatureLevel.DECLARED_SIZES + ".";
-            answer.accept(Outcome.failed(Failure.of(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, message)));
-        } else if (StoredForm.needsKafkaTopicsLevel(batch)
-                && image.counters().featureLevel() < FeatureLevel.KAFKA_TOPICS) {
-            String message = "Copying a batch with a log append time or above 8 MiB needs feature level "
-                    + FeatureLevel.KAFKA_TOPICS + ".";
-            answer.accept(Outcome.failed(Failure.of(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, message)));
         } else if (parts.budget().take(batch.length())) {
             Topic topic = image.topic(request.partition().topic());
             Completion completion = new Completion(request, writer, topic, answer, nanos.getAsLong());
@@ -151,11 +141,7 @@ public final class Appender {
         }
     }
 
-    private static @Nullable Failure checkTransactional(AppendRequest request, ClusterImage image) {
-        int level = FeatureLevel.TRANSACTIONS;
-        if (image.counters().featureLevel() < level) {
-            return Failure.needsLevel("Transactions need", level);
-        }
+    private static @Nullable Failure checkTransactional(AppendRequest request) {
         if (request.transaction() == null) {
             return Failure.invalid("A transactional batch needs a transactional id.");
         }

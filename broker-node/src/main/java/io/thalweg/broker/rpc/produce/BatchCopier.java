@@ -18,7 +18,6 @@ import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.broker.security.quota.Throttle;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
@@ -62,8 +61,7 @@ final class BatchCopier {
         }
         return request.getStartLog()
                 ? CompletableFuture.completedFuture(startLog(partition, request))
-                : waves.append(
-                        partition, request, parts.view().image().counters().featureLevel() >= FeatureLevel.WIDE_GAPS);
+                : waves.append(partition, request);
     }
 
     private PartitionId admit(CopyBatchesRequest request, Caller caller) throws RejectedException {
@@ -73,16 +71,6 @@ final class BatchCopier {
             new TopicCheck(caller, Operation.DELETE).require(request.getTopicId(), "");
         }
         ClusterImage image = parts.view().image();
-        if (image.counters().featureLevel() < FeatureLevel.COPIES) {
-            throw new RejectedException(Failure.of(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "Copying batches needs feature level " + FeatureLevel.COPIES + "."));
-        }
-        if (request.getFillTimeMillis() != 0 && image.counters().featureLevel() < FeatureLevel.TIMED_GAPS) {
-            throw new RejectedException(Failure.of(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "fill_time_millis needs feature level " + FeatureLevel.TIMED_GAPS + "."));
-        }
         Topic topic = PartitionLookup.topic(image, request.getTopicId(), "");
         if (topic.internal()) {
             throw new RejectedException(Failure.of(

@@ -38,24 +38,21 @@ final class CopyPlan {
     private final BatchSeed seed;
     private final List<AppendRequest> appends = new ArrayList<>();
     private final int maxAppends;
-    private final boolean wideGaps;
     private long logEnd;
     private int batches;
 
-    private CopyPlan(PartitionId partition, long logEnd, int maxAppends, boolean wideGaps) {
-        this.wideGaps = wideGaps;
+    private CopyPlan(PartitionId partition, long logEnd, int maxAppends) {
         this.maxAppends = maxAppends;
         this.partition = partition;
         this.seed = BatchIntake.seed(partition);
         this.logEnd = logEnd;
     }
 
-    static CopyPlan of(PartitionId partition, CopyBatchesRequest request, boolean wideGaps) throws RejectedException {
-        return of(partition, request, MOST_APPENDS, wideGaps);
+    static CopyPlan of(PartitionId partition, CopyBatchesRequest request) throws RejectedException {
+        return of(partition, request, MOST_APPENDS);
     }
 
-    static CopyPlan of(PartitionId partition, CopyBatchesRequest request, int maxAppends, boolean wideGaps)
-            throws RejectedException {
+    static CopyPlan of(PartitionId partition, CopyBatchesRequest request, int maxAppends) throws RejectedException {
         if (request.getExpectedLogEnd() < 0 || request.getExpectedLogEnd() > Long.MAX_VALUE / 2) {
             throw new RejectedException(Failure.invalid("expected_log_end is not a valid offset."));
         }
@@ -67,7 +64,7 @@ final class CopyPlan {
         }
         ByteBuffer id = request.getSourceTopicId().asReadOnlyByteBuffer();
         var source = new BatchSeed(id.getLong(), id.getLong(), partition.index());
-        var plan = new CopyPlan(partition, request.getExpectedLogEnd(), maxAppends, wideGaps);
+        var plan = new CopyPlan(partition, request.getExpectedLogEnd(), maxAppends);
         try {
             plan.copy(RecordBatches.of(SharedBytes.buffer(request.getBatches())), source, request.getFromOffset());
         } catch (MalformedBatchException e) {
@@ -104,10 +101,7 @@ final class CopyPlan {
 
     private void fillTo(long offset, long appendTimeMillis) {
         while (logEnd < offset && appends.size() < maxAppends) {
-            add(
-                    wideGaps
-                            ? CopiedBatches.wideGap(logEnd, offset, seed, appendTimeMillis)
-                            : CopiedBatches.gap(logEnd, offset, seed, appendTimeMillis));
+            add(CopiedBatches.wideGap(logEnd, offset, seed, appendTimeMillis));
         }
     }
 

@@ -35,17 +35,17 @@ final class CopyWaves {
     }
 
     /** Appends only the first wave if the budget has no room for the others to wait. */
-    CompletableFuture<CopyBatchesResponse> append(PartitionId partition, CopyBatchesRequest request, boolean wideGaps)
+    CompletableFuture<CopyBatchesResponse> append(PartitionId partition, CopyBatchesRequest request)
             throws RejectedException {
         int bytes = request.getBatches().size();
         int maxAppends = Math.max(CopyPlan.MOST_APPENDS, Math.min(MAX_APPENDS, bytes / REQUEST_BYTES_PER_APPEND));
-        CopyPlan plan = CopyPlan.of(partition, request, maxAppends, wideGaps);
+        CopyPlan plan = CopyPlan.of(partition, request, maxAppends);
         if (plan.appends().size() <= CopyPlan.MOST_APPENDS) {
             return appendFrom(plan, 0);
         }
         long planBytes = bytes + (long) plan.appends().size() * APPEND_OVERHEAD_BYTES;
         if (!budget.takeIfRoomy(planBytes)) {
-            return appendFrom(CopyPlan.of(partition, request, wideGaps), 0);
+            return appendFrom(CopyPlan.of(partition, request), 0);
         }
         return CompletableFuture.completedFuture(0)
                 .thenCompose(first -> appendFrom(plan, first))

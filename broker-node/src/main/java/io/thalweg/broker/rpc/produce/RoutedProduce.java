@@ -10,7 +10,6 @@ import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -63,11 +62,7 @@ final class RoutedProduce {
         return call.request().hasRecords()
                 && !call.batch().hasRemaining()
                 && (call.request().getPartition() == ANY_PARTITION
-                        || call.request().getForward() && mayForward());
-    }
-
-    private boolean mayForward() {
-        return parts.view().image().counters().featureLevel() >= FeatureLevel.QUEUES;
+                        || call.request().getForward());
     }
 
     /** Fails with a {@link RejectedException}. */
@@ -87,9 +82,7 @@ final class RoutedProduce {
             return;
         }
         int count = request.getRecords().getRecordsCount();
-        if (!mayForward()) {
-            throw new RejectedException(Failure.needsLevel("A write without a partition needs", FeatureLevel.QUEUES));
-        } else if (request.hasExpectedLogEnd()) {
+        if (request.hasExpectedLogEnd()) {
             throw new RejectedException(Failure.invalid("expected_log_end needs an explicit partition."));
         } else if (count < 1 || count > MAX_RECORDS && batching == Batching.ONE_PER_PARTITION) {
             throw new RejectedException(Failure.invalid(

@@ -3,7 +3,6 @@ package io.thalweg.broker.rpc.produce;
 import io.thalweg.broker.record.BatchProblem;
 import io.thalweg.broker.record.BatchRewrite;
 import io.thalweg.broker.record.BatchSeed;
-import io.thalweg.broker.record.KafkaBatchValidator;
 import io.thalweg.broker.record.LogAppendTime;
 import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.RecordBatch;
@@ -23,17 +22,6 @@ import java.util.Objects;
 final class StoredForm {
 
     private StoredForm() {}
-
-    /** Whether only a cluster at {@code FeatureLevel.KAFKA_TOPICS} may store the batch. */
-    static boolean needsKafkaTopicsLevel(RecordBatch batch) {
-        return batch.hasLogAppendTime()
-                || batch.length() > TopicConfig.SMALL_MESSAGE_BYTES_LIMIT + KafkaBatchValidator.MAX_EXCESS_BYTES;
-    }
-
-    /** Whether only a cluster at {@code FeatureLevel.DECLARED_SIZES} may store the batch. */
-    static boolean needsDeclaredSizesLevel(RecordBatch batch) {
-        return batch.length() > TopicConfig.LEVEL_5_MESSAGE_BYTES_LIMIT + KafkaBatchValidator.MAX_EXCESS_BYTES;
-    }
 
     /** Whether {@link #of} has to decode the records, which takes too long for an event loop. */
     static boolean needsRewrite(RecordBatch batch, TopicConfig config) {

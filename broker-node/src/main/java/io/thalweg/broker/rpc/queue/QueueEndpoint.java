@@ -15,10 +15,8 @@ import io.thalweg.broker.rpc.StatusMapper;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.group.GroupRights;
 import io.thalweg.broker.rpc.queue.leader.CurrentImages;
-import io.thalweg.broker.rpc.queue.leader.QueueFailures;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AcknowledgeRequest;
@@ -92,18 +90,14 @@ public final class QueueEndpoint extends QueueServiceGrpc.QueueServiceImplBase {
     private CompletableFuture<ClusterImage> awaitMissing(ClusterImage image, GroupId group, List<String> names) {
         List<String> missing =
                 names.stream().filter(name -> image.topic(name) == null).toList();
-        if (missing.isEmpty()
-                || image.counters().featureLevel() < FeatureLevel.QUEUE_CONTROL
-                || image.topic(GroupCoordinators.TOPIC) == null) {
+        if (missing.isEmpty() || image.topic(GroupCoordinators.TOPIC) == null) {
             return CompletableFuture.completedFuture(image);
         }
         return router.parts().groups().awaitTopics(group, missing).handle((done, problem) -> image);
     }
 
-    private GroupId group(Caller caller, String name) throws RejectedException {
-        GroupId group = new GroupRights(caller).group(Operation.READ, name);
-        QueueFailures.requireLevel(view.image());
-        return group;
+    private static GroupId group(Caller caller, String name) throws RejectedException {
+        return new GroupRights(caller).group(Operation.READ, name);
     }
 
     private static List<String> topicNames(ReceiveRequest request) throws RejectedException {

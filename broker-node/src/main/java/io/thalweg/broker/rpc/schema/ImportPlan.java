@@ -11,7 +11,6 @@ import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.command.SchemaError;
 import io.thalweg.metadata.image.SchemaEdit;
 import io.thalweg.metadata.image.SchemaImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.schema.SchemaLimits;
 import io.thalweg.metadata.model.schema.StoredSchema;
 import io.thalweg.metadata.model.schema.Subject;
@@ -32,9 +31,6 @@ final class ImportPlan {
 
     private final ImportSchemasRequest request;
 
-    /** Whether the cluster has the feature level for GUIDs, undeletions and the setting {@code normalize}. */
-    private final boolean extended;
-
     /** The registry with the versions so far, which later ones may reference. */
     private final SchemaEdit preview;
 
@@ -43,20 +39,18 @@ final class ImportPlan {
     private final ImportSchemasResponse.Builder response =
             ImportSchemasResponse.newBuilder().setKnowsExtras(true);
 
-    private ImportPlan(ImportSchemasRequest request, SchemaImage image, boolean extended) {
+    private ImportPlan(ImportSchemasRequest request, SchemaImage image) {
         this.request = request;
-        this.extended = extended;
         this.preview = new SchemaEdit(image);
     }
 
-    static CompletableFuture<ImportPlan> of(
-            ImportSchemasRequest request, SchemaImage image, boolean extended, SchemaPool pool) {
+    static CompletableFuture<ImportPlan> of(ImportSchemasRequest request, SchemaImage image, SchemaPool pool) {
         if (Math.max(request.getVersionsCount(), request.getSubjectsCount()) > SchemaLimits.MAX_IMPORT_ENTRIES
                 || request.getSerializedSize() > MAX_REQUEST_BYTES) {
             throw rejected(Failure.invalid("An import may have %d versions, as many subjects, and %d bytes. Split it."
                     .formatted(SchemaLimits.MAX_IMPORT_ENTRIES, MAX_REQUEST_BYTES)));
         }
-        CompletableFuture<ImportPlan> result = completedFuture(new ImportPlan(request, image, extended));
+        CompletableFuture<ImportPlan> result = completedFuture(new ImportPlan(request, image));
         for (SchemaVersion version : request.getVersionsList()) {
             result = result.thenCompose(plan -> pool.submit(checker -> plan.add(version, checker)));
         }
@@ -77,9 +71,6 @@ final class ImportPlan {
         StoredSchema schema = known != null && candidate.isVerbatim(known) ? known : parse(candidate, version);
         schema = withExtras(schema, message);
         SubjectVersion present = image.version(version.subject(), version.number());
-        if (!extended && request.getUndelete() && present != null && present.deleted() && !version.deleted()) {
-            warnOfLevel("The target keeps " + version.describe() + " soft-deleted");
-        }
         StoredSchema earlier = schemas.putIfAbsent(version.id(), schema);
         if (earlier != null && !earlier.hash().equals(schema.hash())) {
             throw rejected(SchemaError.NOT_PERMITTED, "The import gives the id " + version.id() + " to two schemas.");
@@ -93,20 +84,9 @@ final class ImportPlan {
         return this;
     }
 
-    private StoredSchema withExtras(StoredSchema schema, SchemaVersion message) {
-        StoredSchema result = SchemaGuids.attach(
+    private static StoredSchema withExtras(StoredSchema schema, SchemaVersion message) {
+        return SchemaGuids.attach(
                 message.getGuid(), message.getCountingWriters() ? schema.withCountingWriters() : schema);
-        if (extended || result.sourceGuid() == null) {
-            return result;
-        }
-        warnOfLevel("Schema " + message.getId()
-                + " is imported without its GUID, so records with that GUID in a header cannot be decoded");
-        return result.withSourceGuid(null);
-    }
-
-    private void warnOfLevel(String omission) {
-        response.addWarnings(omission + ". Run `thalweg cluster features --finalise " + FeatureLevel.EXTENDED_SCHEMAS
-                + "` in the target, and copy again.");
     }
 
     /** Other registries accept some schemas that our libraries reject. Their records must remain readable. */
@@ -129,15 +109,10 @@ final class ImportPlan {
             if (!each.getSubject().equals(Subject.GLOBAL)) {
                 SchemaRequests.checkSubject(each.getSubject());
             }
-            if (each.getNormalize() && !extended) {
-                warnOfLevel("The setting 'normalize' of "
-                        + (each.getSubject().isEmpty() ? "the registry" : "subject '" + each.getSubject() + "'")
-                        + " is not imported");
-            }
             subjects.add(new Subject(
                     each.getSubject(),
                     SchemaRequests.config(each.getCompatibility(), each.getMode())
-                            .withNormalize(extended && each.hasNormalize() ? each.getNormalize() : null),
+                            .withNormalize(each.hasNormalize() ? each.getNormalize() : null),
                     each.getHighestVersion(),
                     0));
         }
@@ -146,7 +121,7 @@ final class ImportPlan {
                 versions,
                 subjects,
                 request.getHighestId(),
-                extended && request.getUndelete(),
+                request.getUndelete(),
                 request.hasReleaseId() ? request.getReleaseId() : null);
     }
 

@@ -23,7 +23,6 @@ import io.thalweg.metadata.command.SchemaChange;
 import io.thalweg.metadata.command.SchemaError;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.SchemaImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionException;
@@ -87,10 +86,6 @@ final class SchemaCalls {
     /** This broker's image, which may be behind. */
     SchemaImage local() {
         return changes.view().image().schemas();
-    }
-
-    boolean isExtended() {
-        return changes.view().image().counters().featureLevel() >= FeatureLevel.EXTENDED_SCHEMAS;
     }
 
     <T> CompletableFuture<T> on(SchemaImage image, Step<T> step) {
@@ -196,7 +191,7 @@ final class SchemaCalls {
             if (change == null) {
                 return unchanged(plan);
             }
-            // A trial keeps large rejected commands out of the log, and all commands away from older voters.
+            // A trial keeps large rejected commands out of the log.
             ClusterImage current = changes.view().image();
             Applied trial = CommandApply.apply(current, change.command(), current.index() + 1);
             if (trial.reply() instanceof CommandReply.Rejected rejection && !isStale(rejection)) {

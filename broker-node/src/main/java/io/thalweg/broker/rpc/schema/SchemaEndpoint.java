@@ -188,16 +188,15 @@ public final class SchemaEndpoint extends SchemaServiceGrpc.SchemaServiceImplBas
             }
             return calls.change(
                     SchemaConfigResponse.getDefaultInstance(),
-                    image -> completedFuture(new SchemaPlans(caller, image).configure(request, calls.isExtended())));
+                    image -> completedFuture(new SchemaPlans(caller, image).configure(request)));
         });
     }
 
     /** The method table checks the permission. */
     @Override
     public void importSchemas(ImportSchemasRequest request, StreamObserver<ImportSchemasResponse> client) {
-        SchemaCalls.Step<SchemaPlans.Plan<ImportSchemasResponse>> planner =
-                image -> ImportPlan.of(request, image, calls.isExtended(), pool)
-                        .thenApply(plan -> new SchemaPlans.Plan<>(plan.change(), after -> plan.response()));
+        SchemaCalls.Step<SchemaPlans.Plan<ImportSchemasResponse>> planner = image -> ImportPlan.of(request, image, pool)
+                .thenApply(plan -> new SchemaPlans.Plan<>(plan.change(), after -> plan.response()));
         calls.serve(
                 request,
                 client,

@@ -204,18 +204,17 @@ final class SchemaPlans {
                 after -> response.build());
     }
 
-    /** Below the feature level, nothing is normalized, so "false" is accepted but not stored. */
-    private static @Nullable Boolean normalize(String value, boolean extended) {
+    private static @Nullable Boolean normalize(String value) {
         return switch (value) {
             case "" -> null;
             case "true" -> true;
-            case "false" -> extended ? false : null;
+            case "false" -> false;
             default ->
                 throw rejected(SchemaError.INVALID_COMPATIBILITY, "The setting 'normalize' must be true or false.");
         };
     }
 
-    Plan<SchemaConfigResponse> configure(AlterSchemaConfigRequest request, boolean extended) {
+    Plan<SchemaConfigResponse> configure(AlterSchemaConfigRequest request) {
         String name = request.getSubject();
         boolean global = name.equals(Subject.GLOBAL);
         if (!global) {
@@ -229,7 +228,7 @@ final class SchemaPlans {
                         request.hasMode() ? request.getMode() : subject.config().modeName())
                 .withNormalize(
                         request.hasNormalize()
-                                ? normalize(request.getNormalize(), extended)
+                                ? normalize(request.getNormalize())
                                 : subject.config().normalize());
         boolean importing = image.mode(name) == SchemaConfig.Mode.IMPORT;
         boolean starts = !importing && config.mode() == SchemaConfig.Mode.IMPORT;

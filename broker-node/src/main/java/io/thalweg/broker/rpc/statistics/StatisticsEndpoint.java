@@ -75,9 +75,7 @@ public final class StatisticsEndpoint extends StatisticsServiceGrpc.StatisticsSe
     }
 
     private static BrokerStatistics unavailable(Broker broker) {
-        String why = broker.active()
-                ? "The broker does not respond, or runs an older release."
-                : "The broker is not active.";
+        String why = broker.active() ? "The broker does not respond." : "The broker is not active.";
         return BrokerStatistics.newBuilder()
                 .setBrokerId(broker.id().value())
                 .setError(StatusMapper.status(Failure.of(ErrorReason.ERROR_REASON_BROKER_NOT_READY, why)))

@@ -1,15 +1,11 @@
 package io.thalweg.broker.rpc.statistics;
 
-import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
-import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageResponse;
-import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.TopicUsage;
 import java.util.Comparator;
 import java.util.List;
@@ -43,11 +39,6 @@ public final class TopicUsageCensus {
     CompletableFuture<DescribeTopicUsageResponse> describe(
             DescribeTopicUsageRequest request, Predicate<String> visible) {
         ClusterImage image = view.image();
-        if (image.counters().featureLevel() < FeatureLevel.TOPIC_USAGE) {
-            return CompletableFuture.failedFuture(new RejectedException(Failure.of(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "Topic sizes and traffic require feature level " + FeatureLevel.TOPIC_USAGE + ".")));
-        }
         List<CompletableFuture<DescribeTopicUsageResponse>> asked = image.brokers().stream()
                 .sorted(Comparator.comparing(Broker::id))
                 .map(broker -> reports.apply(broker)

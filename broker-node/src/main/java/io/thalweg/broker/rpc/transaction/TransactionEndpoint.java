@@ -30,7 +30,6 @@ import io.thalweg.broker.transaction.coordinator.TransactionDescription;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AbortTransactionRequest;
@@ -50,7 +49,6 @@ import io.thalweg.proto.v1.InitTransactionsResponse;
 import io.thalweg.proto.v1.ListTransactionsRequest;
 import io.thalweg.proto.v1.ListTransactionsResponse;
 import io.thalweg.proto.v1.TransactionServiceGrpc;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 
 /** The transaction service of one listener. Thread-safe. */
@@ -231,23 +229,10 @@ public final class TransactionEndpoint extends TransactionServiceGrpc.Transactio
     private <T> void respond(StreamObserver<T> client, Request<T> request) {
         CompletableFuture<T> outcome;
         try {
-            requireFeatureLevel();
             outcome = request.run(Caller.current());
         } catch (RejectedException e) {
             outcome = CompletableFuture.failedFuture(e);
         }
         Replies.send(outcome, client);
-    }
-
-    private void requireFeatureLevel() throws RejectedException {
-        int level = FeatureLevel.TRANSACTIONS;
-        int finalised = view.image().counters().featureLevel();
-        if (finalised < level) {
-            throw new RejectedException(new Failure(
-                    ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
-                    "Transactions require feature level " + level + ", and the cluster uses " + finalised
-                            + ": upgrade all brokers, then run `thalweg cluster features --finalise " + level + "`.",
-                    Map.of("level", Integer.toString(level))));
-        }
     }
 }

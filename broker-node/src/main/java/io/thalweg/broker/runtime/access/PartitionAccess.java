@@ -131,8 +131,8 @@ public interface PartitionAccess {
      * Makes the log begin at any offset up to the high watermark, also inside a batch; but no later than at
      * {@link PartitionPositions#recordsEnd}, where consumers stand that have read all, or at an open
      * transaction. The answer comes when that is
-     * committed, so no later leader knows a lower log start. Needs {@code FeatureLevel.COMPACTION}, which the caller
-     * checks. The future is completed on a thread that must not be blocked.
+     * committed, so no later leader knows a lower log start.
+     * The future is completed on a thread that must not be blocked.
      *
      * @return the log start, which may have been higher already; or why not
      */

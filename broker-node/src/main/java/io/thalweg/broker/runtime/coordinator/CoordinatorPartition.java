@@ -100,8 +100,8 @@ public final class CoordinatorPartition<S extends Iterable<Shard>> implements Co
         this.context = context;
         this.rows = new CommittedRows(tables, context.observer());
         this.appender = new RowAppender(partitions, id);
-        this.snapshots = new TableSnapshots(
-                id, partitions, rows, appender, context.clockMillis(), context.maySnapshot(), this::onChunkRefused);
+        this.snapshots =
+                new TableSnapshots(id, partitions, rows, appender, context.clockMillis(), this::onChunkRefused);
         this.markers = new ResolutionMarkers(id.index(), appender);
         this.failures = new ShardFailureLog(LOG, notes, TOPIC + "-" + id.index());
     }

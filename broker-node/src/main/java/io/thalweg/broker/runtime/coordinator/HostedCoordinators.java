@@ -6,7 +6,6 @@ import io.thalweg.broker.runtime.link.PartitionMailbox;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -39,7 +38,7 @@ public final class HostedCoordinators<S extends Iterable<Shard>> {
             CoordinatorContext.RowObserver observer,
             LongSupplier clockMillis) {
         this.image = image;
-        this.context = new CoordinatorContext<>(shards, observer, clockMillis, this::maySnapshot, hosted::remove);
+        this.context = new CoordinatorContext<>(shards, observer, clockMillis, hosted::remove);
     }
 
     /** Adds a replica; called on its loop. */
@@ -76,15 +75,6 @@ public final class HostedCoordinators<S extends Iterable<Shard>> {
         } else {
             partition.request(use, failed, handler);
         }
-    }
-
-    /**
-     * Older brokers replicate a trimmed log correctly, except after a forced recovery. A downgrade therefore remains
-     * possible, and the level need not be finalised.
-     */
-    private boolean maySnapshot() {
-        return image.get().brokers().stream()
-                .allMatch(broker -> broker.registration().featureLevel() >= FeatureLevel.COORDINATOR_SNAPSHOTS);
     }
 
     /** Tells all coordinators here of topics that appeared, grew or were deleted, and of changed rights. */

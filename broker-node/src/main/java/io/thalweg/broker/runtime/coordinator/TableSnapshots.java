@@ -9,7 +9,6 @@ import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.List;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 import org.jspecify.annotations.Nullable;
@@ -40,30 +39,24 @@ final class TableSnapshots {
     private final CommittedRows rows;
     private final RowAppender appender;
     private final LongSupplier clockMillis;
-    private final BooleanSupplier allowed;
     private final Consumer<Refusal> onRefused;
     private long pausedUntilMillis = Long.MIN_VALUE;
     /** The chunk that has no response yet. */
     private @Nullable Chunk inFlight;
 
-    /**
-     * @param allowed whether a snapshot may begin
-     * @param onRefused is told that a chunk was refused
-     */
+    /** @param onRefused is told that a chunk was refused */
     TableSnapshots(
             PartitionId partition,
             PartitionAccess partitions,
             CommittedRows rows,
             RowAppender appender,
             LongSupplier clockMillis,
-            BooleanSupplier allowed,
             Consumer<Refusal> onRefused) {
         this.partition = partition;
         this.partitions = partitions;
         this.rows = rows;
         this.appender = appender;
         this.clockMillis = clockMillis;
-        this.allowed = allowed;
         this.onRefused = onRefused;
     }
 
@@ -87,7 +80,7 @@ final class TableSnapshots {
     }
 
     private boolean isDue() {
-        return partitions.sizeBytes(partition).orElse(0) > 2 * rows.sizeBytes() + SLACK_BYTES && allowed.getAsBoolean();
+        return partitions.sizeBytes(partition).orElse(0) > 2 * rows.sizeBytes() + SLACK_BYTES;
     }
 
     /**

@@ -11,12 +11,9 @@ import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.group.classic.ClassicSync;
 import io.thalweg.broker.group.classic.Ticket;
 import io.thalweg.broker.runtime.coordinator.DiskUse;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.List;
 import java.util.Map;
-import java.util.function.Supplier;
 
 /**
  * The requests of classic members, used like {@link GroupAccess}. What the protocol's rules say is an answer; a
@@ -24,11 +21,9 @@ import java.util.function.Supplier;
  */
 public final class ClassicRequests {
     private final CoordinatorRoute route;
-    private final Supplier<ClusterImage> image;
 
-    ClassicRequests(CoordinatorRoute route, Supplier<ClusterImage> image) {
+    ClassicRequests(CoordinatorRoute route) {
         this.route = route;
-        this.image = image;
     }
 
     /** One request, as the shard takes it. */
@@ -38,18 +33,13 @@ public final class ClassicRequests {
 
     /** May wait for as long as the group's rebalance timeout. */
     public void join(ClassicJoin join, GroupListener<ClassicAnswer> listener) {
-        // All rows of classic groups follow from a join. A broker that cannot read them could not coordinate any more.
-        if (image.get().counters().featureLevel() < FeatureLevel.KAFKA_RECORDS) {
-            listener.done(new ClassicAnswer.Plain(ClassicError.COORDINATOR_NOT_AVAILABLE));
-        } else {
-            Call call = (shard, ticket, now) -> shard.onJoin(join, ticket, now);
-            route.toGroup(
-                    join.group(),
-                    DiskUse.ofMembership(join.memberId().isEmpty()),
-                    listener,
-                    (driver, reply) -> driver.admission(join.group(), reply)
-                            .join(shard -> shard.isFirstJoin(join), () -> driver.classic(reply, call)));
-        }
+        Call call = (shard, ticket, now) -> shard.onJoin(join, ticket, now);
+        route.toGroup(
+                join.group(),
+                DiskUse.ofMembership(join.memberId().isEmpty()),
+                listener,
+                (driver, reply) -> driver.admission(join.group(), reply)
+                        .join(shard -> shard.isFirstJoin(join), () -> driver.classic(reply, call)));
     }
 
     /** May wait for as long as the group's rebalance timeout. */

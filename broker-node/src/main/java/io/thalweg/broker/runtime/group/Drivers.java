@@ -8,10 +8,8 @@ import io.thalweg.broker.runtime.coordinator.Term;
 import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.share.coordinator.ShardLimits;
 import io.thalweg.broker.share.coordinator.ShareShard;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.Iterator;
 import java.util.List;
-import java.util.function.IntSupplier;
 
 /** The shards of one term of a coordinator partition, and the links between them. */
 final class Drivers implements Iterable<Shard> {
@@ -28,11 +26,9 @@ final class Drivers implements Iterable<Shard> {
             CoordinatorMemory memory,
             TransactionContext context,
             ShardLimits limits,
-            IntSupplier featureLevel,
             OffsetRetention retention) {
         var consumers = new ClassicShard(rights, term.nowMillis());
         var queues = new ShareShard(limits, consumers.shard()::usesName, term.leaderEpoch(), term.nowMillis());
-        queues.followTopicsIf(() -> featureLevel.getAsInt() >= FeatureLevel.QUEUE_CONTROL);
         consumers.shard().excludeNames(queues::exists);
         transactions = new TransactionDriver(term, context, consumers, memory);
         groups = new GroupDriver(term, consumers, memory, transactions::onMemberRemoved);

@@ -25,7 +25,6 @@ import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.share.coordinator.ShardLimits;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -44,7 +43,6 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.Function;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
@@ -85,9 +83,7 @@ public final class GroupCoordinators implements GroupAccess {
     /** For simulations, which lower the limits. */
     public GroupCoordinators(
             Supplier<ClusterImage> image, LongSupplier clockMillis, long heapBytes, ShardLimits limits) {
-        IntSupplier level = () -> image.get().counters().featureLevel();
-        this.memory = new CoordinatorMemory(
-                heapBytes, this::hostedCount, () -> level.getAsInt() >= FeatureLevel.CLIENT_LIMITS);
+        this.memory = new CoordinatorMemory(heapBytes, this::hostedCount);
         NewestPolicy policy = new NewestPolicy(image);
         ReadRights rights =
                 (user, roles, topic) -> policy.get().permits(user, roles, Right.topic(Operation.READ, topic));
@@ -98,14 +94,14 @@ public final class GroupCoordinators implements GroupAccess {
         this.retention = new OffsetRetention(image);
         this.hosted = new HostedCoordinators<>(
                 image,
-                term -> new Drivers(term, rights, memory, context, limits, level, retention),
+                term -> new Drivers(term, rights, memory, context, limits, retention),
                 memory::onRow,
                 clockMillis);
         this.route = hosted::request;
-        this.classic = new ClassicRequests(route, image);
-        this.heartbeats = new HeartbeatRequests(route, image);
+        this.classic = new ClassicRequests(route);
+        this.heartbeats = new HeartbeatRequests(route);
         this.shares = new ShareRequests(route);
-        this.transactions = new TransactionRequests(route, hosted.partitions(), context, level);
+        this.transactions = new TransactionRequests(route, hosted.partitions(), context);
     }
 
     private int hostedCount() {

@@ -10,14 +10,11 @@ import io.thalweg.broker.group.HeartbeatRequest;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.runtime.coordinator.DiskUse;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.Map;
 import java.util.function.BiConsumer;
 import java.util.function.BiFunction;
 import java.util.function.Predicate;
-import java.util.function.Supplier;
 
 /**
  * The requests of heartbeat members, used like {@link GroupAccess}. What the protocol's rules say is an answer; a
@@ -25,30 +22,20 @@ import java.util.function.Supplier;
  */
 public final class HeartbeatRequests {
     private final CoordinatorRoute route;
-    private final Supplier<ClusterImage> image;
 
-    HeartbeatRequests(CoordinatorRoute route, Supplier<ClusterImage> image) {
+    HeartbeatRequests(CoordinatorRoute route) {
         this.route = route;
-        this.image = image;
     }
 
     public void heartbeat(HeartbeatRequest request, GroupListener<HeartbeatAnswer> listener) {
-        // A broker of the first feature level cannot restore a member that subscribes by names and by pattern at once.
-        int level = image.get().counters().featureLevel();
-        if (level < FeatureLevel.KAFKA_RECORDS) {
-            listener.done(HeartbeatAnswer.refused(
-                    HeartbeatError.COORDINATOR_NOT_AVAILABLE,
-                    "the cluster's feature level is below " + FeatureLevel.KAFKA_RECORDS));
-        } else {
-            Predicate<ClassicShard> addsMember = serving -> request.epoch() == HeartbeatRequest.JOIN
-                    && !serving.shard().hasMember(request.group(), request.member(), request.staticId());
-            run(
-                    DiskUse.ofMembership(request.epoch() == HeartbeatRequest.JOIN),
-                    request.group(),
-                    (admission, task) -> admission.join(addsMember, task),
-                    (shard, now) -> shard.onMemberHeartbeat(request, level >= FeatureLevel.KAFKA_GROUP_ROWS, now),
-                    listener);
-        }
+        Predicate<ClassicShard> addsMember = serving -> request.epoch() == HeartbeatRequest.JOIN
+                && !serving.shard().hasMember(request.group(), request.member(), request.staticId());
+        run(
+                DiskUse.ofMembership(request.epoch() == HeartbeatRequest.JOIN),
+                request.group(),
+                (admission, task) -> admission.join(addsMember, task),
+                (shard, now) -> shard.onMemberHeartbeat(request, now),
+                listener);
     }
 
     /** Commits positions in partitions that the caller has looked up. */

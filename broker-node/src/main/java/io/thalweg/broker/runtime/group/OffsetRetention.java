@@ -2,7 +2,6 @@ package io.thalweg.broker.runtime.group;
 
 import io.thalweg.broker.group.GroupExpiry;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicNames;
 import java.time.Duration;
 import java.util.function.Supplier;
@@ -32,9 +31,6 @@ final class OffsetRetention {
             return null;
         }
         ClusterImage now = image.get();
-        if (now.counters().featureLevel() < FeatureLevel.GROUP_EXPIRY) {
-            return "until feature level " + FeatureLevel.GROUP_EXPIRY + " is finalized";
-        }
         // The members are in the source, and a mirror writes only the offsets that change.
         boolean standby = now.topic(TopicNames.MIRROR_REGISTER) != null && now.topic(TopicNames.MIRROR_FENCE) == null;
         return standby ? "until this standby is promoted with `thalweg cluster promote`" : null;

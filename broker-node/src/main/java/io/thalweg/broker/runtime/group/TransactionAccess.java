@@ -29,8 +29,7 @@ import java.util.function.Predicate;
  *
  * <ul>
  *   <li>{@link GroupRefusal.ByTransaction}: the rules of transactions refuse the request;
- *   <li>{@link GroupRefusal.ByGroup}: the owning member is unknown or may not commit the offsets. With the reason
- *       INVALID_REQUEST, the cluster's feature level does not allow transactions;
+ *   <li>{@link GroupRefusal.ByGroup}: the owning member is unknown or may not commit the offsets;
  *   <li>{@link GroupRefusal.NotCoordinator}: the request was not started;
  *   <li>{@link GroupRefusal.ByPartition}: the request may be repeated. If its outcome is unknown, the refusal is not
  *       definite.
@@ -79,10 +78,7 @@ public interface TransactionAccess {
     /** Adds offsets to a transaction, at the coordinator of their group. */
     void commitOffsets(OffsetsRequest request, GroupListener<OffsetsResult> listener);
 
-    /**
-     * As {@link GroupAccess#offsets}, but waits up to 500 ms while one of the partitions has a pending offset. It works
-     * at every feature level.
-     */
+    /** As {@link GroupAccess#offsets}, but waits up to 500 ms while one of the partitions has a pending offset. */
     void stableOffsets(GroupId group, Set<PartitionId> partitions, GroupListener<StableOffsets> listener);
 
     /**

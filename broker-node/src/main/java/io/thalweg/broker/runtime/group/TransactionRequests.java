@@ -29,7 +29,6 @@ import io.thalweg.broker.transaction.coordinator.ShardFigures;
 import io.thalweg.broker.transaction.coordinator.TransactionDescription;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LeaderEpoch;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.HashMap;
@@ -40,7 +39,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.BiConsumer;
 import java.util.function.Consumer;
-import java.util.function.IntSupplier;
 import java.util.function.IntUnaryOperator;
 import java.util.function.Predicate;
 
@@ -57,18 +55,15 @@ final class TransactionRequests implements TransactionAccess {
     private final CoordinatorRoute route;
     private final Map<PartitionId, CoordinatorPartition<Drivers>> hosted;
     private final TransactionContext context;
-    private final IntSupplier featureLevel;
 
     /** @param hosted a live view of the partitions on this broker */
     TransactionRequests(
             CoordinatorRoute route,
             Map<PartitionId, CoordinatorPartition<Drivers>> hosted,
-            TransactionContext context,
-            IntSupplier featureLevel) {
+            TransactionContext context) {
         this.route = route;
         this.hosted = hosted;
         this.context = context;
-        this.featureLevel = featureLevel;
     }
 
     @Override
@@ -226,13 +221,11 @@ final class TransactionRequests implements TransactionAccess {
     public CompletableFuture<Boolean> writeMarker(int shard, TransactionMarker marker) {
         var stored = new CompletableFuture<Boolean>();
         GroupListener<Boolean> listener = GroupListener.of(stored::complete, refusal -> stored.complete(false));
-        if (isEnabled(listener)) {
-            run(
-                    count -> shard,
-                    DiskUse.USES_RESERVE,
-                    listener,
-                    (drivers, call) -> drivers.transactions.offsets().onMarker(marker, () -> call.done(true)));
-        }
+        run(
+                count -> shard,
+                DiskUse.USES_RESERVE,
+                listener,
+                (drivers, call) -> drivers.transactions.offsets().onMarker(marker, () -> call.done(true)));
         return stored;
     }
 
@@ -317,15 +310,12 @@ final class TransactionRequests implements TransactionAccess {
         write(index, DiskUse.USES_RESERVE, listener, request);
     }
 
-    /** A request that may write rows, which brokers of an earlier feature level cannot read. */
     private <T> void write(
             IntUnaryOperator index,
             DiskUse use,
             GroupListener<T> listener,
             BiConsumer<TransactionDriver, ListenerReply<T>> request) {
-        if (isEnabled(listener)) {
-            run(index, use, listener, (drivers, call) -> request.accept(drivers.transactions, call));
-        }
+        run(index, use, listener, (drivers, call) -> request.accept(drivers.transactions, call));
     }
 
     private <T> void writeOffsets(
@@ -334,15 +324,13 @@ final class TransactionRequests implements TransactionAccess {
             Map<PartitionId, CommittedOffset> offsets,
             GroupListener<T> listener,
             BiConsumer<TransactionDriver, ListenerReply<T>> request) {
-        if (isEnabled(listener)) {
-            run(
-                    group::coordinatorPartition,
-                    DiskUse.USES_RESERVE,
-                    listener,
-                    (drivers, call) -> drivers.groups
-                            .admission(group, call)
-                            .commit(byMember, offsets, () -> request.accept(drivers.transactions, call)));
-        }
+        run(
+                group::coordinatorPartition,
+                DiskUse.USES_RESERVE,
+                listener,
+                (drivers, call) -> drivers.groups
+                        .admission(group, call)
+                        .commit(byMember, offsets, () -> request.accept(drivers.transactions, call)));
     }
 
     /** A request that writes nothing, so that only the lease shows that this broker is the coordinator. */
@@ -381,16 +369,6 @@ final class TransactionRequests implements TransactionAccess {
     /** A producer acts on a rejection, so a write must prove that no other coordinator has taken the request. */
     private static void rejectAfterWrite(ListenerReply<?> call, GroupRejection rejection) {
         call.reject(new Decision(List.of(Row.proof()), () -> {}), new GroupRefusal.ByGroup(rejection));
-    }
-
-    private boolean isEnabled(GroupListener<?> listener) {
-        if (featureLevel.getAsInt() >= FeatureLevel.TRANSACTIONS) {
-            return true;
-        }
-        listener.refused(invalid("Transactions need feature level " + FeatureLevel.TRANSACTIONS
-                + ": upgrade all brokers, then run `thalweg cluster features --finalise " + FeatureLevel.TRANSACTIONS
-                + "`."));
-        return false;
     }
 
     private static GroupRefusal invalid(String message) {

@@ -29,7 +29,6 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.Succession;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TopicConfig;
 import java.util.ArrayList;
@@ -151,11 +150,9 @@ public final class HostedPartition implements TurnMember {
     public void onImage(Turn turn, ClusterImage image, Partition partition, PartitionView view) {
         resources.config(image.topic(partition.id().topic()));
         replicas = partition.replicas();
-        int level = image.counters().featureLevel();
-        replica.allowPreviousLog(level >= FeatureLevel.PREVIOUS_LOG);
         // No client sees the offsets of an internal topic, and its applier learns the log end from the EpochStart.
-        replica.allowDenseOffsets(level >= FeatureLevel.DENSE_OFFSETS && !view.internal());
-        boolean trimmed = resources.trim().onImage(partition, level);
+        replica.allowDenseOffsets(!view.internal());
+        boolean trimmed = resources.trim().onImage(partition);
         if (resources.onTier(partition.tier()) || trimmed) {
             turn.touch(this);
         }

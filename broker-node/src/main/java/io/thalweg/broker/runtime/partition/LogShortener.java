@@ -77,7 +77,7 @@ public final class LogShortener {
             // What retention has deleted is named too: the answer is a promise, and retention makes none.
             long logStart = Math.max(target, layout.logStart());
             // Retention trims a clean section in every pass, and such a log has gaps anyway.
-            if (resources.trim().isAvailable() && layout.cleanSection() == null) {
+            if (layout.cleanSection() == null) {
                 propose(turn, new TrimProposal(partition.name().uid(), now.leaderEpoch(), logStart), answer);
             } else {
                 append(turn, CompactionRecords.trim(partition.name().seed(), logStart), answer);

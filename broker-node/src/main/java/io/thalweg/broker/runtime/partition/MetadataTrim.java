@@ -1,22 +1,19 @@
 package io.thalweg.broker.runtime.partition;
 
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 
 /** The offset to which the cluster metadata has trimmed a partition. Only for the partition's loop. */
 final class MetadataTrim {
     private long leaderEpoch;
     private long offset;
-    private boolean available;
 
     /** Takes over the trim of an image. Returns whether the offset has changed. */
-    boolean onImage(Partition partition, int featureLevel) {
+    boolean onImage(Partition partition) {
         long before = offset;
         long epoch = partition.leaderEpoch().value();
         // The image can be older than an accepted proposal. Only a recovery, in a new epoch, lowers the offset.
         offset = epoch == leaderEpoch ? Math.max(offset, partition.trimmedTo()) : partition.trimmedTo();
         leaderEpoch = epoch;
-        available = featureLevel >= FeatureLevel.DENSE_OFFSETS;
         return offset != before;
     }
 
@@ -25,11 +22,6 @@ final class MetadataTrim {
         if (epoch == leaderEpoch) {
             offset = Math.max(offset, trimmedTo);
         }
-    }
-
-    /** Whether the feature level permits such trims. */
-    boolean isAvailable() {
-        return available;
     }
 
     long offset() {

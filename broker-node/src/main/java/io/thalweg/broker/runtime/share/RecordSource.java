@@ -9,7 +9,6 @@ import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.SharePartition;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import java.util.Optional;
 import java.util.function.Predicate;
@@ -116,12 +115,6 @@ final class RecordSource {
 
     private void followMetadata() {
         ClusterImage image = context.ports.image().get();
-        if (image.counters().featureLevel() >= FeatureLevel.EXTENDED_QUEUE_STATE) {
-            partition.allowExtendedState();
-        }
-        if (image.counters().featureLevel() >= FeatureLevel.DURABLE_JOBS) {
-            partition.schedule().allowKeyFilter();
-        }
         Topic topic = image.topic(key.partition().topic());
         long millis = topic != null && topic.config().cleanupPolicy().deletes()
                 ? topic.config().retentionMillis()

@@ -53,21 +53,21 @@ public interface ShareGroups {
         return reset(group, offsets, Map.of());
     }
 
-    /** A reset after which the group also skips the records that the filters match. Filters need feature level 4. */
+    /** A reset after which the group also skips the records that the filters match. */
     CompletableFuture<Void> reset(GroupId group, Map<PartitionId, Long> offsets, Map<PartitionId, ResetFilter> filters);
 
     /** Removes the state of a group without members in these topics. */
     CompletableFuture<Void> deleteOffsets(GroupId group, Set<TopicId> topics);
 
-    /** Makes the group read these missing topics from their start when they are created. Needs feature level 4. */
+    /** Makes the group read these missing topics from their start when they are created. */
     CompletableFuture<Void> awaitTopics(GroupId group, List<String> names);
 
     /** Deletes a group without members, with its settings and state. */
     CompletableFuture<Void> delete(GroupId group);
 
-    /** The read position is negative if the group has not read the partition. Needs feature level 4. */
+    /** The read position is negative if the group has not read the partition. */
     CompletableFuture<SavedState> exportState(ShareKey key);
 
-    /** Returns whether the group was ahead of the imported state. Needs feature level 4. */
+    /** Returns whether the group was ahead of the imported state. */
     CompletableFuture<Boolean> importState(ShareKey key, SavedState state, boolean replace);
 }

@@ -2,8 +2,6 @@ package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.tier.JobSegment;
 import io.thalweg.broker.tier.TierExpiry;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 
 /** Decides when the leader of one partition tries a {@link JobSegment}. For the thread of the pass. */
 final class JobMerges {
@@ -25,12 +23,8 @@ final class JobMerges {
         held = value;
     }
 
-    /** A broker of 0.4.0 would reject the epoch of a reader that stands in a gap. */
-    boolean isDue(ClusterImage image, TierExpiry expiry, long nowMillis) {
-        return held
-                && image.counters().featureLevel() >= FeatureLevel.DURABLE_JOBS
-                && nowMillis >= nextMillis
-                && expiry.jobs().isKnown();
+    boolean isDue(TierExpiry expiry, long nowMillis) {
+        return held && nowMillis >= nextMillis && expiry.jobs().isKnown();
     }
 
     /**

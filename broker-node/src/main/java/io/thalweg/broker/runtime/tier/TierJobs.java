@@ -165,14 +165,13 @@ final class TierJobs {
     }
 
     /** Removes the expired records between jobs, up to an offset. Is canceled if that would free too little. */
-    CompletableFuture<TierProposal> mergeJobs(
-            TierKeys keys, Partition partition, TierExpiry expiry, long endOffset, boolean wideGaps) {
+    CompletableFuture<TierProposal> mergeJobs(TierKeys keys, Partition partition, TierExpiry expiry, long endOffset) {
         UUID topic = partition.id().topic().value();
         var seed = new BatchSeed(
                 topic.getMostSignificantBits(),
                 topic.getLeastSignificantBits(),
                 partition.id().index());
-        var merge = new JobSegment(expiry, reader(keys, partition), seed, wideGaps);
+        var merge = new JobSegment(expiry, reader(keys, partition), seed);
         CompletableFuture<TierProposal> result = submit(() -> {
             SegmentUpload upload = merge.prepare(
                     endOffset, settings.sizes().segmentBytes(), ports.random().getAsLong());

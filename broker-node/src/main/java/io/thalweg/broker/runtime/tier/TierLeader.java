@@ -10,7 +10,6 @@ import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Topic;
@@ -213,8 +212,8 @@ final class TierLeader {
             var rule = new TierExpiry(root, logStart, limits, backlog.bytes(), unfinished);
             merges.setHeld(rule.isHeldByJobs());
             DueJob expiry = dueExpiry(keys, partition, rule, now);
-            if (expiry == null && merges.isDue(image, rule, now)) {
-                expiry = dueMerge(keys, partition, rule, now, image.counters().featureLevel());
+            if (expiry == null && merges.isDue(rule, now)) {
+                expiry = dueMerge(keys, partition, rule, now);
             }
             if (expiry != null) {
                 unfinished.onExpiry(rule, topic.name(), time.earliestMillis());
@@ -297,15 +296,10 @@ final class TierLeader {
         });
     }
 
-    private DueJob dueMerge(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis, int featureLevel) {
+    private DueJob dueMerge(TierKeys keys, Partition partition, TierExpiry expiry, long nowMillis) {
         return dueChange(settings.sizes().segmentBytes(), nowMillis, () -> {
             merging = true;
-            return jobs.mergeJobs(
-                    keys,
-                    partition,
-                    expiry,
-                    merges.begin(localStart, nowMillis),
-                    featureLevel >= FeatureLevel.WIDE_GAPS);
+            return jobs.mergeJobs(keys, partition, expiry, merges.begin(localStart, nowMillis));
         });
     }
 

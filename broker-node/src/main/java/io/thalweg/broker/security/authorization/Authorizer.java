@@ -50,11 +50,6 @@ public final class Authorizer {
         return policy.get();
     }
 
-    /** The finalized feature level of the newest image. */
-    public int featureLevel() {
-        return image.get().counters().featureLevel();
-    }
-
     /** Whether the newest image says that the cluster is a promoted standby. */
     public boolean fencesMirrors() {
         return image.get().topic(TopicNames.MIRROR_FENCE) != null;

@@ -9,7 +9,6 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.LongAdder;
-import java.util.function.IntSupplier;
 import java.util.function.LongSupplier;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -90,12 +89,11 @@ public final class Quotas {
      *
      * @param user empty for an anonymous caller
      * @param connection equal for all calls of a connection
-     * @param featureLevel the finalized level, which can rise during the call
      * @return null if the mode is {@code enforce} and the user may not have one more connection
      */
-    public @Nullable CallQuota begin(String user, Object connection, IntSupplier featureLevel) {
+    public @Nullable CallQuota begin(String user, Object connection) {
         if (user.isEmpty()) {
-            return callOf(anonymous, featureLevel, () -> {});
+            return callOf(anonymous, () -> {});
         }
         if (user.equals(UserNames.ADMIN)) {
             return CallQuota.NONE;
@@ -107,13 +105,12 @@ public final class Quotas {
                 return null;
             }
             usage.callBegan(connection);
-            return callOf(usage, featureLevel, () -> end(user, usage, connection));
+            return callOf(usage, () -> end(user, usage, connection));
         }
     }
 
-    private CallQuota callOf(UserUsage usage, IntSupplier featureLevel, Runnable onEnd) {
-        return new CallQuota(
-                (direction, clientId) -> new UserThrottle(this, usage, clientId, direction, featureLevel), onEnd);
+    private CallQuota callOf(UserUsage usage, Runnable onEnd) {
+        return new CallQuota((direction, clientId) -> new UserThrottle(this, usage, clientId, direction), onEnd);
     }
 
     private void end(String user, UserUsage usage, Object connection) {

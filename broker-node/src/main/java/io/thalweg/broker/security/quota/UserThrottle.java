@@ -4,7 +4,6 @@ import io.thalweg.metadata.image.AccessImage;
 import io.thalweg.metadata.model.access.AccessLimits;
 import io.thalweg.metadata.model.access.Quota;
 import java.util.concurrent.atomic.AtomicBoolean;
-import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -23,26 +22,20 @@ final class UserThrottle implements Throttle {
     private final UserUsage usage;
     private final Direction direction;
     private final String clientId;
-    private final IntSupplier featureLevel;
     private final AtomicBoolean scheduled = new AtomicBoolean();
     private volatile @Nullable Limit limit;
     private volatile @Nullable Place place;
 
-    /** The rate at one access index and level. {@code clientQuota} is null if the user's own account is charged. */
+    /** The rate at one access index. {@code clientQuota} is null if the user's own account is charged. */
     private record Limit(
-            long accessIndex,
-            int level,
-            long rate,
-            @Nullable Quota clientQuota,
-            String accountKey) {}
+            long accessIndex, long rate, @Nullable Quota clientQuota, String accountKey) {}
 
     private record Place(ByteAccount account, long position) {}
 
-    UserThrottle(Quotas quotas, UserUsage usage, String clientId, Direction direction, IntSupplier featureLevel) {
+    UserThrottle(Quotas quotas, UserUsage usage, String clientId, Direction direction) {
         this.quotas = quotas;
         this.usage = usage;
         this.direction = direction;
-        this.featureLevel = featureLevel;
         // The extra character keeps a longer id from matching the quota of its prefix.
         this.clientId = clientId.substring(0, Math.min(clientId.length(), AccessLimits.MOST_CHARS + 1));
         ByteAccount account = isLimited() ? account(limit()) : null;
@@ -51,19 +44,14 @@ final class UserThrottle implements Throttle {
 
     private Limit limit() {
         AccessImage image = quotas.access();
-        int level = featureLevel.getAsInt();
         Limit known = limit;
-        if (known == null || known.accessIndex() != image.index() || known.level() != level) {
-            Quota quota = usage.quotaFor(image, level, clientId, direction);
+        if (known == null || known.accessIndex() != image.index()) {
+            Quota quota = usage.quotaFor(image, clientId, direction);
             long rate = quota == null ? Quota.UNLIMITED : direction.bytesPerSecond(quota);
             known = quota != null && quota.hasClientId()
                     ? new Limit(
-                            image.index(),
-                            level,
-                            rate,
-                            quota,
-                            Quota.key(quota.user().isEmpty() ? "" : usage.user(), clientId))
-                    : new Limit(image.index(), level, rate, null, "");
+                            image.index(), rate, quota, Quota.key(quota.user().isEmpty() ? "" : usage.user(), clientId))
+                    : new Limit(image.index(), rate, null, "");
             limit = known;
         }
         return known;

@@ -1,7 +1,6 @@
 package io.thalweg.broker.security.quota;
 
 import io.thalweg.metadata.image.AccessImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.access.Quota;
 import io.thalweg.metadata.model.access.UserNames;
 import java.util.List;
@@ -78,13 +77,12 @@ final class UserUsage {
      * case of an email address applies instead if it is lower.
      */
     @Nullable
-    Quota quotaFor(AccessImage image, int featureLevel, String clientId, Direction direction) {
+    Quota quotaFor(AccessImage image, String clientId, Direction direction) {
         if (image.quotas().isEmpty()) {
             return null;
         }
-        // Anonymous clients count as a user only while the cluster has no others. Release 0.3.0 exempts them, so a
-        // quota that it stored must not throttle them before the operator finalizes a later level.
-        boolean isUser = !anonymous || (image.isUnsecured() && featureLevel >= FeatureLevel.CLIENT_QUOTAS);
+        // Anonymous clients count as a user only while the cluster has no others.
+        boolean isUser = !anonymous || image.isUnsecured();
         // A user's own quota replaces the entire quota of the default user.
         boolean skipsDefault = !isUser || image.quota(user) != null;
         Quota lowest = first(image, List.of(user, UserNames.EVERYONE, ""), skipsDefault, clientId, direction);

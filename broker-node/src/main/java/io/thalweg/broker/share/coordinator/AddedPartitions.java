@@ -17,7 +17,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.stream.Collectors;
 
 /**
@@ -31,8 +30,6 @@ import java.util.stream.Collectors;
 final class AddedPartitions {
     /** As many as one Receive may name. Beyond that, the oldest names are forgotten. */
     static final int MAX_FOLLOWED_TOPICS = 1_000;
-
-    BooleanSupplier mayFollow = () -> true;
 
     private final ShareTable table;
     private final Map<TopicId, String> namesById = new HashMap<>();
@@ -110,9 +107,7 @@ final class AddedPartitions {
 
     private boolean follow(ShareGroup group, Collection<String> names) {
         Set<String> followed = group.followedTopics;
-        if (group.settings().startAgeMillis() != ShareSettings.LATEST
-                || !mayFollow.getAsBoolean()
-                || !followed.addAll(names)) {
+        if (group.settings().startAgeMillis() != ShareSettings.LATEST || !followed.addAll(names)) {
             return false;
         }
         while (followed.size() > MAX_FOLLOWED_TOPICS) {

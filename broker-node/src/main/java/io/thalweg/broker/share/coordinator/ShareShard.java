@@ -26,7 +26,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.function.BooleanSupplier;
 import java.util.function.Predicate;
 import java.util.function.ToLongFunction;
 import java.util.stream.Collectors;
@@ -81,11 +80,6 @@ public final class ShareShard {
     public void limitBy(StateBudget queues, StateBudget memberBudget) {
         table.budget = queues;
         table.memberBudget = memberBudget;
-    }
-
-    /** Groups store the names of their topics only while this holds. */
-    public void followTopicsIf(BooleanSupplier supported) {
-        added.mayFollow = supported;
     }
 
     /** Ends the restore. The decision has rows only if the table was incomplete. */

@@ -182,7 +182,7 @@ final class GroupTypeTest {
                 new MemberOrigin("client", "host", Coordinator.SESSION_MILLIS, ""),
                 new HeartbeatRequest.Changes(1_000, null, new TreeSet<>(Set.of(ORDERS.name())), null, null),
                 Set.of());
-        Answered<HeartbeatAnswer> answered = coordinator.shard().shard().onMemberHeartbeat(request, true, 0);
+        Answered<HeartbeatAnswer> answered = coordinator.shard().shard().onMemberHeartbeat(request, 0);
         coordinator.keep(answered.decision());
         return answered.answer().error();
     }

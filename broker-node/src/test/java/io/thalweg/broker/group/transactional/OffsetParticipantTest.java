@@ -232,7 +232,7 @@ final class OffsetParticipantTest {
         var changes = new HeartbeatRequest.Changes(1_000, null, new TreeSet<>(Set.of("orders")), null, null);
         var join =
                 new HeartbeatRequest(GROUP, new MemberId("m1"), HeartbeatRequest.JOIN, "", origin(), changes, Set.of());
-        keep(groups.shard().onMemberHeartbeat(join, true, 0).decision());
+        keep(groups.shard().onMemberHeartbeat(join, 0).decision());
         int epoch = (int) Objects.requireNonNull(groups.shard().describe(GROUP))
                 .members()
                 .get(0)

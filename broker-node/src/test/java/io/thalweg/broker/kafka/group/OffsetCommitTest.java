@@ -9,13 +9,12 @@ import thalweg.shaded.kafka.common.message.OffsetCommitRequestData.OffsetCommitR
 final class OffsetCommitTest {
 
     @Test
-    void shouldStoreANegativeOffsetOnlyWhenAllBrokersCanReadIt() {
-        assertThat(stored(-2, 2)).isEqualTo(CommittedOffset.REMOVAL);
-        assertThat(stored(0, 2).offset()).isZero();
-        assertThat(stored(-2, 3).offset()).isEqualTo(-2);
+    void shouldStoreANegativeOffset() {
+        assertThat(stored(0).offset()).isZero();
+        assertThat(stored(-2).offset()).isEqualTo(-2);
     }
 
-    private static CommittedOffset stored(long offset, int featureLevel) {
-        return OffsetCommit.offset(new OffsetCommitRequestPartition().setCommittedOffset(offset), featureLevel);
+    private static CommittedOffset stored(long offset) {
+        return OffsetCommit.offset(new OffsetCommitRequestPartition().setCommittedOffset(offset));
     }
 }

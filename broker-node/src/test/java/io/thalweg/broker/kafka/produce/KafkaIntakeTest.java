@@ -45,7 +45,7 @@ final class KafkaIntakeTest {
 
     @Test
     void shouldKeepNothingOfTheFrame() throws Exception {
-        AppendRequest append = read(new ScriptedAccess(finalised()), "orders", 3);
+        AppendRequest append = read(new ScriptedAccess(cluster()), "orders", 3);
 
         frame.put(0, new byte[frame.limit()]);
 
@@ -53,30 +53,23 @@ final class KafkaIntakeTest {
     }
 
     @Test
-    void shouldRefuseWhileAFollowerMayNotKnowKafkaRecords() {
-        assertThatThrownBy(() -> read(new ScriptedAccess(clusterOfLevel(1)), "orders", 11))
-                .isInstanceOf(KafkaIntake.RefusedException.class)
-                .hasMessageContaining("thalweg cluster features --finalise 2");
-    }
-
-    @Test
     void shouldAcceptMessageSetsOnlyInTheVersionsBeforeRecordBatches() throws Exception {
         frame = KafkaLibrary.messages(1, 0, Codec.NONE, KafkaLibrary.records(2, 1));
 
-        assertThat(read(new ScriptedAccess(finalised()), "orders", 2).batch().recordCount())
+        assertThat(read(new ScriptedAccess(cluster()), "orders", 2).batch().recordCount())
                 .isEqualTo(2);
-        assertThatThrownBy(() -> read(new ScriptedAccess(finalised()), "orders", 3))
+        assertThatThrownBy(() -> read(new ScriptedAccess(cluster()), "orders", 3))
                 .hasMessageContaining("message format 1");
     }
 
     @Test
     void shouldRefuseTheBrokersOwnTopics() {
-        assertRefused(new ScriptedAccess(finalised()), "__coordinator", Errors.INVALID_TOPIC_EXCEPTION);
+        assertRefused(new ScriptedAccess(cluster()), "__coordinator", Errors.INVALID_TOPIC_EXCEPTION);
     }
 
     @Test
     void shouldNeedTheRightToWriteAndNotTellWhichTopicsExist() throws Exception {
-        ScriptedAccess access = new ScriptedAccess(finalised());
+        ScriptedAccess access = new ScriptedAccess(cluster());
         access.change(edit -> edit.mode(AccessMode.ENFORCE));
 
         assertRefused(access, "orders", Errors.TOPIC_AUTHORIZATION_FAILED);
@@ -88,7 +81,7 @@ final class KafkaIntakeTest {
 
     @Test
     void shouldAddThePartitionToATransactionFromVersion12() throws Exception {
-        ScriptedAccess access = new ScriptedAccess(clusterOfLevel(FeatureLevel.TRANSACTIONS));
+        ScriptedAccess access = new ScriptedAccess(cluster());
 
         assertThat(readTransactional(access, "billing", -1, 11).transaction())
                 .isEqualTo(new TransactionalWrite(Enlistment.Kind.VERIFY, 0, "alice"));
@@ -97,14 +90,8 @@ final class KafkaIntakeTest {
     }
 
     @Test
-    void shouldRefuseATransactionBelowItsFeatureLevel() {
-        assertThatThrownBy(() -> readTransactional(new ScriptedAccess(finalised()), "billing", -1, 12))
-                .hasMessageContaining("thalweg cluster features --finalise 3");
-    }
-
-    @Test
     void shouldRefuseATransactionalBatchWithoutAValidIdOrAllAcks() {
-        ScriptedAccess access = new ScriptedAccess(clusterOfLevel(FeatureLevel.TRANSACTIONS));
+        ScriptedAccess access = new ScriptedAccess(cluster());
 
         assertTransactionRefused(access, null, -1, Errors.TRANSACTIONAL_ID_AUTHORIZATION_FAILED);
         assertTransactionRefused(access, "", -1, Errors.INVALID_REQUEST);
@@ -114,7 +101,7 @@ final class KafkaIntakeTest {
 
     @Test
     void shouldNeedThePermissionToWriteWithTheTransactionalId() throws Exception {
-        ScriptedAccess access = new ScriptedAccess(clusterOfLevel(FeatureLevel.TRANSACTIONS));
+        ScriptedAccess access = new ScriptedAccess(cluster());
         access.change(edit -> edit.mode(AccessMode.ENFORCE));
         access.change(edit -> edit.put(ScriptedAccess.allow("alice", Right.topic(Operation.WRITE, "orders"))));
         access.change(
@@ -154,14 +141,19 @@ final class KafkaIntakeTest {
                 .read(topic, 0, frame);
     }
 
-    private static ClusterImage finalised() {
-        return clusterOfLevel(FeatureLevel.KAFKA_RECORDS);
-    }
-
-    private static ClusterImage clusterOfLevel(int featureLevel) {
+    private static ClusterImage cluster() {
         UUID id = new UUID(1, 1);
         var registration = new BrokerRegistration(
-                BROKER, id, id, new TreeMap<>(), "", RestartKind.LOSSY, BrokerEpoch.NONE, 0, List.of(), featureLevel);
+                BROKER,
+                id,
+                id,
+                new TreeMap<>(),
+                "",
+                RestartKind.LOSSY,
+                BrokerEpoch.NONE,
+                0,
+                List.of(),
+                FeatureLevel.SUPPORTED);
         ClusterImage image = applied(ClusterImage.empty(id), new Command.RegisterBroker(registration));
         image = applied(
                 image,

@@ -59,7 +59,7 @@ final class AccessBroker {
     final AccessEndpoint service;
 
     AccessBroker() {
-        this(FeatureLevel.ACCESS);
+        this(FeatureLevel.SUPPORTED);
     }
 
     AccessBroker(int featureLevel) {

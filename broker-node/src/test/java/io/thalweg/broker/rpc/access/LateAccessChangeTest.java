@@ -7,20 +7,15 @@ import io.thalweg.broker.rpc.AttemptHeader;
 import io.thalweg.metadata.model.CallAttempt;
 import io.thalweg.metadata.model.CallResponse;
 import io.thalweg.metadata.model.CallResult;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.UUID;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class LateAccessChangeTest {
 
-    private AccessBroker broker = new AccessBroker(FeatureLevel.CALL_RESULTS);
+    private final AccessBroker broker = new AccessBroker();
 
-    @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.CALL_ATTEMPTS, FeatureLevel.CALL_RESULTS})
-    void shouldNotRecreateADeletedUserAfterARetryThatChangedNothing(int level) throws Exception {
-        broker = new AccessBroker(level);
+    @Test
+    void shouldNotRecreateADeletedUserAfterARetryThatChangedNothing() throws Exception {
         assertThat(createAlice(2)).isEqualTo("OK");
         broker.answer(AccessBroker.ROOT, broker.service::deleteUser, AccessBroker.delete("alice"));
 

@@ -33,7 +33,7 @@ import java.util.Set;
 import org.junit.jupiter.api.Test;
 
 final class OwnPermissionsTest {
-    private final AccessBroker broker = new AccessBroker(FeatureLevel.ROLES);
+    private final AccessBroker broker = new AccessBroker(FeatureLevel.SUPPORTED);
 
     @Test
     void shouldFindAResourceThatAnAclOfTheUserOfAllUsersOrOfARoleAllows() {

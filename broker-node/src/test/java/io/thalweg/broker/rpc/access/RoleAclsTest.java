@@ -10,7 +10,6 @@ import io.thalweg.broker.security.authentication.Principal;
 import io.thalweg.broker.security.authentication.Roles;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.codec.access.AccessWriter;
-import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.AccessRule;
@@ -31,7 +30,7 @@ final class RoleAclsTest {
     private static final AccessRule OF_ROLE =
             OF_USER.toBuilder().clearUser().setRole("alice").build();
 
-    private final AccessBroker broker = new AccessBroker(FeatureLevel.ROLES);
+    private final AccessBroker broker = new AccessBroker(FeatureLevel.SUPPORTED);
 
     private static String add(AccessBroker to, List<AccessRule> rules) {
         return to.outcome(
@@ -42,18 +41,6 @@ final class RoleAclsTest {
 
     private ListRulesResponse list(ListRulesRequest.Builder request) {
         return broker.answer(ROOT, broker.service::listRules, request.build());
-    }
-
-    @Test
-    void shouldProposeNothingThatOlderBrokersCannotRead() {
-        var older = new AccessBroker(FeatureLevel.ROLES - 1);
-        var removal = ChangeRulesRequest.newBuilder().addRules(OF_ROLE).build();
-
-        assertThat(List.of(
-                        add(older, List.of(OF_USER, OF_ROLE)),
-                        older.outcome(ROOT, older.service::removeRules, removal)))
-                .containsOnly("FEATURE_LEVEL_UNSUPPORTED");
-        assertThat(older.metadata.proposed).noneMatch(Command.ChangeAccess.class::isInstance);
     }
 
     @Test

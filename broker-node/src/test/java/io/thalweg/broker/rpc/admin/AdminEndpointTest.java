@@ -4,28 +4,23 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.rpc.ScriptedClient;
 import io.thalweg.broker.security.quota.ClientActivity;
-import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicDefaults;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.metadata.planning.AlterationPlan;
-import io.thalweg.proto.v1.AlterGroupSettingsRequest;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.BrokerCondition;
 import io.thalweg.proto.v1.BrokerSecurityInfo;
 import io.thalweg.proto.v1.ChangeVotersRequest;
 import io.thalweg.proto.v1.ChangeVotersResponse;
 import io.thalweg.proto.v1.CreateTopicRequest;
-import io.thalweg.proto.v1.DemoteBrokerRequest;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
 import io.thalweg.proto.v1.DescribeVotersResponse;
 import io.thalweg.proto.v1.ReportReplicasRequest;
 import io.thalweg.proto.v1.ReportReplicasResponse;
-import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -71,7 +66,10 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
         admin.describeCluster(
                 DescribeClusterRequest.newBuilder().setCheckHealth(true).build(), client);
 
-        assertThat(asked).containsExactly(new Endpoint("b2", 7401), new Endpoint("b3", 7401));
+        assertThat(asked)
+                .containsOnly(new Endpoint("b2", 7401), new Endpoint("b3", 7401))
+                .as("condition and security")
+                .hasSize(4);
         assertThat(client.heard).isEmpty();
 
         others.complete(ReportReplicasResponse.newBuilder()
@@ -108,39 +106,5 @@ final class AdminEndpointTest implements ReplicaAsker, TopicPlanning, VoterGatew
     @Override
     public CompletableFuture<ChangeVotersResponse> change(ChangeVotersRequest request) {
         throw new AssertionError("these tests plan nothing and ask no voters");
-    }
-
-    @Test
-    void shouldNotProposeGroupSettingsThatOlderVotersCannotRead() {
-        var old = new LaggingMetadata(3, FeatureLevel.GROUP_SETTINGS - 1);
-        var calls = new GroupSettingCalls(new FreshImages(old.changes), old.changes, 45_000);
-
-        var response = calls.alter(AlterGroupSettingsRequest.newBuilder()
-                .setGroup("billing")
-                .putSet("consumer.session.timeout.ms", "50000")
-                .build());
-        old.catchUp();
-
-        assertThat(response)
-                .failsWithin(Duration.ofSeconds(30))
-                .withThrowableThat()
-                .withMessageContaining("--finalise 4");
-        assertThat(old.proposed).hasOnlyElementsOfType(Command.Barrier.class);
-    }
-
-    @Test
-    void shouldNotProposeADemotionThatOlderVotersCannotRead() {
-        var demotions = new Demotions(
-                new FreshImages(metadata.changes), metadata.changes, new DrainWait(metadata.view), new OperatorLog());
-
-        var response = demotions.change(
-                DemoteBrokerRequest.newBuilder().setBrokerId(2).setDemote(true).build(), 0);
-        metadata.catchUp();
-
-        assertThat(response)
-                .failsWithin(Duration.ofSeconds(30))
-                .withThrowableThat()
-                .withMessageContaining("--finalise 4");
-        assertThat(metadata.proposed).hasOnlyElementsOfType(Command.Barrier.class);
     }
 }

@@ -32,7 +32,7 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(60)
 final class BrokerRemovalTest implements VoterGateway {
 
-    private final LaggingMetadata metadata = new LaggingMetadata(4, FeatureLevel.MOVE_GROUPS);
+    private final LaggingMetadata metadata = new LaggingMetadata(4, FeatureLevel.SUPPORTED);
     private final MeasuredDisks disks = new MeasuredDisks();
     private final BrokerRemoval removal = new BrokerRemoval(
             metadata.view, new FreshImages(metadata.changes), metadata.changes, this, disks.pace, Runnable::run, 1);
@@ -128,7 +128,7 @@ final class BrokerRemovalTest implements VoterGateway {
 
     @Test
     void shouldMarkEvenADrainedBrokerAsBeingDecommissioned() {
-        var current = new LaggingMetadata(4, FeatureLevel.FULL_PLACEMENT);
+        var current = new LaggingMetadata(4, FeatureLevel.SUPPORTED);
         current.elsewhere(current.creation("t"));
         current.elsewhere(new Command.DrainBroker(new BrokerId(3), true));
 

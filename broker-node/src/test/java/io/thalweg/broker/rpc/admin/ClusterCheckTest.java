@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Timeout;
 /** Broker 1 of three is asked how the cluster is. */
 @Timeout(60)
 final class ClusterCheckTest implements ReplicaAsker {
-    private final LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.DEMOTION);
+    private final LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
     private final StandingPartitions own = new StandingPartitions();
     private final Map<Endpoint, CompletableFuture<ReportReplicasResponse>> others = new HashMap<>();
     private final BrokerId self = new BrokerId(1);

@@ -16,6 +16,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -35,6 +36,7 @@ public final class LaggingMetadata implements MetadataLink {
 
     final ImageView view = new ImageView(ClusterImage.empty(new UUID(1, 1)));
     public final MetadataChanges changes = new MetadataChanges(this, view, UUID::randomUUID);
+    /** Without the wrapper that applies a command once. */
     public final List<Command> proposed = new ArrayList<>();
     /** What others do just before this broker's next proposals that are no barriers. */
     public final Deque<Command> meanwhile = new ArrayDeque<>();
@@ -54,7 +56,7 @@ public final class LaggingMetadata implements MetadataLink {
     }
 
     LaggingMetadata(int brokers) {
-        this(brokers, 1);
+        this(brokers, FeatureLevel.SUPPORTED);
     }
 
     public LaggingMetadata(int brokers, int featureLevel) {
@@ -81,7 +83,7 @@ public final class LaggingMetadata implements MetadataLink {
 
     @Override
     public CompletableFuture<Proposed> propose(Command command, boolean waitUntilServed, long timeoutMillis) {
-        proposed.add(command);
+        proposed.add(command instanceof Command.Once once ? once.command() : command);
         if (!reachable) {
             return CompletableFuture.failedFuture(new UnansweredException(
                     new CommandReply.Rejected(RejectionReason.NO_METADATA_QUORUM, "nobody answers", Map.of())));

@@ -12,7 +12,6 @@ import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.ItemOutcome;
-import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
@@ -64,12 +63,10 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
             DeleteTopicRequest.newBuilder().setName("t").build();
 
     private int voterChanges;
-    private LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.CALL_ATTEMPTS);
+    private LaggingMetadata metadata = new LaggingMetadata(3);
 
-    @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.CALL_ATTEMPTS, FeatureLevel.CALL_RESULTS})
-    void shouldNotRecreateADeletedTopic(int level) {
-        metadata = new LaggingMetadata(3, level);
+    @Test
+    void shouldNotRecreateADeletedTopic() {
         metadata.holds = true;
         var late = call(1, 1, broker()::createTopic, CREATE);
         metadata.holds = false;
@@ -82,39 +79,24 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
         assertThat(late.failure).hasMessageContaining("retried");
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, FeatureLevel.CALL_ATTEMPTS})
-    void shouldConfirmACreationOnlyToItsOwnRetry(int level) {
-        metadata = new LaggingMetadata(3, level);
+    @Test
+    void shouldConfirmACreationOnlyToItsOwnRetry() {
         CreateTopicResponse lost =
                 call(1, 1, broker()::createTopic, CREATE).heard.get(0);
 
         var retry = call(1, 2, broker()::createTopic, CREATE);
 
-        assertThat(retry.heard)
-                .containsExactly(lost.toBuilder()
-                        .setMetadataIndex(metadata.image().index())
-                        .build());
+        assertThat(retry.heard).containsExactly(lost);
         assertThat(call(2, 2, broker()::createTopic, CREATE).failure).hasMessageContaining("exists");
 
         Topic topic = metadata.topic("t");
         metadata.elsewhere(new Command.AlterTopic(
                 topic.id(), topic.version(), Map.of("retention.ms", "60000"), Set.of(), 1, List.of()));
-        assertThat(call(1, 3, broker()::createTopic, CREATE).failure).hasMessageContaining("exists");
+        assertThat(call(1, 3, broker()::createTopic, CREATE).heard).containsExactly(lost);
     }
 
     @Test
-    void shouldNotReuseATopicIdForARepeatedCallId() {
-        UUID call = new UUID(0, 1);
-
-        assertThat(LegacyRetries.topicId(call, new TopicId(new UUID(1, 0))))
-                .isNotEqualTo(LegacyRetries.topicId(call, new TopicId(new UUID(2, 0))));
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.CALL_ATTEMPTS, FeatureLevel.CALL_RESULTS})
-    void shouldNotDeleteARecreatedTopic(int level) {
-        metadata = new LaggingMetadata(3, level);
+    void shouldNotDeleteARecreatedTopic() {
         metadata.elsewhere(metadata.creation("t"));
         assertThat(call(1, 2, broker()::deleteTopic, DELETE).completed).isTrue();
         metadata.elsewhere(metadata.creation("t"));
@@ -123,10 +105,8 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
         assertThat(metadata.image().topic("t")).isNotNull();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.CALL_ATTEMPTS, FeatureLevel.CALL_RESULTS})
-    void shouldNotUndoALaterSetting(int level) {
-        metadata = new LaggingMetadata(3, level);
+    @Test
+    void shouldNotUndoALaterSetting() {
         String key = "consumer.session.timeout.ms";
         var request = AlterGroupSettingsRequest.newBuilder()
                 .setGroup("g")
@@ -140,17 +120,7 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
     }
 
     @Test
-    void shouldNotProposeAttemptsThatOlderVotersCannotRead() {
-        metadata = new LaggingMetadata(3, FeatureLevel.CALL_ATTEMPTS - 1);
-
-        assertThat(call(1, 2, broker()::createTopic, CREATE).completed).isTrue();
-        assertThat(metadata.proposed).noneMatch(Command.Attempt.class::isInstance);
-    }
-
-    @ParameterizedTest
-    @ValueSource(ints = {1, FeatureLevel.CALL_ATTEMPTS})
-    void shouldConfirmADeletionThatAnEarlierCopyApplied(int level) {
-        metadata = new LaggingMetadata(3, level);
+    void shouldConfirmADeletionThatAnEarlierCopyApplied() {
         Command.CreateTopic creation = metadata.creation("t");
         metadata.elsewhere(creation);
         metadata.earlierCopies.add(copy -> {
@@ -161,16 +131,15 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
         assertThat(call(1, 1, broker()::deleteTopic, DELETE).completed).isTrue();
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {1, FeatureLevel.CALL_ATTEMPTS})
-    void shouldNotRefuseACreationThatAnEarlierCopyApplied(int level) {
-        metadata = new LaggingMetadata(3, level);
+    @Test
+    void shouldNotRefuseACreationThatAnEarlierCopyApplied() {
         metadata.earlierCopies.add(copy -> {
             metadata.elsewhere(copy);
             metadata.elsewhere(new Command.DeleteTopic(metadata.topic("t").id()));
         });
 
-        assertThat(call(1, 1, broker()::createTopic, CREATE).failure).hasMessageContaining("may have taken effect");
+        assertThat(call(1, 1, broker()::createTopic, CREATE).completed).isTrue();
+        assertThat(metadata.image().topic("t")).isNull();
     }
 
     @ParameterizedTest
@@ -191,17 +160,10 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
     }
 
     @Test
-    void shouldReportAnUnknownOutcomeIfTheFenceIsNotCommitted() {
-        metadata.earlierCopies.add(copy -> metadata.reachable = false);
-
-        assertThat(call(1, 1, broker()::createTopic, CREATE).failure).hasMessageContaining("may have taken effect");
-    }
-
-    @Test
     void shouldNotRefuseAFeatureLevelThatIsFinalised() {
         metadata.holds = true;
         var request = FinaliseFeatureLevelRequest.newBuilder()
-                .setLevel(FeatureLevel.CALL_ATTEMPTS)
+                .setLevel(FeatureLevel.SUPPORTED)
                 .build();
         var client = call(1, 1, broker()::finaliseFeatureLevel, request);
         metadata.reachable = false;
@@ -225,7 +187,7 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
         var outcome = metadata.changes.items(new Command.Reassign(List.of(move)));
         metadata.catchUp();
 
-        assertThat(outcome.join().items()).containsExactly(ItemOutcome.rejected(RejectionReason.TIMED_OUT));
+        assertThat(outcome.join().items()).containsExactly(ItemOutcome.ACCEPTED);
     }
 
     @Test
@@ -251,7 +213,6 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
 
     @Test
     void shouldReturnTheFirstResultInsteadOfUndoingANewerChange() {
-        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
         var created = call(1, 1, broker()::createTopic, CREATE);
         assertThat(call(1, 1, broker()::createTopic, CREATE).heard).isEqualTo(created.heard);
         var deleted = call(2, 1, broker()::deleteTopic, DELETE);
@@ -267,7 +228,6 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
 
     @Test
     void shouldApplyOnlyOneCopyOfAProposalWithoutAHeader() {
-        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
         BrokerId id = new BrokerId(3);
         metadata.earlierCopies.add(copy -> {
             metadata.elsewhere(copy);
@@ -284,7 +244,6 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
 
     @Test
     void shouldChangeTheVotersOnce() {
-        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
         var request = ChangeVotersRequest.newBuilder().setAddBroker(3).build();
         var first = call(1, 2, broker()::changeVoters, request);
 
@@ -334,7 +293,6 @@ final class LateAttemptTest implements TopicPlanning, VoterGateway {
 
     @Test
     void shouldTellARetryThatItsCallEnabledTiering() {
-        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
         var request = EnableTieringRequest.newBuilder()
                 .setLocation("s3://bucket/path")
                 .build();

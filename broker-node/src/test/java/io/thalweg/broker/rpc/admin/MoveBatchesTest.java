@@ -10,7 +10,6 @@ import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.codec.MalformedImageException;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.PartitionMove;
 import io.thalweg.proto.v1.ReassignPartitionsRequest;
@@ -26,11 +25,11 @@ import org.junit.jupiter.api.Test;
 
 final class MoveBatchesTest {
 
-    private LaggingMetadata metadata = cluster(FeatureLevel.MOVE_GROUPS);
+    private final LaggingMetadata metadata = cluster();
     private final MeasuredDisks disks = new MeasuredDisks();
 
-    private static LaggingMetadata cluster(int featureLevel) {
-        LaggingMetadata cluster = new LaggingMetadata(5, featureLevel);
+    private static LaggingMetadata cluster() {
+        LaggingMetadata cluster = new LaggingMetadata(5);
         List.of("a", "b", "c").forEach(topic -> cluster.elsewhere(cluster.creation(topic)));
         return cluster;
     }
@@ -103,13 +102,6 @@ final class MoveBatchesTest {
     @Test
     void shouldBeginAFewMovesIfTheBrokersCannotBeMeasured() {
         disks.responding = false;
-
-        assertThat(step(largePlan()).getBegunCount()).isEqualTo(10);
-    }
-
-    @Test
-    void shouldBeginAFewMovesWhileOlderBrokersMayRun() {
-        metadata = cluster(FeatureLevel.MOVE_GROUPS - 1);
 
         assertThat(step(largePlan()).getBegunCount()).isEqualTo(10);
     }
@@ -194,13 +186,6 @@ final class MoveBatchesTest {
                 .allMatch(command ->
                         CommandCodec.decode(CommandCodec.encode(command)).equals(command));
         assertThat(ImageCodec.decode(ImageCodec.encode(metadata.image()))).isEqualTo(metadata.image());
-    }
-
-    @Test
-    void shouldRefuseAThrottleWhileOlderBrokersMayJoin() {
-        metadata = cluster(1);
-
-        assertRefused(offer("a").setThrottle(100_000), "--finalise 2");
     }
 
     @Test

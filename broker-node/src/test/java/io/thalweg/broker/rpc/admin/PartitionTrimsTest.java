@@ -10,7 +10,6 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.command.TierProposal;
 import io.thalweg.metadata.model.Broker;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierRoot;
@@ -31,11 +30,11 @@ import org.junit.jupiter.api.Test;
 final class PartitionTrimsTest {
 
     private final StandingPartitions partitions = new StandingPartitions();
-    private LaggingMetadata metadata = withTopic(FeatureLevel.COMPACTION);
+    private final LaggingMetadata metadata = withTopic();
     private Duration markerWait = Duration.ofHours(1);
 
-    private static LaggingMetadata withTopic(int level) {
-        LaggingMetadata metadata = new LaggingMetadata(3, level);
+    private static LaggingMetadata withTopic() {
+        LaggingMetadata metadata = new LaggingMetadata(3);
         metadata.elsewhere(metadata.creation("t"));
         metadata.catchUp();
         return metadata;
@@ -69,7 +68,6 @@ final class PartitionTrimsTest {
 
     @Test
     void shouldNotLetARoutineTrimDeleteSegmentsThatARollbackHasHidden() {
-        metadata = withTopic(FeatureLevel.TIERING);
         metadata.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), new UUID(5, 5)).command());
         Partition led = metadata.image().partitions().iterator().next();
         var segment = new TierSegment(
@@ -171,12 +169,5 @@ final class PartitionTrimsTest {
                 topic.id(), topic.version(), Map.of("cleanup.policy", "compact"), Set.of(), 1, List.of()));
 
         assertRefused(to(5), ErrorReason.ERROR_REASON_INVALID_CONFIG);
-    }
-
-    @Test
-    void shouldRefuseWhileFollowersMayNotKnowTrims() {
-        metadata = withTopic(1);
-
-        assertRefused(to(5), ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED);
     }
 }

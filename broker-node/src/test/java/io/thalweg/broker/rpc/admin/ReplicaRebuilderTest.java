@@ -23,7 +23,7 @@ final class ReplicaRebuilderTest {
     private static final long THROTTLE = 100_000;
     private static final long GIB = 1L << 30;
 
-    private final LaggingMetadata metadata = new LaggingMetadata(4, FeatureLevel.FULL_PLACEMENT);
+    private final LaggingMetadata metadata = new LaggingMetadata(4, FeatureLevel.SUPPORTED);
     private CompletableFuture<BrokerStatistics> disk = withFreeBytes(3 * GIB);
     private final ReplicaRebuilder rebuilder = new ReplicaRebuilder(
             new MetadataChanges(

@@ -33,8 +33,8 @@ final class SecurityFindingsTest {
                                 .build())
                         : CompletableFuture.failedFuture(new IllegalStateException("unreachable")));
 
-        List<BrokerSecurityInfo> brokers =
-                census.take(new LaggingMetadata(3, FeatureLevel.ACCESS).image()).join();
+        List<BrokerSecurityInfo> brokers = census.take(new LaggingMetadata(3, FeatureLevel.SUPPORTED).image())
+                .join();
         SecurityFindings findings = SecurityFindings.of(brokers, AccessMode.OPEN, 0);
 
         assertThat(brokers).map(BrokerSecurityInfo::getBrokerId).containsExactly(1, 2, 3);

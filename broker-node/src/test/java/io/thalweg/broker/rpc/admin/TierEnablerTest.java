@@ -40,7 +40,7 @@ final class TierEnablerTest {
     private final MemoryTierStore bucket = new MemoryTierStore();
     private final Map<Integer, MemoryTierStore> stores = new HashMap<>();
     private final Map<String, String> environment = new HashMap<>(Map.of("AWS_ENDPOINT_URL", SERVER));
-    private LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.TIERING);
+    private LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
     private Executor executor = Runnable::run;
     private int unreachable;
 
@@ -69,15 +69,7 @@ final class TierEnablerTest {
     }
 
     @Test
-    void shouldNotMoveWhileOlderBrokersMayRun() {
-        enable(PLACE);
-        assertThatThrownBy(() -> move("s3://other", "", "")).hasMessageContaining("level 5");
-        assertThat(bucket.objects()).isEmpty();
-    }
-
-    @Test
     void shouldNeitherCancelAMoveNorChooseAServerByDefault() {
-        metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
         enable(PLACE);
         environment.put("AWS_ENDPOINT_URL", SERVER + "1");
         assertThatThrownBy(() -> move("s3://other", "", "")).hasMessageContaining("--s3-endpoint");
@@ -145,15 +137,6 @@ final class TierEnablerTest {
                 local.topic(), local.name(), false, Map.of(TierConfig.ENABLE, "false"), local.replicas()));
 
         assertThat(enable(PLACE).getWarningsList()).singleElement().asString().endsWith(": local.");
-    }
-
-    @Test
-    void shouldSendNothingToBrokersOfAnOlderRelease() {
-        metadata = new LaggingMetadata(3, FeatureLevel.TIERING - 1);
-
-        assertRejected(PLACE, ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, "tiering");
-        assertThat(metadata.proposed).containsOnly(new Command.Barrier());
-        assertThat(bucket.requests()).isZero();
     }
 
     @ParameterizedTest

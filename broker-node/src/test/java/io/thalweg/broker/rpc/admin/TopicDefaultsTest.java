@@ -5,7 +5,6 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.codec.ImageCodec;
-import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
@@ -29,7 +28,7 @@ final class TopicDefaultsTest {
     private static final String RETENTION = TopicConfig.RETENTION_MS;
     private static final long DAY = 86_400_000;
 
-    private LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.TOPIC_DEFAULTS);
+    private LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
     private TopicDefaults configured = TopicDefaults.NONE;
 
     @Test
@@ -155,19 +154,6 @@ final class TopicDefaultsTest {
                         .isFalse();
             }
         }
-    }
-
-    @Test
-    void shouldWriteNothingThatAnEarlierReleaseCannotRead() throws Exception {
-        metadata = new LaggingMetadata(3, FeatureLevel.TOPIC_DEFAULTS - 1);
-        configured = TopicDefaults.parse(Map.of(RETENTION, "30d"));
-
-        assertThatThrownBy(setDefaults(Map.of(RETENTION, "30d"))::join).hasMessageContaining("level 6");
-        send(AlterTopicDefaultsRequest.newBuilder().addUnset(RETENTION).build()).join();
-
-        assertThat(metadata.proposed).noneMatch(Command.SetTopicDefaults.class::isInstance);
-        assertThat(create("orders", Map.of())).anyMatch(warning -> warning.contains("feature level 6"));
-        assertThat(config("orders")).isEqualTo(TopicConfig.DEFAULT);
     }
 
     @Test

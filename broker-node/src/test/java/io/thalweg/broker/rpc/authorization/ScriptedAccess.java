@@ -72,7 +72,7 @@ public final class ScriptedAccess {
                 Set.of(roles),
                 "Call",
                 authorizer,
-                Objects.requireNonNull(quotas.begin(user, "connection", authorizer::featureLevel)),
+                Objects.requireNonNull(quotas.begin(user, "connection")),
                 quotas.activity(),
                 new MirrorWrites(authorizer::fencesMirrors));
     }

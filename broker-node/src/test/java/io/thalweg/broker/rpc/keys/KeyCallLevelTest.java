@@ -8,6 +8,7 @@ import io.thalweg.broker.rpc.admin.LaggingMetadata;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.HistoryRequest;
@@ -16,23 +17,17 @@ import io.thalweg.proto.v1.LatestRequest;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.api.Test;
 
-/** During an upgrade, a call by key must end before it is forwarded to a leader that cannot serve it. */
 final class KeyCallLevelTest {
     private static final List<KeyCall> CALLS = List.of(
             KeyCall.of(LatestRequest.newBuilder().setTopic("t").build()),
             KeyCall.of(HistoryRequest.newBuilder().setTopic("t").build()),
             KeyCall.of(KeyAppendRequest.newBuilder().setTopic("t").build()));
 
-    @ParameterizedTest
-    @CsvSource({
-        "5, ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED, --finalise 6",
-        "6, ERROR_REASON_KEY_INDEX_UNUSABLE,        --config key.index=true"
-    })
-    void shouldNameTheNextStep(int level, ErrorReason reason, String remedy) {
-        var metadata = new LaggingMetadata(1, level);
+    @Test
+    void shouldNameTheNextStepIfTheTopicHasNoIndex() {
+        var metadata = new LaggingMetadata(1, FeatureLevel.SUPPORTED);
         metadata.elsewhere(new Command.CreateTopic(
                 new TopicId(new UUID(7, 7)),
                 "t",
@@ -44,8 +39,8 @@ final class KeyCallLevelTest {
 
         for (KeyCall call : CALLS) {
             assertThatThrownBy(() -> call.topicIn(image)).isInstanceOfSatisfying(RejectedException.class, rejected -> {
-                assertThat(rejected.failure().reason()).isEqualTo(reason);
-                assertThat(rejected.failure().message()).contains(remedy);
+                assertThat(rejected.failure().reason()).isEqualTo(ErrorReason.ERROR_REASON_KEY_INDEX_UNUSABLE);
+                assertThat(rejected.failure().message()).contains("--config key.index=true");
             });
         }
     }

@@ -4,7 +4,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.record.BatchBuilder;
-import io.thalweg.broker.record.BatchRewrite;
 import io.thalweg.broker.record.CopiedBatches;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
@@ -44,7 +43,6 @@ import java.util.Deque;
 import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -53,6 +51,7 @@ import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** How batches get the codec and the timestamps of their topic, and how their schema ids are checked. */
 final class AppenderTest {
@@ -71,7 +70,7 @@ final class AppenderTest {
 
     @Test
     void shouldRecompressOnAWorkerAndCountWhatGrowsUntilItIsCommitted() {
-        Appender appender = appender(FeatureLevel.KAFKA_TOPICS, Map.of("compression.type", "uncompressed"));
+        Appender appender = appender(Map.of("compression.type", "uncompressed"));
 
         append(appender, batch(150_000));
         append(appender, batch(150_000));
@@ -92,7 +91,7 @@ final class AppenderTest {
                 "max.message.bytes", "1000",
                 "message.timestamp.type", "LogAppendTime");
 
-        append(appender(FeatureLevel.KAFKA_TOPICS, settings), batch(150_000));
+        append(appender(settings), batch(150_000));
         work();
 
         assertThat(stored).map(RecordBatch::codecId).containsExactly(Codec.ZSTD.id());
@@ -101,7 +100,7 @@ final class AppenderTest {
 
     @Test
     void shouldRefuseWhatWaitedForAWorkerUntilItsTimeout() {
-        append(appender(FeatureLevel.KAFKA_TOPICS, Map.of("compression.type", "gzip")), batch(10));
+        append(appender(Map.of("compression.type", "gzip")), batch(10));
         nanos += TimeUnit.MILLISECONDS.toNanos(TIMEOUT_MILLIS);
 
         work();
@@ -116,26 +115,15 @@ final class AppenderTest {
         Map<String, String> settings = Map.of("compression.type", "gzip", "message.timestamp.type", "LogAppendTime");
         RecordBatch copy = CopiedBatches.copy(batch(10), BatchIntake.seed(PARTITION));
 
-        append(appender(FeatureLevel.KAFKA_TOPICS, settings), copy);
+        append(appender(settings), copy);
 
         assertThat(stored).containsExactly(copy);
         assertThat(copy.hasLogAppendTime()).isFalse();
     }
 
-    @Test
-    void shouldKeepCopiesWithALogAppendTimeFromFollowersThatWouldRejectThem() {
-        RecordBatch marked = BatchRewrite.of(batch(10), BatchIntake.seed(PARTITION), Codec.NONE, true, 1_000);
-        RecordBatch copy = CopiedBatches.copy(Objects.requireNonNull(marked), BatchIntake.seed(PARTITION));
-
-        append(appender(FeatureLevel.KAFKA_TOPICS - 1, Map.of()), copy);
-
-        assertThat(stored).isEmpty();
-        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED);
-    }
-
     @ParameterizedTest
-    @CsvSource({"15728640, 3", "16000000, 6"})
-    void shouldCopyTheLargestBatchOnlyAtTheLevel(int bytes, int level) throws RejectedException {
+    @ValueSource(ints = {15_728_640, 16_000_000})
+    void shouldCopyTheLargestBatch(int bytes) throws RejectedException {
         RecordBatch large = new BatchBuilder(BatchIntake.seed(PARTITION))
                 .add(new byte[1], new byte[bytes - 200], 5)
                 .build();
@@ -143,13 +131,11 @@ final class AppenderTest {
                 .setSourceTopicId(ByteString.copyFrom(PARTITION.topic().toBytes()))
                 .setBatches(ByteString.copyFrom(large.bytes()))
                 .build();
-        RecordBatch copy =
-                CopyPlan.of(PARTITION, request, false).appends().get(0).batch();
+        RecordBatch copy = CopyPlan.of(PARTITION, request).appends().get(0).batch();
 
-        append(appender(level - 1, Map.of()), copy);
-        append(appender(level, Map.of()), copy);
+        append(appender(Map.of()), copy);
 
-        assertThat(errors).containsExactly(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED);
+        assertThat(errors).isEmpty();
         assertThat(stored).containsExactly(copy);
     }
 
@@ -300,7 +286,7 @@ final class AppenderTest {
 
     @Test
     void shouldKeepTheProducerIdsOfDeadLettersFromClients() {
-        Appender appender = appender(FeatureLevel.SCHEMAS, Map.of(TopicConfig.DEAD_LETTERS, "true"));
+        Appender appender = appender(Map.of(TopicConfig.DEAD_LETTERS, "true"));
         RecordBatch batch = new BatchBuilder(BatchIntake.seed(PARTITION))
                 .producer(Forwarder.FIRST_RESERVED_PRODUCER_ID, 0, 0)
                 .add(new byte[1], new byte[1], 5)
@@ -340,7 +326,7 @@ final class AppenderTest {
     }
 
     private Appender validating(String part) {
-        return appender(FeatureLevel.SCHEMAS, Map.of(part + ".schema.validation", "id"));
+        return appender(Map.of(part + ".schema.validation", "id"));
     }
 
     /** The ids must be registered in order. */
@@ -400,8 +386,8 @@ final class AppenderTest {
         }
     }
 
-    private Appender appender(int level, Map<String, String> settings) {
-        ClusterImage image = new LaggingMetadata(2, level).image();
+    private Appender appender(Map<String, String> settings) {
+        ClusterImage image = new LaggingMetadata(2, FeatureLevel.SUPPORTED).image();
         List<List<BrokerId>> replicas = List.of(List.of(new BrokerId(1), new BrokerId(2)));
         Command creation = new Command.CreateTopic(PARTITION.topic(), "t", false, settings, replicas);
         publish(image, creation);

@@ -49,7 +49,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
     public void feed(byte[] input) {
         CopyPlan plan;
         try {
-            plan = CopyPlan.of(TARGET, CopyBatchesRequest.parseFrom(input), false);
+            plan = CopyPlan.of(TARGET, CopyBatchesRequest.parseFrom(input));
         } catch (InvalidProtocolBufferException | RejectedException e) {
             return;
         }
@@ -61,23 +61,23 @@ final class CopyPlanFuzzTest implements FuzzRules {
 
     @Test
     void shouldKeepOffsetsBehindGapsAndChainTheAppends() throws RejectedException {
-        List<AppendRequest> appends = CopyPlan.of(TARGET, request(2, batch(1), batch(1_500_000)), false)
-                .appends();
+        List<AppendRequest> appends =
+                CopyPlan.of(TARGET, request(2, batch(1), batch(1_500_000_000))).appends();
 
         assertThat(appends)
                 .extracting(append -> append.expectedLogEnd().getAsLong())
-                .containsExactly(2L, 3L, 3L + BatchValidator.MAX_RECORDS, 1_500_000L);
+                .containsExactly(2L, 3L, 3L + (1 << 30), 1_500_000_000L);
         assertThat(appends).extracting(append -> append.batch().isControl()).containsExactly(false, true, true, false);
         assertThat(appends.get(3).predecessor()).isSameAs(appends.get(2).batch());
     }
 
     @Test
     void shouldLeaveTheRestOfAVeryLongGapToTheNextCall() throws RejectedException {
-        CopyBatchesResponse answer = CopyPlan.of(TARGET, request(1, batch(1), batch(1L << 40)), false)
-                .answer();
+        CopyBatchesResponse answer =
+                CopyPlan.of(TARGET, request(1, batch(1), batch(1L << 50))).answer();
 
         assertThat(answer.getBatches()).isOne();
-        assertThat(answer.getLogEnd()).isEqualTo(2 + (CopyPlan.MOST_APPENDS - 1L) * BatchValidator.MAX_RECORDS);
+        assertThat(answer.getLogEnd()).isEqualTo(2 + (CopyPlan.MOST_APPENDS - 1L) * (1 << 30));
     }
 
     @Test
@@ -86,7 +86,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
         RecordBatch foreign = CopiedBatches.copy(batch(1), new BatchSeed(0, 0, 4));
 
         for (var wrong : List.of(request(1, expiry), request(1, batch(2), batch(1)), request(1, foreign))) {
-            assertThatThrownBy(() -> CopyPlan.of(TARGET, wrong, false)).isInstanceOf(RejectedException.class);
+            assertThatThrownBy(() -> CopyPlan.of(TARGET, wrong)).isInstanceOf(RejectedException.class);
         }
     }
 
@@ -94,7 +94,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
     void shouldCopyKafkaRecordsAsTheyAreAndCountTheOffsetsOfASparseBatch() throws RejectedException {
         RecordBatch sparse = KafkaLibrary.only(kafka(1), SOURCE, 1L, 4L);
 
-        CopyPlan plan = CopyPlan.of(TARGET, request(1, sparse, kafka(5)), false);
+        CopyPlan plan = CopyPlan.of(TARGET, request(1, sparse, kafka(5)));
 
         assertThat(plan.answer().getLogEnd()).isEqualTo(9);
         assertThat(plan.appends())
@@ -107,8 +107,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
     void shouldLeaveOutWhatATrimHasDeletedOfTheFirstBatch() throws RejectedException {
         var request = request(7, kafka(5), batch(9)).toBuilder().setFromOffset(7);
 
-        List<AppendRequest> appends =
-                CopyPlan.of(TARGET, request.build(), false).appends();
+        List<AppendRequest> appends = CopyPlan.of(TARGET, request.build()).appends();
 
         RecordBatch rest = appends.get(0).batch();
         assertThat(KafkaLibrary.walked(rest))
@@ -118,7 +117,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
         assertThat(appends)
                 .extracting(append -> append.expectedLogEnd().getAsLong())
                 .containsExactly(7L, 9L);
-        assertThatThrownBy(() -> CopyPlan.of(TARGET, request.setFromOffset(9).build(), false))
+        assertThatThrownBy(() -> CopyPlan.of(TARGET, request.setFromOffset(9).build()))
                 .isInstanceOf(RejectedException.class);
     }
 
@@ -126,8 +125,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
     void shouldAppendALargeRequestInWavesUntilOneFails() throws RejectedException {
         var budget = new AppendBudget(64 << 20, 1);
         List<Consumer<Appender.Outcome>> pending = new ArrayList<>();
-        var response =
-                new CopyWaves((append, outcome) -> pending.add(outcome), budget).append(TARGET, threeWaves(), false);
+        var response = new CopyWaves((append, outcome) -> pending.add(outcome), budget).append(TARGET, threeWaves());
 
         assertThat(pending).hasSize(CopyPlan.MOST_APPENDS);
         List.copyOf(pending).forEach(outcome -> outcome.accept(STORED));
@@ -143,8 +141,7 @@ final class CopyPlanFuzzTest implements FuzzRules {
     void shouldAppendOneWaveIfMemoryIsShort() throws RejectedException {
         var waves = new CopyWaves((append, outcome) -> outcome.accept(STORED), new AppendBudget(1 << 20, 1));
 
-        assertThat(waves.append(TARGET, threeWaves(), false).join().getBatches())
-                .isEqualTo(CopyPlan.MOST_APPENDS);
+        assertThat(waves.append(TARGET, threeWaves()).join().getBatches()).isEqualTo(CopyPlan.MOST_APPENDS);
     }
 
     private static CopyBatchesRequest threeWaves() {

@@ -57,7 +57,7 @@ final class RoutedProduceTest {
     private long censusMillis = NOW;
     private Batching batching = Batching.ONE_PER_PARTITION;
     private final List<CompletableFuture<ProduceResponse>> pending = new ArrayList<>();
-    private RoutedProduce routed = routed(FeatureLevel.QUEUES);
+    private RoutedProduce routed = routed();
 
     @Test
     void shouldSplitByKeyAndTellEachRecordItsPosition() {
@@ -155,7 +155,7 @@ final class RoutedProduceTest {
     }
 
     @Test
-    void shouldForwardOnlyPlainRecordsOnRequestAndAtItsFeatureLevel() {
+    void shouldForwardOnlyPlainRecordsOnRequest() {
         ProduceRequest.Builder explicit = request("a").setPartition(3);
         assertThat(routed.serves(new ProduceCall(explicit.build(), ByteBuffer.allocate(0))))
                 .isFalse();
@@ -163,11 +163,6 @@ final class RoutedProduceTest {
         ProduceCall encoded = new ProduceCall(request().clearRecords().build(), ByteBuffer.allocate(100));
         assertThat(routed.serves(plain)).isTrue();
         assertThat(routed.serves(encoded)).isFalse();
-
-        routed = routed(FeatureLevel.QUEUES - 1);
-
-        assertThat(routed.serves(plain)).isFalse();
-        assertThat(failure(request("a")).reason()).isEqualTo(ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED);
     }
 
     @Test
@@ -239,7 +234,7 @@ final class RoutedProduceTest {
     /** Two records fit into a batch. Each has its index as its time delta. */
     private ProduceRequest.Builder splitRequest(String... keys) {
         batching = Batching.SPLIT;
-        routed = routed(FeatureLevel.QUEUES);
+        routed = routed();
         var request = request(keys);
         for (int i = 0; i < keys.length; i++) {
             request.getRecordsBuilder()
@@ -270,8 +265,8 @@ final class RoutedProduceTest {
     }
 
     /** The topic appears in the broker's image only when the broker catches up. */
-    private RoutedProduce routed(int level) {
-        LaggingMetadata metadata = new LaggingMetadata(2, level);
+    private RoutedProduce routed() {
+        LaggingMetadata metadata = new LaggingMetadata(2, FeatureLevel.SUPPORTED);
         metadata.elsewhere(new Command.CreateTopic(
                 new TopicId(new UUID(7, 7)),
                 "t",

@@ -155,7 +155,7 @@ final class TwoBrokers implements AutoCloseable {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                FeatureLevel.QUEUES);
+                FeatureLevel.SUPPORTED);
         var reply = (CommandReply.Accepted) metadata.apply(new Command.RegisterBroker(registration));
         BrokerIdentity identity = new BrokerIdentity(new BrokerId(id), reply.brokerEpoch());
         metadata.apply(new Command.ActivateBroker(identity));

@@ -182,8 +182,8 @@ final class SchemaSearchTest {
         request.addSubjectsBuilder().setNormalize(true);
 
         try (var pool = new SchemaPool(() -> 0)) {
-            ImportPlan plan = ImportPlan.of(request.build(), registry.image(0), false, pool)
-                    .join();
+            ImportPlan plan =
+                    ImportPlan.of(request.build(), registry.image(0), pool).join();
             var change = (SchemaChange.Import) plan.change();
 
             assertThat(change.undeletes()).isFalse();

@@ -1,10 +1,8 @@
 package io.thalweg.broker.rpc.statistics;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.rpc.ImageView;
-import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.admin.LaggingMetadata;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.Broker;
@@ -127,15 +125,6 @@ final class TopicUsageTest {
                         .filter(topic -> counters.read(id(topic)).getRecordsIn() == 1))
                 .contains(0, TOPICS - 1)
                 .hasSizeLessThanOrEqualTo(2 * TOPICS);
-    }
-
-    @Test
-    void shouldCallNoBrokerBelowFeatureLevel3() {
-        var census =
-                new TopicUsageCensus(new ImageView(new LaggingMetadata(3, 2).image()), Reports::new, Runnable::run);
-
-        assertThatThrownBy(census.describe(ALL, topic -> true)::join).hasCauseInstanceOf(RejectedException.class);
-        assertThat(calls).isZero();
     }
 
     /** Takes a millisecond for each partition that the broker leads. */

@@ -18,6 +18,7 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TopicId;
@@ -41,7 +42,7 @@ final class BudgetedCoordinator {
     private static final BrokerId ONE = new BrokerId(1);
     private static final int SHARDS = 64;
 
-    final GroupCoordinators groups;
+    GroupCoordinators groups;
     final List<CoordinatorPartition<Drivers>> hosted = new ArrayList<>();
     private final List<ScriptedPartition> logs = new ArrayList<>();
     private ClusterImage image = ClusterImage.empty(new UUID(1, 1));
@@ -96,16 +97,9 @@ final class BudgetedCoordinator {
         }
     }
 
-    BudgetedCoordinator(long heapBytes, int featureLevel) {
-        groups = new GroupCoordinators(() -> image, () -> nowMillis, heapBytes);
-        var ids = new AtomicLong();
-        groups.connect(new TransactionPorts(
-                TransactionPorts.NONE.participants(),
-                TransactionPorts.NONE.coordinators(),
-                () -> CompletableFuture.completedFuture(ids.incrementAndGet()),
-                () -> 0,
-                TransactionLimits.DEFAULT));
-        register(featureLevel);
+    BudgetedCoordinator(long heapBytes) {
+        groups = coordinators(heapBytes);
+        register();
         apply(new Command.ActivateBroker(
                 Objects.requireNonNull(image.broker(ONE)).identity()));
         Map<String, String> settings = Map.of("min.insync.replicas", "1");
@@ -115,6 +109,23 @@ final class BudgetedCoordinator {
         for (int index = 0; index < SHARDS; index++) {
             logs.add(new ScriptedPartition(new PartitionId(COORDINATOR, index)));
         }
+        restart();
+    }
+
+    private GroupCoordinators coordinators(long heapBytes) {
+        var created = new GroupCoordinators(() -> image, () -> nowMillis, heapBytes);
+        var ids = new AtomicLong();
+        created.connect(new TransactionPorts(
+                TransactionPorts.NONE.participants(),
+                TransactionPorts.NONE.coordinators(),
+                () -> CompletableFuture.completedFuture(ids.incrementAndGet()),
+                () -> 0,
+                TransactionLimits.DEFAULT));
+        return created;
+    }
+
+    void restartWithHeap(long heapBytes) {
+        groups = coordinators(heapBytes);
         restart();
     }
 
@@ -199,15 +210,10 @@ final class BudgetedCoordinator {
                 .sum();
     }
 
-    void upgrade(int featureLevel) {
-        register(featureLevel);
-        apply(new Command.FinaliseFeatures(featureLevel));
-    }
-
-    private void register(int featureLevel) {
+    private void register() {
         apply(new Command.RegisterBroker(new BrokerRegistration(
                 ONE,
-                new UUID(4, featureLevel),
+                new UUID(4, 4),
                 new UUID(3, 3),
                 new TreeMap<>(Map.of("peer", new Endpoint("b1", 7401))),
                 "",
@@ -215,7 +221,7 @@ final class BudgetedCoordinator {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                featureLevel)));
+                FeatureLevel.SUPPORTED)));
     }
 
     private void apply(Command command) {

@@ -8,7 +8,6 @@ import io.thalweg.broker.group.OpaqueBytes;
 import io.thalweg.broker.group.classic.ClassicAnswer;
 import io.thalweg.broker.group.classic.ClassicAnswer.Joined;
 import io.thalweg.broker.group.classic.ClassicAnswer.Synced;
-import io.thalweg.broker.group.classic.ClassicError;
 import io.thalweg.broker.group.classic.ClassicIdentity;
 import io.thalweg.broker.group.classic.ClassicJoin;
 import io.thalweg.broker.group.classic.ClassicSync;
@@ -64,17 +63,7 @@ final class ClassicRequestsTest {
     private final CoordinatorPartition<Drivers> hosted = host();
 
     @Test
-    void shouldWriteNothingBeforeTheFeatureLevelIsFinalised() {
-        join();
-        tick();
-
-        assertThat(heard).containsExactly(new ClassicAnswer.Plain(ClassicError.COORDINATOR_NOT_AVAILABLE));
-        assertThat(log.waiting()).isZero();
-    }
-
-    @Test
     void shouldTellAGenerationAndAnAssignmentOnlyWhenTheyAreCommitted() {
-        finalise();
         join();
         log.commitAll();
         assertThat(hosted.needsNextTick()).isTrue();
@@ -95,7 +84,6 @@ final class ClassicRequestsTest {
 
     @Test
     void shouldSendMembersAtTheBarrierAwayWhenItStopsLeading() {
-        finalise();
         join();
         log.commitAll();
 
@@ -107,7 +95,6 @@ final class ClassicRequestsTest {
 
     @Test
     void shouldNotTellAGenerationWhoseAppendFailed() {
-        finalise();
         join();
         log.commitAll();
         tick();
@@ -119,7 +106,6 @@ final class ClassicRequestsTest {
 
     @Test
     void shouldHoldHeartbeatsAndListsInTheGracePeriod() {
-        finalise();
         join();
         tick();
         log.commitAll();
@@ -141,7 +127,6 @@ final class ClassicRequestsTest {
 
     @Test
     void shouldRenewSessionsButConfirmNothingWithoutItsLease() {
-        finalise();
         join();
         tick();
         log.commitAll();
@@ -177,13 +162,8 @@ final class ClassicRequestsTest {
         hosted.onTick(nowMillis);
     }
 
-    private void finalise() {
-        register(FeatureLevel.SUPPORTED);
-        apply(new Command.FinaliseFeatures(FeatureLevel.KAFKA_RECORDS));
-    }
-
     private CoordinatorPartition<Drivers> host() {
-        register(1);
+        register();
         apply(new Command.ActivateBroker(
                 Objects.requireNonNull(image.broker(ONE)).identity()));
         apply(new Command.CreateTopic(
@@ -205,11 +185,11 @@ final class ClassicRequestsTest {
         return created;
     }
 
-    private void register(int level) {
+    private void register() {
         UUID storage = new UUID(3, 3);
         apply(new Command.RegisterBroker(new BrokerRegistration(
                 ONE,
-                new UUID(4, level),
+                new UUID(4, 4),
                 storage,
                 new TreeMap<>(Map.of("peer", new Endpoint("b1", 7401))),
                 "",
@@ -217,7 +197,7 @@ final class ClassicRequestsTest {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                level)));
+                FeatureLevel.SUPPORTED)));
     }
 
     private void apply(Command command) {

@@ -411,7 +411,7 @@ final class CoordinatorPartitionTest {
 
     private CoordinatorPartition<Drivers> open() {
         CoordinatorPartition<Drivers> opened =
-                DirectRequests.open(log, () -> nowMillis, () -> 0, () -> true, () -> heard.add("removed"));
+                DirectRequests.open(log, () -> nowMillis, () -> 0, () -> heard.add("removed"));
         log.appliedBy(opened);
         return opened;
     }

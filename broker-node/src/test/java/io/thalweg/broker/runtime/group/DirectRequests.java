@@ -11,10 +11,8 @@ import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.share.coordinator.ShardLimits;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.UUID;
 import java.util.function.BiConsumer;
-import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 
@@ -23,11 +21,7 @@ final class DirectRequests {
     private DirectRequests() {}
 
     static CoordinatorPartition<Drivers> open(
-            ScriptedPartition log,
-            LongSupplier clockMillis,
-            LongSupplier recoveryEpoch,
-            BooleanSupplier maySnapshot,
-            Runnable removed) {
+            ScriptedPartition log, LongSupplier clockMillis, LongSupplier recoveryEpoch, Runnable removed) {
         CoordinatorMemory memory = CoordinatorMemory.unlimited();
         var transactions = new TransactionContext(id -> recoveryEpoch.getAsLong());
         var context = new CoordinatorContext<>(
@@ -37,11 +31,9 @@ final class DirectRequests {
                         memory,
                         transactions,
                         ShardLimits.DEFAULT,
-                        () -> FeatureLevel.QUEUE_CONTROL,
                         new OffsetRetention(() -> ClusterImage.empty(new UUID(1, 1)))),
                 memory::onRow,
                 clockMillis,
-                maySnapshot,
                 id -> removed.run());
         return new CoordinatorPartition<>(log.id, log.reader(), DirectRequests::runAtOnce, log, context);
     }

@@ -22,7 +22,6 @@ import io.thalweg.broker.group.classic.ClassicSync;
 import io.thalweg.broker.group.classic.MemberProfile;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.runtime.group.BudgetedCoordinator.Response;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import java.util.List;
@@ -52,7 +51,7 @@ final class FullDiskGroupsTest {
     private static final Map<PartitionId, CommittedOffset> OFFSETS =
             Map.of(new PartitionId(BudgetedCoordinator.ORDERS, 0), new CommittedOffset(7, 3, ""));
 
-    private final BudgetedCoordinator coordinator = new BudgetedCoordinator(1L << 30, FeatureLevel.SUPPORTED);
+    private final BudgetedCoordinator coordinator = new BudgetedCoordinator(1L << 30);
     private final GroupCoordinators groups = coordinator.groups;
     private final ScriptedPartition log = coordinator.logOf(BILLING);
     private final Response<Boolean> billing = join(BILLING, STREAM);

@@ -34,7 +34,6 @@ import io.thalweg.broker.transaction.coordinator.InitRequest;
 import io.thalweg.broker.transaction.coordinator.TransactionRef;
 import io.thalweg.broker.transaction.coordinator.TransactionalId;
 import io.thalweg.harness.ReleaseOnly;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import java.lang.management.ManagementFactory;
 import java.nio.ByteBuffer;
@@ -59,7 +58,7 @@ final class GroupAdmissionTest {
     private static final GroupId BILLING = new GroupId("billing");
     private static final MemberOrigin ORIGIN = new MemberOrigin("client", "host", 10_000, "");
 
-    private BudgetedCoordinator broker = new BudgetedCoordinator(HEAP_BYTES, FeatureLevel.CLIENT_LIMITS);
+    private BudgetedCoordinator broker = new BudgetedCoordinator(HEAP_BYTES);
 
     @Test
     void shouldRejectOnlyTheNamePatternThatFillsTheBudgetAlsoAfterARestart() {
@@ -121,13 +120,12 @@ final class GroupAdmissionTest {
     }
 
     @Test
-    void shouldServeAndReleaseStateThatExceededTheLimitBeforeTheUpgrade() {
-        broker = new BudgetedCoordinator(HEAP_BYTES, FeatureLevel.CLIENT_LIMITS - 1);
+    void shouldServeAndReleaseStateThatExceedsTheLimitOfASmallerHeap() {
+        broker = new BudgetedCoordinator(Long.MAX_VALUE);
         commit(BILLING, 1);
         flood(n -> assertThat(commit(generated(n), 5).outcome).isEqualTo("ok"));
 
-        broker.upgrade(FeatureLevel.CLIENT_LIMITS);
-        broker.restart();
+        broker.restartWithHeap(HEAP_BYTES);
 
         flood(n -> assertThat(broker.shardOf(generated(n)).offsets(generated(n), Set.of()))
                 .isEqualTo(offsets(5)));
@@ -248,7 +246,7 @@ final class GroupAdmissionTest {
     @EnumSource(StateKind.class)
     @ReleaseOnly("measures the heap")
     void shouldEstimateTheHeapOfARestoredLeader(StateKind kind) {
-        broker = new BudgetedCoordinator(512 << 20, FeatureLevel.CLIENT_LIMITS);
+        broker = new BudgetedCoordinator(512 << 20);
         for (int n = 0; n < 100_000 && broker.usedBytes(kind) < 24 << 20; n++) {
             switch (kind) {
                 case GROUPS -> commit(generated(n), 6);

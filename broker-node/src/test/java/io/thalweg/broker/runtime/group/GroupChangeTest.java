@@ -108,7 +108,7 @@ final class GroupChangeTest {
     }
 
     private CoordinatorPartition<Drivers> failOver() {
-        var next = DirectRequests.open(log, () -> 0, () -> 0, () -> false, () -> {});
+        var next = DirectRequests.open(log, () -> 0, () -> 0, () -> {});
         log.appliedBy(next);
         next.onLeading(5);
         log.commitAll();

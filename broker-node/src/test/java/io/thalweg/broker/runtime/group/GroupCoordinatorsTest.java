@@ -49,12 +49,12 @@ final class GroupCoordinatorsTest {
     private ClusterImage seen = image;
     private ImageChanges unseen = ImageChanges.none(0);
     private final GroupCoordinators groups = new GroupCoordinators(() -> seen, () -> 1_000);
-    private CoordinatorPartition<Drivers> hosted = DirectRequests.open(log, () -> 1_000, () -> 0, () -> true, () -> {});
+    private CoordinatorPartition<Drivers> hosted = DirectRequests.open(log, () -> 1_000, () -> 0, () -> {});
     private boolean mailboxFull;
 
     @BeforeEach
     void commitAPosition() {
-        register(1);
+        register();
         BrokerIdentity broker = Objects.requireNonNull(image.broker(ONE)).identity();
         apply(new Command.ActivateBroker(broker));
         create(COORDINATOR, GroupCoordinators.TOPIC, true);
@@ -172,35 +172,25 @@ final class GroupCoordinatorsTest {
     }
 
     @Test
-    void shouldStoreTheTypeOfAGroupOnlyAtItsFeatureLevel() {
-        register(FeatureLevel.KAFKA_GROUP_ROWS);
-        List<Boolean> stored = new ArrayList<>();
-        for (int level : List.of(FeatureLevel.KAFKA_RECORDS, FeatureLevel.KAFKA_GROUP_ROWS)) {
-            apply(new Command.FinaliseFeatures(level));
-            see(false);
-            var join = new HeartbeatRequest(
-                    GROUP,
-                    new MemberId("a"),
-                    HeartbeatRequest.JOIN,
-                    "",
-                    new MemberOrigin("client", "host", 45_000, ""),
-                    new HeartbeatRequest.Changes(1_000, null, new TreeSet<>(Set.of("orders")), null, null),
-                    Set.of());
-            var described = new Heard<GroupDescription>();
-            groups.heartbeats().heartbeat(join, new Heard<>());
-            groups.describe(GROUP, described);
-            log.commitAll();
-            stored.add(described.answers.get(0).consumerType());
-        }
-
-        assertThat(stored).containsExactly(false, true);
+    void shouldStoreTheTypeOfAGroup() {
+        var join = new HeartbeatRequest(
+                GROUP,
+                new MemberId("a"),
+                HeartbeatRequest.JOIN,
+                "",
+                new MemberOrigin("client", "host", 45_000, ""),
+                new HeartbeatRequest.Changes(1_000, null, new TreeSet<>(Set.of("orders")), null, null),
+                Set.of());
+        var described = new Heard<GroupDescription>();
+        groups.heartbeats().heartbeat(join, new Heard<>());
+        groups.describe(GROUP, described);
+        log.commitAll();
+        assertThat(described.answers.get(0).consumerType()).isTrue();
     }
 
     @Test
-    void shouldTrimItsLogOnlyWhenAllBrokersSupportSnapshots() {
+    void shouldTrimItsLog() {
         // given
-        register(FeatureLevel.COORDINATOR_SNAPSHOTS - 1);
-        see(false);
         for (int offset = 0; offset < 1_000; offset++) {
             var position = Map.of(new PartitionId(ORDERS, 0), new CommittedOffset(offset, 3, ""));
             DirectRequests.change(hosted, shard -> shard.onCommit(GROUP, null, 0, position), new Heard<>());
@@ -209,13 +199,7 @@ final class GroupCoordinatorsTest {
 
         // when
         tickThreeTimes();
-        long besideOlderBrokers = log.logStart();
-        register(FeatureLevel.COORDINATOR_SNAPSHOTS);
-        see(false);
-        tickThreeTimes();
 
-        // then
-        assertThat(besideOlderBrokers).isZero();
         assertThat(log.logStart()).isGreaterThan(1_000);
     }
 
@@ -226,10 +210,10 @@ final class GroupCoordinatorsTest {
         }
     }
 
-    private void register(int featureLevel) {
+    private void register() {
         apply(new Command.RegisterBroker(new BrokerRegistration(
                 ONE,
-                new UUID(3, featureLevel),
+                new UUID(3, 4),
                 new UUID(3, 3),
                 new TreeMap<>(Map.of("peer", new Endpoint("b1", 7401))),
                 "",
@@ -237,7 +221,7 @@ final class GroupCoordinatorsTest {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                featureLevel)));
+                FeatureLevel.SUPPORTED)));
     }
 
     private void deleteAndForget() {

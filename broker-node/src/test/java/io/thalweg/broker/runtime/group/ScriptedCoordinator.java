@@ -31,12 +31,7 @@ final class ScriptedCoordinator {
     private long nowMillis = 1_000;
     private long epoch;
     private long recoveryEpoch;
-    private boolean maySnapshot = true;
     private CoordinatorPartition<Drivers> partition = open();
-
-    void maySnapshot(boolean allowed) {
-        maySnapshot = allowed;
-    }
 
     /** The process stays, but loses the leadership and its uncommitted appends, and is elected again. */
     void reelect() {
@@ -132,7 +127,7 @@ final class ScriptedCoordinator {
     }
 
     private CoordinatorPartition<Drivers> open() {
-        var opened = DirectRequests.open(log, () -> nowMillis, () -> recoveryEpoch, () -> maySnapshot, () -> {});
+        var opened = DirectRequests.open(log, () -> nowMillis, () -> recoveryEpoch, () -> {});
         log.appliedBy(opened);
         opened.onTopics(List.of(ORDERS), Set.of());
         log.commitEpochStart();

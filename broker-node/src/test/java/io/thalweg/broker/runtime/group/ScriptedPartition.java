@@ -113,7 +113,7 @@ final class ScriptedPartition extends FakePartitionAccess {
     /** The table of a replica that has nothing but the committed batches from the log start on. */
     NavigableMap<byte[], byte[]> tableOfNewReplica() {
         var replica = new ScriptedPartition(id);
-        var rows = DirectRequests.open(replica, () -> 0, () -> 0, () -> false, () -> {});
+        var rows = DirectRequests.open(replica, () -> 0, () -> 0, () -> {});
         kept.forEach(batch -> rows.apply(batch, replica.writer()));
         return replica.table;
     }

@@ -60,8 +60,7 @@ final class ShardExceptionTest {
     }
 
     private CoordinatorPartition<List<Shard>> lead() {
-        var context = new CoordinatorContext<>(
-                this::shards, (table, key, former, value) -> {}, () -> 0, () -> false, id -> {});
+        var context = new CoordinatorContext<>(this::shards, (table, key, former, value) -> {}, () -> 0, id -> {});
         var partition = new CoordinatorPartition<>(log.id, log.reader(), DirectRequests::runAtOnce, log, context);
         log.appliedBy(partition);
         partition.onLeading(5);

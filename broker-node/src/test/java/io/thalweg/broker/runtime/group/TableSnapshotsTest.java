@@ -208,12 +208,10 @@ final class TableSnapshotsTest {
 
     /** The table is too large for the reserve of the disk. */
     private void growLogOfLargeTable() {
-        coordinator.maySnapshot(false);
         for (int number = 0; number < 120; number++) {
             coordinator.submit(commit(number % 40, 10, 1, 4_000));
             log.commitAll();
         }
-        coordinator.maySnapshot(true);
     }
 
     /** Leaves the log as a release without snapshots would. */

@@ -85,19 +85,7 @@ final class TransactionRequestsTest {
     private final CommittedApplier hosted = host();
 
     @Test
-    void shouldRefuseTransactionsBelowTheirFeatureLevelButServeStableReads() {
-        Heard<TransactionRef> init = init(NAMED);
-        CompletableFuture<Boolean> marker = transactions.writeMarker(0, new TransactionMarker(1, 1, true));
-
-        assertThat(init.refusal).asString().contains("INVALID_REQUEST", "feature level 3");
-        assertThat(marker).isCompletedWithValue(false);
-        assertThat(stableOffsets()).isEmpty();
-        assertThat(log.table).isEmpty();
-    }
-
-    @Test
     void shouldCommitRecordsAndOffsetsWithoutATick() {
-        enable();
         TransactionRef ref = init(NAMED).result();
         write(ref);
         addOffsets(ref, 7);
@@ -168,7 +156,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldEndTransactionsOnANearlyFullDiskWhileCommitsAreRefused() {
-        enable();
         TransactionRef ref = init(NAMED).result();
         write(ref);
         addOffsets(ref, 7);
@@ -187,7 +174,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldNameTheFullDiskUntilAnIdleCoordinatorHasSpaceAgain() {
-        enable();
         log.nearlyFull(true);
 
         Heard<TransactionRef> first = init(NAMED);
@@ -205,7 +191,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldLeaveTheOutcomeOpenForARequestThatWasAppendedBeforeTheDiskFilled() {
-        enable();
         var appended = new Heard<TransactionRef>();
         transactions.init(new InitRequest(NAMED, 60_000, null, "", Connections.NONE), appended);
         runMailbox();
@@ -219,7 +204,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldTakeAMarkerOnANearlyFullDiskAfterARefusedAppend() {
-        enable();
         log.refuseNextAppend();
         init(NAMED);
         log.nearlyFull(true);
@@ -238,7 +222,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldRespondToAnEnlistmentWhenItsAppendFails() {
-        enable();
         TransactionRef ref = init(NAMED).result();
         List<EnlistResponse> responses = new ArrayList<>();
         transactions.enlist(enlistment(ref), responses::add);
@@ -252,7 +235,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldNeedAProducerIdOnlyForANewId() {
-        enable();
         TransactionRef ref = init(NAMED).result();
 
         producerIds = () -> CompletableFuture.failedFuture(new IllegalStateException("no quorum"));
@@ -264,7 +246,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldKeepAnOpenTransactionThroughSnapshotsAndReportIt() {
-        enable();
         TransactionRef ref = init(NAMED).result();
         for (int count = 0; count < 500; count++) {
             write(ref);
@@ -289,7 +270,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldReadStableOffsetsOnlyAfterTheLeaseIsRenewed() {
-        enable();
         log.lease(LeaseState.GRACE);
         Heard<StableOffsets> response = call(heard -> transactions.stableOffsets(GROUP, Set.of(), heard));
         assertThat(response.result).isNull();
@@ -302,7 +282,6 @@ final class TransactionRequestsTest {
 
     @Test
     void shouldListInPagesAndOnlyWithTheLease() {
-        enable();
         var ids = new AtomicLong();
         producerIds = () -> CompletableFuture.completedFuture(ids.incrementAndGet());
         Stream.of("d", "b", "a", "c").forEach(name -> init(TransactionalId.named(name)));
@@ -321,10 +300,10 @@ final class TransactionRequestsTest {
         assertThat(stale).isCompletedWithValue(Optional.empty());
     }
 
-    private void register(int featureLevel) {
+    private void register() {
         apply(new Command.RegisterBroker(new BrokerRegistration(
                 ONE,
-                new UUID(3, featureLevel),
+                new UUID(3, 4),
                 new UUID(3, 3),
                 new TreeMap<>(Map.of("peer", new Endpoint("b1", 7401))),
                 "",
@@ -332,11 +311,11 @@ final class TransactionRequestsTest {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                featureLevel)));
+                FeatureLevel.SUPPORTED)));
     }
 
     private CommittedApplier host() {
-        register(FeatureLevel.TRANSACTIONS - 1);
+        register();
         apply(new Command.ActivateBroker(
                 Objects.requireNonNull(image.broker(ONE)).identity()));
         Map<String, String> settings = Map.of("min.insync.replicas", "1");
@@ -363,11 +342,6 @@ final class TransactionRequestsTest {
         return CompletableFuture.completedFuture(true);
     }
 
-    private void enable() {
-        register(FeatureLevel.TRANSACTIONS);
-        apply(new Command.FinaliseFeatures(FeatureLevel.TRANSACTIONS));
-    }
-
     private void apply(Command command) {
         Applied applied = CommandApply.apply(image, command, image.index() + 1);
         assertThat(applied.reply().accepted()).as("%s", applied.reply()).isTrue();
@@ -375,7 +349,6 @@ final class TransactionRequestsTest {
     }
 
     private TransactionRef beginAsMember() {
-        enable();
         var origin = new MemberOrigin("client", "host", 10_000, "");
         var join = new JoinRequest(GROUP, "", "", origin, TopicSubscription.toTopics(List.of("orders")), MEMBER);
         groups.join(join, STREAM, new MemberStream() {

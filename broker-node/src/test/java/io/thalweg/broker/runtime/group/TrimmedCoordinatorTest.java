@@ -16,20 +16,18 @@ import io.thalweg.harness.Slow;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.BrokerRegistration;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TopicId;
+import java.lang.reflect.Proxy;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
 import java.util.Set;
 import java.util.SortedMap;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -57,11 +55,11 @@ final class TrimmedCoordinatorTest {
     /** Whether the disk of broker 3 was replaced. */
     private boolean newDisk;
 
+    /** Keeps the coordinators from seeing that a snapshot is due. */
+    private volatile boolean hidesSize;
+
     @BeforeEach
     void startAndCommit() {
-        // The cluster was created by an older release, and its feature level is not finalised.
-        registerFourthBroker(FeatureLevel.COORDINATOR_SNAPSHOTS - 1);
-        registerFourthBroker(FeatureLevel.SUPPORTED);
         for (int id = 1; id <= 3; id++) {
             stores.put(id, new MemoryLogStore());
             start(id);
@@ -113,14 +111,14 @@ final class TrimmedCoordinatorTest {
 
     @Test
     void shouldTrimEveryReplicaWhenAllDisksAreNearlyFull() {
-        // given: a broker of an older release is registered, so the log grows
-        registerFourthBroker(FeatureLevel.COORDINATOR_SNAPSHOTS - 1);
+        // given: the log has grown without a snapshot
+        hidesSize = true;
         deleteAGroupAndCommit();
         brokers.values().forEach(broker -> broker.disk().allow(false, true));
         assertThat(logStart()).isZero();
 
         // when
-        registerFourthBroker(FeatureLevel.SUPPORTED);
+        hidesSize = false;
 
         // then
         brokers.values()
@@ -190,21 +188,6 @@ final class TrimmedCoordinatorTest {
         return Objects.requireNonNull(metadata.image().partition(COORDINATOR));
     }
 
-    /** A broker that has no replica and is never active. */
-    private void registerFourthBroker(int featureLevel) {
-        metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
-                new BrokerId(4),
-                new UUID(4, metadata.image().index()),
-                new UUID(4, 4),
-                new TreeMap<>(),
-                "",
-                RestartKind.LOSSY,
-                BrokerEpoch.NONE,
-                0,
-                List.of(),
-                featureLevel)));
-    }
-
     private void start(int id) {
         var groups = new GroupCoordinators(metadata::image, () -> 0);
         var access = new CompletableFuture<PartitionAccess>();
@@ -220,7 +203,12 @@ final class TrimmedCoordinatorTest {
         LocalBroker broker = newDisk && id == 3
                 ? LocalBroker.startOnNewDisk(id, store, earlier, metadata, appliers)
                 : LocalBroker.start(id, store, earlier, metadata, appliers);
-        access.complete(broker.access());
+        access.complete((PartitionAccess) Proxy.newProxyInstance(
+                getClass().getClassLoader(),
+                new Class<?>[] {PartitionAccess.class},
+                (proxy, method, arguments) -> hidesSize && method.getName().equals("sizeBytes")
+                        ? OptionalLong.empty()
+                        : method.invoke(broker.access(), arguments)));
         brokers.put(id, broker);
         epochs.put(id, broker.epoch());
         coordinators.put(id, groups);

@@ -17,7 +17,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** The locks of records without keys when the leader changes, at feature level 4. */
+/** The locks of records without keys when the leader changes. */
 final class InheritedLocksTest {
     @ParameterizedTest
     @ValueSource(strings = {"none", "key"})

@@ -61,7 +61,7 @@ final class LeaderRig {
     static final int COORDINATOR_PARTITIONS = 2;
     static final long HOUR = 3_600_000;
 
-    private static final ClusterImage IMAGE = image(FeatureLevel.SUPPORTED);
+    private static final ClusterImage IMAGE = image();
 
     final MemoryPartition log = new MemoryPartition();
     final ScriptedCoordinator coordinator = new ScriptedCoordinator();
@@ -122,11 +122,6 @@ final class LeaderRig {
                     @Override
                     public void pop() {}
                 });
-    }
-
-    LeaderRig atFeatureLevel(int level) {
-        image = image(level);
-        return this;
     }
 
     void setRetention(long millis) {
@@ -325,7 +320,7 @@ final class LeaderRig {
                 : StandardCharsets.UTF_8.decode(bytes.duplicate()).toString();
     }
 
-    private static ClusterImage image(int featureLevel) {
+    private static ClusterImage image() {
         BrokerId broker = new BrokerId(1);
         ClusterImage image = apply(
                 ClusterImage.empty(new UUID(1, 1)),
@@ -339,7 +334,7 @@ final class LeaderRig {
                         BrokerEpoch.NONE,
                         0,
                         List.of(),
-                        featureLevel)));
+                        FeatureLevel.SUPPORTED)));
         image = apply(
                 image,
                 new Command.ActivateBroker(

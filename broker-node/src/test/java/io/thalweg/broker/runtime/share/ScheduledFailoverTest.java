@@ -18,6 +18,7 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Random;
 import java.util.concurrent.CompletableFuture;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 
@@ -38,10 +39,9 @@ final class ScheduledFailoverTest {
         return call.join();
     }
 
-    @ParameterizedTest
-    @CsvSource({"5,1,7", "4,12,40"})
-    void shouldDeliverNewAndDueJobsAfterAFewReads(int featureLevel, int minReads, int maxReads) {
-        LeaderRig rig = rig(512 << 10).atFeatureLevel(featureLevel);
+    @Test
+    void shouldDeliverNewAndDueJobsAfterAFewReads() {
+        LeaderRig rig = rig(512 << 10);
         rig.schedule(
                 400_000,
                 offset -> "k" + (offset == 390_001 ? 7 : offset),
@@ -62,7 +62,7 @@ final class ScheduledFailoverTest {
         }
 
         assertThat(delivered).containsExactlyInAnyOrder(390_000L, 400_003L);
-        assertThat(rig.log.reads).isBetween(minReads, maxReads);
+        assertThat(rig.log.reads).isBetween(1, 7);
         assertThat(offsets(receive(rig, 10))).isEmpty();
 
         SavedState saved = rig.coordinator.shard.exportState(KEY).result();
@@ -71,12 +71,12 @@ final class ScheduledFailoverTest {
                 .takeOver(KEY, rig.log.leaderEpoch)
                 .result()
                 .pages();
-        assertThat(stored).hasSize(saved.pages().size() + (featureLevel == 5 ? 64 : 0));
+        assertThat(stored).hasSize(saved.pages().size() + 64);
         int storedBytes = stored.values().stream().mapToInt(page -> page.length).sum();
         assertThat(storedBytes).as("two bytes for each key").isLessThan(810_000);
         long firstBlock = 1L << 62;
         assertThat(Arrays.equals(stored.get(firstBlock), saved.pages().get(firstBlock)))
-                .isEqualTo(featureLevel == 4);
+                .isFalse();
     }
 
     @ParameterizedTest

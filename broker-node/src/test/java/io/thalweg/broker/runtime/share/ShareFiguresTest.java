@@ -18,8 +18,6 @@ import java.util.Map;
 import java.util.OptionalInt;
 import java.util.concurrent.CompletableFuture;
 import org.junit.jupiter.api.Test;
-import org.junit.jupiter.params.ParameterizedTest;
-import org.junit.jupiter.params.provider.ValueSource;
 
 final class ShareFiguresTest {
     @Test
@@ -105,10 +103,9 @@ final class ShareFiguresTest {
         assertThat(rig.await(figures).backlog()).isEqualTo(10);
     }
 
-    @ParameterizedTest
-    @ValueSource(ints = {3, 4})
-    void shouldMeasureTheRetentionOfAScheduledRecordFromItsAppend(int level) {
-        LeaderRig rig = new LeaderRig(SCHEDULE, "timestamp").atFeatureLevel(level);
+    @Test
+    void shouldMeasureTheRetentionOfAScheduledRecordFromItsAppend() {
+        LeaderRig rig = new LeaderRig(SCHEDULE, "timestamp");
         rig.produceAt(rig.wallMillis + 2 * HOUR);
         rig.advance(HOUR);
         assertThat(rig.figures().diagnosis().minRetentionMillis()).as("unread").isEqualTo(2 * HOUR);

@@ -29,7 +29,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class ShareOwnershipTest {
     @Test
     void shouldAnswerAnAcknowledgementOnlyWhenItIsStored() {
-        LeaderRig rig = new LeaderRig().atFeatureLevel(3);
+        LeaderRig rig = new LeaderRig();
         rig.produce("a", "b");
         Acquired acquired = rig.receive(2);
         rig.coordinator.holding = true;
@@ -42,19 +42,21 @@ final class ShareOwnershipTest {
 
         assertThat(rig.await(response)).containsExactly(AckResult.APPLIED);
         rig.failOver();
-        assertThat(offsets(rig.receive(2))).containsExactly(0L);
+        assertThat(rig.figures().backlog()).isOne();
+        rig.ack(acquired, ACCEPT, 0);
+        assertThat(rig.figures().backlog()).isZero();
     }
 
     @Test
-    void shouldDeliverWithoutAWriteUnlessOrderedBelowLevel4() {
-        LeaderRig unordered = new LeaderRig().atFeatureLevel(3);
+    void shouldDeliverToAMemberWithoutAWriteUnlessOrdered() {
+        LeaderRig unordered = new LeaderRig();
         LeaderRig ordered = new LeaderRig(ORDER, "key");
         for (LeaderRig rig : List.of(unordered, ordered)) {
             rig.receive(1);
             rig.produce("a");
             rig.coordinator.holding = true;
         }
-        assertThat(offsets(unordered.receive(1))).containsExactly(0L);
+        assertThat(unordered.fetch("m", 1, false).parts()).hasSize(1);
 
         CompletableFuture<Acquired> response = ordered.ask(KEY, 1);
         ordered.run();
@@ -401,14 +403,16 @@ final class ShareOwnershipTest {
 
     @Test
     void shouldNotMakeARequestWaitForTheChecksOfLaterOnes() {
-        LeaderRig rig = new LeaderRig().atFeatureLevel(3);
+        LeaderRig rig = new LeaderRig();
         rig.produce("a", "b", "c");
         rig.receive(1);
         rig.advance(ShareSlot.PAUSE_MILLIS);
         rig.coordinator.holding = true;
-        CompletableFuture<Acquired> first = rig.ask(KEY, 1);
+        // The locks of members need no write.
+        var request = new AcquireRequest(KEY, "m", 1, Integer.MAX_VALUE, 0, false);
+        CompletableFuture<Acquired> first = rig.leaders.acquire(request);
         rig.advance(ShareSlot.PAUSE_MILLIS);
-        CompletableFuture<Acquired> second = rig.ask(KEY, 1);
+        CompletableFuture<Acquired> second = rig.leaders.acquire(request);
         rig.run();
 
         rig.coordinator.release();

@@ -21,6 +21,7 @@ import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareOutcome;
+import io.thalweg.broker.share.StoredPages;
 import io.thalweg.harness.Slow;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -41,7 +42,7 @@ import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
-/** Scheduled records at feature level 4. */
+/** Scheduled records. */
 final class ShareScheduleTest {
     private static LeaderRig rig(String order) {
         return new LeaderRig(SCHEDULE, "timestamp", ORDER, order);
@@ -66,8 +67,7 @@ final class ShareScheduleTest {
     @Slow
     void shouldNeedLessThanAByteForEachScheduledRecord(String order) {
         int records = 300_000;
-        // ScheduledFailoverTest bounds the key filter of level 5.
-        LeaderRig rig = rig(order).atFeatureLevel(order.equals("key") ? 4 : 5);
+        LeaderRig rig = rig(order);
         Random random = new Random(1);
         rig.schedule(records, offset -> "k" + offset, offset -> HOUR + random.nextLong(20 * HOUR));
         rig.produce("now");
@@ -76,8 +76,10 @@ final class ShareScheduleTest {
         assertThat(rig.snapshot().stateBytes()).isLessThan(records / 2);
         assertThat(rig.coordinator.writes.stream()
                         .flatMap(List::stream)
-                        .flatMap(write -> write.pages().values().stream())
-                        .mapToInt(page -> page.length)
+                        .flatMap(write -> write.pages().entrySet().stream())
+                        // ScheduledFailoverTest bounds the key filter.
+                        .filter(page -> !StoredPages.isKeyFilter(page.getKey()))
+                        .mapToInt(page -> page.getValue().length)
                         .sum())
                 .isLessThan(records / 50);
 
@@ -161,9 +163,12 @@ final class ShareScheduleTest {
 
     @ParameterizedTest
     @CsvSource({"true,true", "true,false", "false,true", "false,false"})
-    void shouldDeliverAllWhenTheScheduleIsTurnedOff(boolean upgraded, boolean failOver) {
-        LeaderRig rig = rig("key").atFeatureLevel(upgraded ? 4 : 3);
+    void shouldDeliverAllWhenTheScheduleIsTurnedOff(boolean storedAsRange, boolean failOver) {
+        LeaderRig rig = rig("key");
         rig.produceAt(Long.MAX_VALUE);
+        if (storedAsRange) {
+            rig.coordinator.shard.importState(KEY, StoredPages.scheduledRanges(1, Long.MAX_VALUE), true);
+        }
         rig.produce("k0");
         assertThat(drain(rig)).isEmpty();
         rig.advance(1_000);
@@ -276,16 +281,12 @@ final class ShareScheduleTest {
     }
 
     @Test
-    void shouldWriteOnlyOldPagesBeforeAnUpgradeAndConvertThemAfterIt() {
-        LeaderRig rig = new LeaderRig(SCHEDULE, "timestamp", ORDER, "key", DEAD_LETTER_TOPIC, "dead").atFeatureLevel(3);
+    void shouldConvertThePagesOfFeatureLevel3() {
+        LeaderRig rig = new LeaderRig(SCHEDULE, "timestamp", ORDER, "key", DEAD_LETTER_TOPIC, "dead");
         schedule(rig, 1_000);
         rig.produce("k999");
-        drain(rig);
-        assertThat(rig.figures().diagnosis().longestDelayMillis()).isEqualTo(24 * HOUR);
-        rig.advance(1_000);
+        rig.coordinator.shard.importState(KEY, StoredPages.scheduledRanges(1_000, rig.wallMillis + HOUR), true);
         assertThat(rig.coordinator.shard.takeOver(KEY, 1).result().pages()).containsOnlyKeys(0L, 1L, 2L, 3L);
-
-        rig.atFeatureLevel(4).failOver();
 
         assertThat(drain(rig)).isEmpty();
         assertThat(rig.snapshot().stateBytes()).isLessThan(10_000);

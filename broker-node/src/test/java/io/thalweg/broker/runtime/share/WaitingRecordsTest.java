@@ -78,10 +78,9 @@ final class WaitingRecordsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"4,false", "3,false", "4,true"})
-    void shouldFreeTheKeyOfAWaitingRecordThatCompactionHasRemoved(int featureLevel, boolean retried) {
-        LeaderRig rig =
-                new LeaderRig(ORDER, "key", SCHEDULE, "timestamp", BACKOFF_MS, "1h").atFeatureLevel(featureLevel);
+    @ValueSource(booleans = {false, true})
+    void shouldFreeTheKeyOfAWaitingRecordThatCompactionHasRemoved(boolean retried) {
+        LeaderRig rig = new LeaderRig(ORDER, "key", SCHEDULE, "timestamp", BACKOFF_MS, "1h");
         RecordBatch replaced = rig.append(new BatchBuilder(MemoryPartition.SEED)
                 .add(LeaderRig.utf8("a"), new byte[1], rig.wallMillis + (retried ? 0 : HOUR))
                 .build());

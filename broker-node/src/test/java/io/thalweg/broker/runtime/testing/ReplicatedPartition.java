@@ -11,11 +11,8 @@ import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.BrokerRegistration;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
-import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
 import java.util.HashMap;
@@ -23,7 +20,6 @@ import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
-import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.IntFunction;
 
@@ -39,15 +35,6 @@ public final class ReplicatedPartition implements AutoCloseable {
 
     /** @param store gives the store of a broker, which stays the caller's to close */
     public ReplicatedPartition(Map<String, String> settings, IntFunction<LogStore> store) {
-        this(settings, store, FeatureLevel.SUPPORTED);
-    }
-
-    /** In a cluster whose brokers are upgraded, and which still has an older feature level. */
-    public ReplicatedPartition(Map<String, String> settings, IntFunction<LogStore> store, int featureLevel) {
-        if (featureLevel < FeatureLevel.SUPPORTED) {
-            registerFounder(featureLevel);
-            registerFounder(FeatureLevel.SUPPORTED);
-        }
         for (int id = 1; id <= 3; id++) {
             stores.put(id, store.apply(id));
             brokers.put(id, LocalBroker.start(id, store(id), BrokerEpoch.NONE, metadata));
@@ -55,27 +42,6 @@ public final class ReplicatedPartition implements AutoCloseable {
         List<BrokerId> replicas = List.of(new BrokerId(1), new BrokerId(2), new BrokerId(3));
         metadata.apply(new Command.CreateTopic(ID.topic(), "orders", false, settings, List.of(replicas)));
         awaitInSync();
-    }
-
-    /** The first registration sets the cluster's feature level. This broker has no replica and is never active. */
-    private void registerFounder(int featureLevel) {
-        metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
-                new BrokerId(4),
-                new UUID(4, featureLevel),
-                new UUID(4, 4),
-                new TreeMap<>(),
-                "",
-                RestartKind.LOSSY,
-                BrokerEpoch.NONE,
-                0,
-                List.of(),
-                featureLevel)));
-    }
-
-    /** Raises the feature level, and waits until all brokers have it. */
-    public void finalise(int featureLevel) {
-        metadata.apply(new Command.FinaliseFeatures(featureLevel));
-        brokers.values().forEach(LocalBroker::awaitImage);
     }
 
     /** Applies a metadata command, and waits until all brokers have it. */

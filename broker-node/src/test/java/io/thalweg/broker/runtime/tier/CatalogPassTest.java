@@ -34,14 +34,14 @@ final class CatalogPassTest {
     private static final UUID TIER = new UUID(5, 5);
     private static final long INTERVAL_MILLIS = 30_000;
 
-    private final LaggingMetadata metadata = new LaggingMetadata(2, FeatureLevel.TIERING);
+    private final LaggingMetadata metadata = new LaggingMetadata(2, FeatureLevel.SUPPORTED);
     private final MemoryTierStore store = new MemoryTierStore();
     private long now;
     private final CatalogPass first = pass(1);
 
     @BeforeEach
     void enable() {
-        metadata.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+        metadata.elsewhere(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED));
         metadata.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
         run(first);
     }
@@ -108,15 +108,15 @@ final class CatalogPassTest {
         run(first);
         store.objects().keySet().retainAll(catalogs());
         List<String> catalogs = List.copyOf(store.objects().keySet());
-        var copy = new LaggingMetadata(2, FeatureLevel.TIERING);
-        copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+        var copy = new LaggingMetadata(2, FeatureLevel.SUPPORTED);
+        copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED));
         copy.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
         var pass = new CatalogPass(new BrokerId(1), TierSettings.defaults(null, Duration.ZERO), store, copy, () -> now);
 
         for (int i = 0; i < 20; i++) {
             now += INTERVAL_MILLIS;
             pass.run(copy.image(), now, now);
-            copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+            copy.elsewhere(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED));
         }
 
         assertThat(copy.image().index()).isGreaterThan(metadata.image().index());

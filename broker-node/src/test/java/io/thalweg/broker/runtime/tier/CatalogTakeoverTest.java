@@ -30,7 +30,7 @@ import org.junit.jupiter.api.Test;
 final class CatalogTakeoverTest {
     private static final UUID TIER = new UUID(5, 5);
 
-    private final LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.TIERING);
+    private final LaggingMetadata metadata = new LaggingMetadata(3, FeatureLevel.SUPPORTED);
     private long now = -1_000_000;
     private int running;
     private int cutOffUpTo;
@@ -49,7 +49,7 @@ final class CatalogTakeoverTest {
 
     @BeforeEach
     void enable() {
-        metadata.elsewhere(new Command.FinaliseFeatures(FeatureLevel.TIERING));
+        metadata.elsewhere(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED));
         metadata.elsewhere(new TierChange.Enable(new TierLocation("/tier", "", ""), TIER).command());
         run(600, 1, 2, 3);
     }
@@ -121,7 +121,7 @@ final class CatalogTakeoverTest {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                FeatureLevel.TIERING)));
+                FeatureLevel.SUPPORTED)));
         metadata.elsewhere(new Command.ActivateBroker(
                 requireNonNull(metadata.image().broker(id)).identity()));
         passes.set(0, pass(1));

@@ -5,13 +5,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.broker.log.FixedJobs;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
-import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.tier.CatalogHistory;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.broker.tier.TierReplay;
-import io.thalweg.metadata.command.Command;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -20,7 +16,6 @@ import java.util.Objects;
 import java.util.Random;
 import java.util.Set;
 import java.util.TreeSet;
-import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import java.util.stream.LongStream;
@@ -71,31 +66,9 @@ final class TieredJobsTest {
         assertThat(readable()).hasSize(20);
     }
 
+    /** The appended gaps stand for five billion records. */
     @Test
-    void shouldMergeNothingWhileARollbackIsPossible() {
-        var metadata = new DirectMetadata(ClusterImage.empty(new UUID(1, 1)));
-        TieredBroker.register(metadata, 1, FeatureLevel.DURABLE_JOBS - 1);
-        cluster = cluster.start(new TieredProcess.Snapshot(metadata.image(), 0, 0), 2);
-        startQueue();
-        open.add(3L);
-        appendWithJob(100);
-        cluster.broker.alter(Map.of("retention.bytes", "1"));
-
-        settle(5, Duration.ofMinutes(1));
-        assertThat(readable()).hasSize(100);
-
-        cluster.broker.metadata.apply(new Command.FinaliseFeatures(FeatureLevel.DURABLE_JOBS));
-        settle(5, Duration.ofMinutes(1));
-        assertThat(readable()).hasSize(11).startsWith(3L, 90L);
-    }
-
-    /** Below the level of wide gaps, the appended ones stand for five billion records. */
-    @ParameterizedTest
-    @ValueSource(ints = {FeatureLevel.DURABLE_JOBS, FeatureLevel.WIDE_GAPS})
-    void shouldWriteWideGapsOnlyFromTheirLevel(int level) {
-        var metadata = new DirectMetadata(ClusterImage.empty(new UUID(1, 1)));
-        TieredBroker.register(metadata, 1, level);
-        cluster = cluster.start(new TieredProcess.Snapshot(metadata.image(), 0, 0), 2);
+    void shouldWriteWideGaps() {
         startQueue();
         open.add(3L);
         appendWithJob(50);
@@ -110,7 +83,7 @@ final class TieredJobsTest {
         assertThat(first.nextOffset()).isGreaterThan(5L << 30);
         var replay = new TierReplay(bucket, tierId(), cluster.log.partition());
         RecordBatch gap = RecordBatch.wrap(replay.read(2L << 30).batches());
-        assertThat(gap.isSparse()).isEqualTo(level == FeatureLevel.WIDE_GAPS);
+        assertThat(gap.isSparse()).isTrue();
     }
 
     @Test

@@ -130,7 +130,7 @@ final class EmailLetterCaseTest {
     }
 
     private @Nullable CallQuota begin(String connection) {
-        return access.quotas.begin(MIXED, connection, access.authorizer::featureLevel);
+        return access.quotas.begin(MIXED, connection);
     }
 
     /** A portion is 20 ms of the rate. */

@@ -3,7 +3,6 @@ package io.thalweg.broker.security.quota;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.rpc.authorization.ScriptedAccess;
-import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.metadata.model.access.Quota;
 import java.util.ArrayList;
@@ -19,7 +18,6 @@ final class QuotasTest {
     private final Quotas quotas = access.quotas;
 
     QuotasTest() {
-        setLevel(4);
         access.change(edit -> edit.mode(AccessMode.ENFORCE)
                 .put(new Quota("*", 1_000, 1_000, 1))
                 .put(new Quota("big", 4_000, 0, 0)));
@@ -113,28 +111,11 @@ final class QuotasTest {
     }
 
     @Test
-    void shouldExemptAnonymousClientsFromTheDefaultUntilLevelFourIsFinalized() {
-        setLevel(3);
-        access.change(edit -> edit.mode(AccessMode.OPEN));
-        Throttle open = access.caller("").throttle(Direction.PRODUCE);
-
-        assertThat(open.isLimited()).isFalse();
-        assertThat(waitAfter("alice", 2_000)).isEqualTo(2 * SECOND);
-
-        setLevel(4);
-        assertThat(open.isLimited()).isTrue();
-    }
-
-    @Test
-    void shouldReplaceTheDefaultWithTheQuotaOfAnonymousAtEveryLevel() {
+    void shouldReplaceTheDefaultWithTheQuotaOfAnonymous() {
         access.change(edit -> edit.mode(AccessMode.OPEN).put(new Quota("ANONYMOUS", 4_000, 0, 0)));
 
-        for (int level : List.of(3, 4)) {
-            setLevel(level);
-            assertThat(access.caller("").throttle(Direction.PRODUCE).isLimited())
-                    .isTrue();
-            assertThat(access.caller("").throttle(Direction.FETCH).isLimited()).isFalse();
-        }
+        assertThat(access.caller("").throttle(Direction.PRODUCE).isLimited()).isTrue();
+        assertThat(access.caller("").throttle(Direction.FETCH).isLimited()).isFalse();
     }
 
     @Test
@@ -165,12 +146,6 @@ final class QuotasTest {
     }
 
     private @Nullable CallQuota begin(String user, Object connection) {
-        return quotas.begin(user, connection, access.authorizer::featureLevel);
-    }
-
-    private void setLevel(int level) {
-        var edit = new ImageEdit(access.view.image(), access.view.image().index() + 1);
-        edit.counters(edit.counters().withFeatureLevel(level));
-        access.view.publish(edit.image(), edit.changes());
+        return quotas.begin(user, connection);
     }
 }

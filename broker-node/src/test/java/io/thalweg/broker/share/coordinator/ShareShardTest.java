@@ -229,15 +229,12 @@ final class ShareShardTest {
     }
 
     @Test
-    void shouldFollowABoundedNumberOfTopicsAndNoneDuringAnUpgrade() {
+    void shouldFollowABoundedNumberOfTopics() {
         stored.set("share.auto.offset.reset", "latest");
         for (int day = 0; day < 2 * AddedPartitions.MAX_FOLLOWED_TOPICS; day++) {
             stored.commit(stored.shard.awaitTopics(MAIL, List.of("day-" + day)));
         }
         assertThat(stored.rows.get(ShareRows.groupKey(MAIL))).hasSizeBetween(10_000, 10_100);
-
-        stored.shard.followTopicsIf(() -> false);
-        assertThat(stored.shard.awaitTopics(MAIL, List.of("new")).rows()).isEmpty();
     }
 
     @Test

@@ -31,7 +31,7 @@ import java.util.function.Supplier;
 public final class SimTopics {
     public static final TopicId COORDINATOR = new TopicId(new UUID(0, 2));
     private static final BrokerId BROKER = new BrokerId(1);
-    private static final ClusterImage WITHOUT_TOPICS = withoutTopics(FeatureLevel.SUPPORTED);
+    private static final ClusterImage WITHOUT_TOPICS = withoutTopics();
 
     private final SimClock clock;
     private final LongSupplier delay;
@@ -71,10 +71,10 @@ public final class SimTopics {
         image = WITHOUT_TOPICS;
     }
 
-    private static Command registration(int level) {
+    private static Command registration() {
         return new Command.RegisterBroker(new BrokerRegistration(
                 BROKER,
-                new UUID(4, level),
+                new UUID(4, 6),
                 new UUID(3, 3),
                 new TreeMap<>(Map.of("peer", new Endpoint("localhost", 7401))),
                 "",
@@ -82,14 +82,13 @@ public final class SimTopics {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                level));
+                FeatureLevel.SUPPORTED));
     }
 
-    private static ClusterImage withoutTopics(int level) {
+    private static ClusterImage withoutTopics() {
         ClusterImage first =
-                next(ClusterImage.empty(new UUID(1, 1)), registration(level)).image();
-        ClusterImage registered =
-                next(first, registration(FeatureLevel.SUPPORTED)).image();
+                next(ClusterImage.empty(new UUID(1, 1)), registration()).image();
+        ClusterImage registered = next(first, registration()).image();
         var identity = Objects.requireNonNull(registered.broker(BROKER)).identity();
         return next(registered, new Command.ActivateBroker(identity)).image();
     }
@@ -98,19 +97,9 @@ public final class SimTopics {
         return CommandApply.apply(image, command, image.index() + 1);
     }
 
-    /** Starts with an earlier feature level, until {@link #upgrade}. Only before the first change. */
-    public void startAtLevel(int level) {
-        image = withoutTopics(level);
-    }
-
-    public boolean hasLevel(int level) {
-        return image.counters().featureLevel() >= level;
-    }
-
-    public void upgrade() {
-        if (hasLevel(FeatureLevel.SUPPORTED) || !apply(new Command.FinaliseFeatures(FeatureLevel.SUPPORTED))) {
-            throw new IllegalStateException("the feature level cannot be raised");
-        }
+    /** Sends the processes an image in which no topic has changed. */
+    public void publishUnchanged() {
+        apply(new Command.Barrier());
     }
 
     public ClusterImage image() {

@@ -19,7 +19,6 @@ import io.thalweg.broker.simulation.coordinator.Seeds;
 import io.thalweg.broker.simulation.coordinator.SimCluster;
 import io.thalweg.broker.simulation.coordinator.SimTopics;
 import io.thalweg.broker.simulation.coordinator.Workload;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.TopicNames;
@@ -57,7 +56,6 @@ final class ExpirySimulation implements Workload {
     private enum Obstacle {
         NONE,
         SETTING,
-        FEATURE_LEVEL,
         STANDBY
     }
 
@@ -83,10 +81,8 @@ final class ExpirySimulation implements Workload {
     private ExpirySimulation(SimCluster cluster) {
         this.cluster = cluster;
         clock = cluster.clock;
-        obstacle = cluster.any(List.of(Obstacle.values()));
-        if (obstacle == Obstacle.FEATURE_LEVEL) {
-            cluster.topics.startAtLevel(FeatureLevel.GROUP_EXPIRY - 1);
-        } else if (obstacle == Obstacle.STANDBY) {
+        obstacle = cluster.any(List.of(Obstacle.NONE, Obstacle.SETTING, Obstacle.STANDBY, Obstacle.STANDBY));
+        if (obstacle == Obstacle.STANDBY) {
             create(2, TopicNames.MIRROR_REGISTER);
         }
         create(1, "orders");
@@ -136,9 +132,7 @@ final class ExpirySimulation implements Workload {
 
     private void enable() {
         enabledMillis = now();
-        if (obstacle == Obstacle.FEATURE_LEVEL) {
-            cluster.topics.upgrade();
-        } else if (obstacle == Obstacle.STANDBY) {
+        if (obstacle == Obstacle.STANDBY) {
             create(3, TopicNames.MIRROR_FENCE);
         }
     }

@@ -142,7 +142,7 @@ final class Administrator {
                 partition.key.partition().index(), offset);
         var filter = new ResetFilter(partition.log.end(), world.wallMillis() - clock.between(0, clock.now()));
         Map<PartitionId, ResetFilter> filters =
-                world.storesNativeLocks && clock.chance(0.5) ? Map.of(partition.key.partition(), filter) : Map.of();
+                clock.chance(0.5) ? Map.of(partition.key.partition(), filter) : Map.of();
         clock.note("administrator: filter %s", filters.values());
         partition.oracle.mayBeReset(filter);
         world.decide(

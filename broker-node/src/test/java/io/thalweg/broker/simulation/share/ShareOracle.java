@@ -9,7 +9,6 @@ import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.Violation;
 import io.thalweg.broker.simulation.share.ModelLog.Job;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
@@ -156,9 +155,7 @@ final class ShareOracle {
 
     void writes(ShareWrite write) {
         // Deferred records are outside the limit.
-        boolean mayDefer = settings.everScheduled
-                || (epoch(write.stateEpoch()).ordered
-                        && world.cluster.topics.hasLevel(FeatureLevel.EXTENDED_QUEUE_STATE));
+        boolean mayDefer = settings.everScheduled || epoch(write.stateEpoch()).ordered;
         if (!mayDefer && write.unfinished() > world.limits.maxUnfinished()) {
             world.cluster.fail(new Violation("B1", write.unfinished() + " records are unfinished"));
         }
@@ -191,7 +188,7 @@ final class ShareOracle {
         for (Receipt receipt : Receipt.allOf(acquired)) {
             epoch.startOffset = Math.min(epoch.startOffset, receipt.offset());
             history(receipt).deliveries++;
-            if (!staleLease || (member == null && world.storesNativeLocks) || isKeyed(receipt)) {
+            if (!staleLease || member == null || isKeyed(receipt)) {
                 clock.note("delivered to %s: %s", member, receipt);
                 world.reachIf(staleLease, Situation.DEPOSED_LEADER_DELIVERS);
                 world.reachIf(
@@ -217,9 +214,7 @@ final class ShareOracle {
         require(!history.acceptAnswered, "Q2", receipt, "comes again after its accept or cancellation was answered");
         for (Lock lock : history.locks) {
             // Only the locks of a member on records without order end with their owner.
-            if (keyed
-                    || (lock.member == null && world.storesNativeLocks)
-                    || lock.receipt.ownerEpoch() == receipt.ownerEpoch()) {
+            if (keyed || lock.member == null || lock.receipt.ownerEpoch() == receipt.ownerEpoch()) {
                 require(!isHeld(lock), "Q3", receipt, "is still locked");
                 require(receipt.deliveryCount() > lock.receipt.deliveryCount(), "Q5", receipt, "repeats a count");
             }

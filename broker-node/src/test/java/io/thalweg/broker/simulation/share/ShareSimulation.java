@@ -10,7 +10,6 @@ import io.thalweg.broker.simulation.Violation;
 import io.thalweg.broker.simulation.coordinator.Seeds;
 import io.thalweg.broker.simulation.coordinator.SimCluster;
 import io.thalweg.broker.simulation.coordinator.Workload;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.List;
 import java.util.Objects;
 
@@ -48,10 +47,7 @@ public final class ShareSimulation implements Workload {
     public static Seeds seeds() {
         return new Seeds("thalweg.queues", cluster -> {
             if (cluster.clock.chance(0.15)) {
-                long upgradeMillis = cluster.clock.between(0, 10_000);
-                cluster.topics.startAtLevel(
-                        upgradeMillis % 3 == 0 ? FeatureLevel.EXTENDED_QUEUE_STATE : FeatureLevel.QUEUES);
-                cluster.clock.at(upgradeMillis, cluster.topics::upgrade);
+                cluster.clock.at(cluster.clock.between(0, 10_000), cluster.topics::publishUnchanged);
             }
             cluster.run(1, 10_000, List.of(new ShareSimulation(cluster, false)));
         });

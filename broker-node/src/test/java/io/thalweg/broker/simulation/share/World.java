@@ -7,7 +7,6 @@ import io.thalweg.broker.simulation.SimClock;
 import io.thalweg.broker.simulation.coordinator.CoordinatorLog;
 import io.thalweg.broker.simulation.coordinator.CoordinatorProcess;
 import io.thalweg.broker.simulation.coordinator.SimCluster;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.function.Consumer;
@@ -22,9 +21,6 @@ final class World {
     final SimCluster cluster;
     final SimClock clock;
     final PartitionLimits limits;
-
-    /** False if the run begins at a feature level that stores only the locks of keyed records. */
-    final boolean storesNativeLocks;
 
     /** Whether the coordinator or the leaders have so little memory that scheduled jobs may hold up others. */
     final boolean lacksMemory;
@@ -49,7 +45,6 @@ final class World {
     World(SimCluster cluster) {
         this.cluster = cluster;
         clock = cluster.clock;
-        storesNativeLocks = cluster.topics.hasLevel(FeatureLevel.EXTENDED_QUEUE_STATE);
         lacksMemory = clock.chance(0.2);
         writeFailoverRate = clock.chance(0.6) ? 0 : 0.06;
         lossRate = clock.chance(0.3) ? 0.002 : 0.025;

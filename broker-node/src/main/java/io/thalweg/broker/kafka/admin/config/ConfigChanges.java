@@ -2,7 +2,6 @@ package io.thalweg.broker.kafka.admin.config;
 
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.SchemaValidation;
@@ -10,7 +9,6 @@ import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
-import io.thalweg.metadata.model.TopicSetting;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.HashSet;
 import java.util.LinkedHashSet;
@@ -82,16 +80,9 @@ public final class ConfigChanges {
         once(name);
         if (name.equals(TopicConfig.MIN_INSYNC_REPLICAS) && replicas < TopicConfig.DEFAULT.minInsyncReplicas()) {
             changed.put(name, Integer.toString(replicas));
-        } else if (before.containsKey(SchemaValidation.canonicalName(name))
-                && !TopicDefaults.isEntry(name)
-                && !isUnusedCompactionSetting(name)) {
+        } else if (before.containsKey(SchemaValidation.canonicalName(name)) && !TopicDefaults.isEntry(name)) {
             reset.add(name);
         }
-    }
-
-    /** To name one is refused below the feature level of compaction, even where nothing would change. */
-    private boolean isUnusedCompactionSetting(String name) {
-        return TopicSetting.levelOf(name) == FeatureLevel.COMPACTION && isInherited(name);
     }
 
     private boolean isInherited(String name) {

@@ -30,7 +30,6 @@ import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicNames;
@@ -130,7 +129,6 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                         && caller.may(Right.topic(Operation.READ, name)))
                 .toList();
         if (missing.isEmpty()
-                || known.counters().featureLevel() < FeatureLevel.QUEUE_CONTROL
                 || ShareSettingCatalogue.parse(creation.storedSettings()).startAgeMillis() != ShareSettings.LATEST) {
             return CompletableFuture.allOf();
         }
@@ -237,9 +235,6 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             }
             for (String topic : topics) {
                 caller.require(Right.topic(Operation.READ, topic));
-            }
-            if (request.hasDueSinceMillis()) {
-                requireControlLevel("A reset of a scheduled queue to a time needs");
             }
             QueueCall call = call(caller, group);
             CompletableFuture<Void> reset = call.once(() -> resolve(view.image(), request)
@@ -349,21 +344,16 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     }
 
     private QueueCall call(Caller caller, GroupId group) {
-        return new QueueCall(
-                groups,
-                group,
-                AttemptHeader.forCoordinator(view.image(), caller.actor().user()));
+        return new QueueCall(groups, group, AttemptHeader.current(caller.actor().user()));
     }
 
     private QueueTransfers copies(Caller caller, String topic) throws RejectedException {
         caller.require(Right.topic(Operation.READ, topic));
-        requireControlLevel("Copying the state of a queue needs");
         return new QueueTransfers(view, images, groups, guard, censuses);
     }
 
     private PartitionId readable(Caller caller, String name, int index, long offset) throws RejectedException {
         caller.require(Right.topic(Operation.READ, name));
-        requireControlLevel("Listing and canceling scheduled jobs need");
         ClusterImage image = view.image();
         Topic topic = image.topic(name);
         if (topic == null || topic.hidden()) {
@@ -373,12 +363,6 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
             throw new RejectedException(Failure.invalid("The offset must not be negative."));
         }
         return PartitionLookup.partition(image, topic, index).id();
-    }
-
-    private void requireControlLevel(String subject) throws RejectedException {
-        if (view.image().counters().featureLevel() < FeatureLevel.QUEUE_CONTROL) {
-            throw new RejectedException(Failure.needsLevel(subject, FeatureLevel.QUEUE_CONTROL));
-        }
     }
 
     /** This broker's image may be older than the coordinator topic, and would then list no groups. */
@@ -409,7 +393,6 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
     private <T> void respond(StreamObserver<T> client, Request<T> request) {
         CompletableFuture<T> outcome;
         try {
-            QueueFailures.requireLevel(view.image());
             outcome = request.run(Caller.current());
         } catch (RejectedException | ShareException e) {
             outcome = CompletableFuture.failedFuture(e);

@@ -19,7 +19,6 @@ import io.thalweg.broker.share.ShareState;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
@@ -102,7 +101,7 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
     @Override
     public CompletableFuture<List<ShareGroupDescription>> list(int shard) {
         Topic topic = view.image().topic(GroupCoordinators.TOPIC);
-        if (topic == null || !isSupported()) {
+        if (topic == null) {
             return CompletableFuture.completedFuture(List.of());
         }
         if (shard < 0 || shard >= topic.partitions().size()) {
@@ -116,9 +115,6 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
 
     @Override
     public CompletableFuture<ShareHeartbeat.Response> heartbeat(ShareHeartbeat heartbeat) {
-        if (!isSupported()) {
-            return unsupported();
-        }
         Topic topic = view.image().topic(GroupCoordinators.TOPIC);
         if (topic == null) {
             return refuse(ShareError.NOT_COORDINATOR, "The group has no coordinator yet.");
@@ -184,24 +180,6 @@ public final class ShareRouter extends CoordinatorCalls implements ShareStates, 
                 index -> hosted.run(request.toBuilder().setShard(index).build())
                         .thenApply(response -> decode.apply(response.build()));
         return send(shard, new ShareCall.Request<>(local, request::toBuilder, decode));
-    }
-
-    @Override
-    <T> CompletableFuture<T> send(IntUnaryOperator shard, ShareCall.Request<T> request) {
-        return isSupported() ? super.send(shard, request) : unsupported();
-    }
-
-    /** A broker below this level has no such peer service, and could not restore the rows. */
-    private boolean isSupported() {
-        return view.image().counters().featureLevel() >= FeatureLevel.QUEUES;
-    }
-
-    private static <T> CompletableFuture<T> unsupported() {
-        return refuse(
-                ShareError.FEATURE_LEVEL_UNSUPPORTED,
-                "Share groups need feature level " + FeatureLevel.QUEUES
-                        + ". Upgrade every broker, then run `thalweg cluster features --finalise " + FeatureLevel.QUEUES
-                        + "`.");
     }
 
     private static <T> CompletableFuture<T> refuse(ShareError error, String message) {

@@ -102,7 +102,7 @@ public final class PartitionLeaders extends PeerCalls<PeerQueueRequest, PeerQueu
         return call(key, PeerQueueRequest.newBuilder().setDescribe(describe));
     }
 
-    /** Lists records that are not due yet. Needs feature level 4. */
+    /** Lists records that are not due yet. */
     public CompletableFuture<ScheduledRecords> scheduled(ShareKey key, long fromOffset, int maxRecords) {
         var list = PeerQueueRequest.ListScheduled.newBuilder()
                 .setFromOffset(fromOffset)
@@ -111,7 +111,7 @@ public final class PartitionLeaders extends PeerCalls<PeerQueueRequest, PeerQueu
                 .thenApply(response -> ScheduledMessages.decode(response.getScheduled()));
     }
 
-    /** Completes with false if the record is not scheduled. Needs feature level 4. */
+    /** Completes with false if the record is not scheduled. */
     public CompletableFuture<Boolean> cancel(ShareKey key, long offset) {
         return call(key, PeerQueueRequest.newBuilder().setCancelOffset(offset))
                 .thenApply(PeerQueueResponse::getCanceled);

@@ -2,14 +2,11 @@ package io.thalweg.broker.rpc.queue.leader;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.Failure;
-import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
-import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.PeerQueueResponse;
 import java.util.Map;
@@ -34,7 +31,6 @@ public final class QueueFailures {
         return switch (error) {
             case INVALID_REQUEST -> ErrorReason.ERROR_REASON_INVALID_REQUEST;
             case INVALID_SETTING -> ErrorReason.ERROR_REASON_INVALID_CONFIG;
-            case FEATURE_LEVEL_UNSUPPORTED -> ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED;
             case WRONG_GROUP_TYPE -> ErrorReason.ERROR_REASON_WRONG_GROUP_TYPE;
             case GROUP_NOT_FOUND -> ErrorReason.ERROR_REASON_GROUP_NOT_FOUND;
             case GROUP_NOT_EMPTY -> ErrorReason.ERROR_REASON_GROUP_NOT_EMPTY;
@@ -89,14 +85,6 @@ public final class QueueFailures {
                 caller.recordRejected(event);
             }
         });
-    }
-
-    /** Refuses a call while brokers of the cluster may not know queues. */
-    public static void requireLevel(ClusterImage image) throws RejectedException {
-        int level = FeatureLevel.QUEUES;
-        if (image.counters().featureLevel() < level) {
-            throw new RejectedException(Failure.needsLevel("Queues need", level));
-        }
     }
 
     public static PeerQueueResponse.Problem encode(Failure failure) {

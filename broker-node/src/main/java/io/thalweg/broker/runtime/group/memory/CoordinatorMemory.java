@@ -8,7 +8,6 @@ import java.util.EnumMap;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import org.jspecify.annotations.Nullable;
 
@@ -55,18 +54,15 @@ public final class CoordinatorMemory {
 
     private final Map<StateKind, StatePool> pools = new EnumMap<>(StateKind.class);
 
-    /**
-     * @param hostedShards the number of coordinator partitions with a replica on this broker
-     * @param enforced whether the cluster's feature level has the limits
-     */
-    public CoordinatorMemory(long heapBytes, IntSupplier hostedShards, BooleanSupplier enforced) {
+    /** @param hostedShards the number of coordinator partitions with a replica on this broker */
+    public CoordinatorMemory(long heapBytes, IntSupplier hostedShards) {
         for (StateKind kind : StateKind.values()) {
-            pools.put(kind, new StatePool(kind, heapBytes, hostedShards, enforced));
+            pools.put(kind, new StatePool(kind, heapBytes, hostedShards));
         }
     }
 
     public static CoordinatorMemory unlimited() {
-        return new CoordinatorMemory(Long.MAX_VALUE, () -> 0, () -> false);
+        return new CoordinatorMemory(Long.MAX_VALUE, () -> 0);
     }
 
     public StatePool pool(StateKind kind) {

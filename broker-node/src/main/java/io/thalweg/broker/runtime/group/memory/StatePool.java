@@ -8,7 +8,6 @@ import java.util.Optional;
 import java.util.Set;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.atomic.AtomicLongArray;
-import java.util.function.BooleanSupplier;
 import java.util.function.IntSupplier;
 import java.util.stream.Collectors;
 
@@ -31,16 +30,14 @@ public final class StatePool implements StateBudget {
     private final StateKind kind;
     private final long limitBytes;
     private final IntSupplier hostedShards;
-    private final BooleanSupplier enforced;
     private final AtomicLong nextWarningMillis = new AtomicLong(Long.MIN_VALUE);
     private final AtomicLong total = new AtomicLong();
     private final AtomicLongArray sketch = new AtomicLongArray(2 << SKETCH_BITS);
 
-    StatePool(StateKind kind, long heapBytes, IntSupplier hostedShards, BooleanSupplier enforced) {
+    StatePool(StateKind kind, long heapBytes, IntSupplier hostedShards) {
         this.kind = kind;
         this.limitBytes = heapBytes / kind.heapDivisor;
         this.hostedShards = hostedShards;
-        this.enforced = enforced;
     }
 
     public long limitBytes() {
@@ -108,7 +105,7 @@ public final class StatePool implements StateBudget {
     }
 
     private boolean exceeds(long addedBytes, int maxPercent) {
-        return percent(usedBytes() + addedBytes) >= maxPercent && enforced.getAsBoolean();
+        return percent(usedBytes() + addedBytes) >= maxPercent;
     }
 
     private long usedBy(String pattern) {

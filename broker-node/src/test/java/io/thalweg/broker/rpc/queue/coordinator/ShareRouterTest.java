@@ -138,7 +138,7 @@ final class ShareRouterTest {
 
     @Test
     void shouldSplitResultsThatRolesMakeLarge() {
-        registerBrokers(FeatureLevel.QUEUES);
+        registerBrokers();
         var key = new ShareKey(groupOf(1), JOBS_1);
         Set<String> roles =
                 IntStream.range(0, 200).mapToObj(n -> "r".repeat(50) + n).collect(Collectors.toSet());
@@ -166,7 +166,7 @@ final class ShareRouterTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldCarryEveryRequestAboutAGroup(int shard) {
-        registerBrokers(FeatureLevel.QUEUES);
+        registerBrokers();
         GroupId group = groupOf(shard);
         Coordinator coordinator = shard == 0 ? own : other;
 
@@ -195,7 +195,7 @@ final class ShareRouterTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldFenceAnAttemptWhoseRetryFailedItsChecks(int shard) {
-        registerBrokers(FeatureLevel.CALL_RESULTS);
+        registerBrokers();
         GroupId group = groupOf(shard);
         IntFunction<QueueCall> attempt = number -> new QueueCall(router, group, new UserAttempt(1, CLUSTER, number));
         Supplier<CompletableFuture<Void>> failedCheck =
@@ -213,7 +213,7 @@ final class ShareRouterTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldCarryAStateThatNeedsSeveralResponses(int shard) {
-        registerBrokers(FeatureLevel.QUEUES);
+        registerBrokers();
         var key = new ShareKey(groupOf(shard), JOBS_1);
         Map<String, String> settings = ShareSettingCatalogue.setBy(
                 "ann", Set.of("pay", "ship"), Map.of("errors.deadletterqueue.topic.name", "dead", "order", "key"));
@@ -243,7 +243,7 @@ final class ShareRouterTest {
 
     @Test
     void shouldWaitBrieflyForACoordinatorThatIsLoading() {
-        registerBrokers(FeatureLevel.QUEUES);
+        registerBrokers();
         other.serving = false;
         CompletableFuture<ShareGroups.Creation> tooEarly = router.create(groupOf(1), Map.of());
         nanos.addAndGet(TimeUnit.SECONDS.toNanos(CoordinatorCalls.RETRY_SECONDS));
@@ -259,7 +259,7 @@ final class ShareRouterTest {
 
     @Test
     void shouldSendAWaitingRequestToTheNewCoordinator() {
-        registerBrokers(FeatureLevel.QUEUES);
+        registerBrokers();
         other.serving = false;
         CompletableFuture<ShareGroups.Creation> waiting = router.create(groupOf(1), Map.of());
 
@@ -274,7 +274,7 @@ final class ShareRouterTest {
     @ParameterizedTest
     @ValueSource(ints = {0, 1})
     void shouldNotRepeatARequestThatMayHaveTakenEffect(int shard) {
-        registerBrokers(FeatureLevel.QUEUES);
+        registerBrokers();
         own.silent = true;
         other.silent = true;
         CompletableFuture<Void> reset = router.reset(groupOf(shard), Map.of(JOBS_1, 7L));
@@ -288,7 +288,7 @@ final class ShareRouterTest {
 
     @Test
     void shouldFailWaitingRequestsWhenItCloses() {
-        registerBrokers(FeatureLevel.QUEUES);
+        registerBrokers();
         own.serving = false;
         CompletableFuture<ShareGroupDescription> waiting = router.describe(groupOf(0));
 
@@ -299,22 +299,11 @@ final class ShareRouterTest {
 
     @Test
     void shouldTakeHeartbeatsOnlyAtTheCoordinator() {
-        registerBrokers(FeatureLevel.QUEUES);
+        registerBrokers();
         createCoordinatorTopic();
 
         assertThat(router.heartbeat(heartbeat(groupOf(0), 0))).isCompleted();
         assertThat(errorOf(router.heartbeat(heartbeat(groupOf(1), 0)))).isEqualTo("NOT_COORDINATOR");
-    }
-
-    @Test
-    void shouldSendAndStoreNothingBelowItsFeatureLevel() {
-        registerBrokers(FeatureLevel.QUEUES - 1);
-        createCoordinatorTopic();
-
-        assertThat(errorOf(router.create(groupOf(1), Map.of()))).isEqualTo("FEATURE_LEVEL_UNSUPPORTED");
-        assertThat(errorOf(router.heartbeat(heartbeat(groupOf(0), 0)))).isEqualTo("FEATURE_LEVEL_UNSUPPORTED");
-        assertThat(router.list(1)).isCompletedWithValue(List.of());
-        assertThat(own.calls + other.calls).isZero();
     }
 
     private static String errorOf(CompletableFuture<?> result) {
@@ -344,7 +333,7 @@ final class ShareRouterTest {
         return channel;
     }
 
-    private void registerBrokers(int featureLevel) {
+    private void registerBrokers() {
         for (int id = 1; id <= 2; id++) {
             var registration = new BrokerRegistration(
                     new BrokerId(id),
@@ -356,11 +345,10 @@ final class ShareRouterTest {
                     BrokerEpoch.NONE,
                     0,
                     List.of(),
-                    featureLevel);
+                    FeatureLevel.SUPPORTED);
             var reply = (CommandReply.Accepted) metadata.apply(new Command.RegisterBroker(registration));
             metadata.apply(new Command.ActivateBroker(new BrokerIdentity(new BrokerId(id), reply.brokerEpoch())));
         }
-        assertThat(view.image().counters().featureLevel()).isEqualTo(featureLevel);
     }
 
     private CompletableFuture<Topic> createCoordinatorTopic() {
