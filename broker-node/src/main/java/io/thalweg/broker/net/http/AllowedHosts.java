@@ -1,5 +1,7 @@
 package io.thalweg.broker.net.http;
 
+import io.netty.handler.codec.http.HttpHeaderNames;
+import io.netty.handler.codec.http.HttpRequest;
 import io.thalweg.broker.config.ListenersSettings;
 import io.thalweg.broker.config.ServerSettings;
 import java.util.HashSet;
@@ -67,6 +69,11 @@ public final class AllowedHosts {
     public boolean isOwnOrPrivate(String header) {
         String host = hostOf(header);
         return isOwn(header) || PRIVATE_NAME.matcher(host).matches() || kubernetesNames.contains(host);
+    }
+
+    /** Whether each {@code Host} header is own or private. A request without one is not from a browser. */
+    public boolean allows(HttpRequest request) {
+        return request.headers().getAll(HttpHeaderNames.HOST).stream().allMatch(this::isOwnOrPrivate);
     }
 
     /** Removes the port and the dot that ends a fully qualified name. */

@@ -2,6 +2,8 @@ package io.thalweg.broker.net.http;
 
 import static java.nio.charset.StandardCharsets.UTF_8;
 
+import com.google.protobuf.UnsafeByteOperations;
+import io.thalweg.broker.rpc.rest.RestResponse;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
 import java.util.Map;
@@ -28,6 +30,11 @@ public record Answer(int code, String type, ByteBuffer body, Map<String, String>
 
     static Answer metrics(String page) {
         return of(200, PROMETHEUS, page);
+    }
+
+    RestResponse toResponse() {
+        Map<String, String> all = with(Map.of("Content-Type", type)).headers();
+        return new RestResponse(code, all, UnsafeByteOperations.unsafeWrap(body), () -> {});
     }
 
     /** The same with these headers too. */

@@ -1,19 +1,17 @@
 package io.thalweg.broker.net.http;
 
-import io.netty.channel.Channel;
 import io.netty.util.concurrent.DefaultThreadFactory;
 import java.util.ServiceLoader;
 import java.util.concurrent.ArrayBlockingQueue;
 import java.util.concurrent.Executor;
-import java.util.concurrent.Semaphore;
 import java.util.concurrent.ThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Runs the console apart from probes and metrics: on threads of its own, which exist only while somebody looks, and
- * with a bound on the bytes of all requests and answers that are under way. Thread-safe.
+ * Runs the console apart from probes and metrics: on threads of its own, which exist only while somebody looks.
+ * Thread-safe.
  */
 public final class ConsoleHost {
     static final int MOST_BODY_BYTES = 1 << 20;
@@ -26,7 +24,6 @@ public final class ConsoleHost {
     private static final long IDLE_SECONDS = 30;
 
     private final Supplier<WebConsole> opener;
-    private final Semaphore bytes = new Semaphore(MOST_BYTES_UNDER_WAY);
     private final ThreadPoolExecutor threads = new ThreadPoolExecutor(
             THREADS,
             THREADS,
@@ -61,15 +58,6 @@ public final class ConsoleHost {
 
     static boolean serves(String path) {
         return path.equals("/") || path.startsWith("/console/");
-    }
-
-    /** Takes room for so many bytes until the connection is closed; false if there is none. */
-    boolean reserve(Channel connection, int count) {
-        if (!bytes.tryAcquire(count)) {
-            return false;
-        }
-        connection.closeFuture().addListener(closed -> bytes.release(count));
-        return true;
     }
 
     /** Refuses when too many wait. */

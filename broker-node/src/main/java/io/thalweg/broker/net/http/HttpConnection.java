@@ -1,8 +1,7 @@
-package io.thalweg.broker.net.registry;
+package io.thalweg.broker.net.http;
 
 import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
-import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.SimpleChannelInboundHandler;
@@ -20,7 +19,6 @@ import io.thalweg.broker.rpc.rest.RestException;
 import io.thalweg.broker.rpc.rest.RestRequest;
 import io.thalweg.broker.rpc.rest.RestResponse;
 import io.thalweg.broker.rpc.rest.RestService;
-import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.time.Duration;
 import java.util.List;
@@ -36,7 +34,7 @@ import javax.net.ssl.SSLSession;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Serves the requests of one connection, one at a time, on its event loop.
+ * Serves the requests of one connection to any HTTP port, one at a time, on its event loop.
  *
  * <ul>
  *   <li>While a request is served, the socket is read only to notice that the client of a poll has left. If a
@@ -47,7 +45,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>Memory stays reserved until the request has been served, also if the client has left.
  * </ul>
  */
-final class RegistryConnection extends SimpleChannelInboundHandler<HttpObject> {
+public final class HttpConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** So much of a body needs no reservation, so that large bodies cannot block ordinary requests. */
     static final int FREE_BYTES = 16 << 10;
 
@@ -55,23 +53,24 @@ final class RegistryConnection extends SimpleChannelInboundHandler<HttpObject> {
     static final long TIMEOUT_SECONDS = 60;
 
     /**
+     * @param allowsHost checks {@code Host} without TLS, unless the previous request had the same value
      * @param requestMemory one permit for each byte; clients take them before they have logged in
      * @param responseMemory separate permits, so that unfinished requests cannot block reads
      * @param idleTimeout the limit between a response and the next request
      * @param closesIdle whether the broker stops, or idle connections would soon keep other clients out
      */
-    record Shared(
+    public record Shared(
             RestService.Profile profile,
             Function<RestRequest, CompletableFuture<RestResponse>> serve,
             Function<RestException, CompletableFuture<RestResponse>> reject,
-            Predicate<String> allowsHost,
+            Predicate<HttpRequest> allowsHost,
             Semaphore requestMemory,
             Semaphore responseMemory,
             Duration idleTimeout,
             BooleanSupplier closesIdle) {}
 
     /** The events of a stopping port. */
-    enum Stop {
+    public enum Stop {
         CLOSE_IF_IDLE,
         RESPOND_NOW
     }
@@ -93,7 +92,7 @@ final class RegistryConnection extends SimpleChannelInboundHandler<HttpObject> {
     /** Set if the response precedes the end of the request; completes at that end. */
     private @Nullable CompletableFuture<Boolean> discarded;
 
-    RegistryConnection(Channel channel, Shared shared) {
+    public HttpConnection(Channel channel, Shared shared) {
         this.channel = channel;
         this.shared = shared;
         this.requestMemory = new Reservation(shared.requestMemory());
@@ -153,7 +152,9 @@ final class RegistryConnection extends SimpleChannelInboundHandler<HttpObject> {
         keepAlive = HttpUtil.isKeepAlive(request);
         restartDeadline();
         List<String> host = request.headers().getAll(HttpHeaderNames.HOST);
-        if (tlsSession() == null && !host.equals(allowedHost) && !host.stream().allMatch(shared.allowsHost())) {
+        if (tlsSession() == null
+                && !host.equals(allowedHost)
+                && !shared.allowsHost().test(request)) {
             rejection = new RestException(
                     RestException.UNKNOWN_HOST,
                     "Use the broker's IP address or advertised name, or add this host name to listener."
@@ -225,23 +226,10 @@ final class RegistryConnection extends SimpleChannelInboundHandler<HttpObject> {
 
     private void send(RestResponse response) {
         keepAlive &= !shared.closesIdle().getAsBoolean();
-        var message = new DefaultFullHttpResponse(
-                HttpVersion.HTTP_1_1,
-                HttpResponseStatus.valueOf(response.status()),
-                Unpooled.wrappedBuffer(
-                        response.body().asReadOnlyByteBufferList().toArray(ByteBuffer[]::new)));
-        response.headers().forEach(message.headers()::set);
-        message.headers()
-                .setInt("Content-Length", response.body().size())
-                .set("X-Content-Type-Options", "nosniff")
-                .set("Connection", keepAlive ? "keep-alive" : "close");
-        if (message.status().equals(HttpResponseStatus.UNAUTHORIZED)) {
-            message.headers().set("WWW-Authenticate", "Basic realm=\"thalweg\", charset=\"UTF-8\"");
-        }
         // The call has ended, and its callbacks would keep its messages in memory.
         abandoned = new CompletableFuture<>();
         Runnable onUnsent = response.onUnsent();
-        channel.writeAndFlush(message).addListener(sent -> {
+        Responses.send(channel, response, keepAlive).addListener(sent -> {
             release();
             if (!sent.isSuccess()) {
                 onUnsent.run();

@@ -116,8 +116,7 @@ public final class HttpEndpoints implements AutoCloseable {
                 .channel(NioServerSocketChannel.class)
                 .option(ChannelOption.SO_BACKLOG, BACKLOG)
                 .childOption(ChannelOption.SO_SNDBUF, SEND_BUFFER_BYTES)
-                .childHandler(
-                        connection(connections, () -> new OneRequest(pages, writer, console, hosts, tls != null), tls))
+                .childHandler(connection(connections, new HttpRoutes(pages, writer, console, hosts), tls))
                 .bind(bind)
                 .awaitUninterruptibly();
         HttpEndpoints endpoints = new HttpEndpoints(bound.channel(), loop, writer, console, connections);
@@ -140,7 +139,7 @@ public final class HttpEndpoints implements AutoCloseable {
     }
 
     private static ChannelInitializer<SocketChannel> connection(
-            Connections connections, Supplier<OneRequest> handlers, @Nullable ServerTls tls) {
+            Connections connections, HttpRoutes routes, @Nullable ServerTls tls) {
         return new ChannelInitializer<>() {
             @Override
             protected void initChannel(SocketChannel connection) {
@@ -152,7 +151,7 @@ public final class HttpEndpoints implements AutoCloseable {
                         .pipeline()
                         .addLast(
                                 new HttpServerCodec(MOST_LINE_BYTES, MOST_HEADER_BYTES, MOST_CHUNK_BYTES),
-                                handlers.get());
+                                routes.handler(connection));
             }
         };
     }

@@ -1,77 +1,71 @@
 package io.thalweg.broker.net.http;
 
-import io.netty.channel.ChannelHandlerContext;
-import io.netty.channel.SimpleChannelInboundHandler;
-import io.netty.handler.codec.http.HttpContent;
+import static java.util.concurrent.CompletableFuture.completedFuture;
+
+import io.netty.channel.Channel;
 import io.netty.handler.codec.http.HttpHeaderNames;
 import io.netty.handler.codec.http.HttpHeaders;
-import io.netty.handler.codec.http.HttpObject;
-import io.netty.handler.codec.http.HttpRequest;
-import io.netty.handler.codec.http.HttpUtil;
-import io.netty.handler.codec.http.LastHttpContent;
+import io.thalweg.broker.rpc.rest.RestException;
+import io.thalweg.broker.rpc.rest.RestRequest;
+import io.thalweg.broker.rpc.rest.RestService;
 import java.net.InetAddress;
 import java.net.InetSocketAddress;
 import java.net.URI;
 import java.net.URISyntaxException;
 import java.nio.ByteBuffer;
+import java.time.Duration;
 import java.util.HashMap;
 import java.util.Locale;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
+import java.util.concurrent.Semaphore;
 import java.util.function.Supplier;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Answers the first request of a connection and closes it. The body of a request is dropped as it comes, unless it is
- * for the console and there is room for it.
+ * Routes the requests of the HTTP port, one for each connection. Large requests and large responses of the console
+ * share one limit of memory.
  */
-final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
-    /** Such an answer is always sent: it may tell of a change that was made. */
-    private static final int SMALL_BYTES = 16 << 10;
-
+final class HttpRoutes {
     /** In {@code User-Agent} or {@code Accept}. */
     private static final Pattern SCRAPER = Pattern.compile("(?i)prometheus|openmetrics|version=0\\.0\\.4|kube-probe");
 
     private static final Answer UNKNOWN_HOST = Answer.text(
             403, "UNKNOWN_HOST: use the broker's IP address or advertised name, or add this name to console.hosts\n");
 
+    /** Every request counts as a poll, so that the port notices a client that leaves. */
+    private static final RestService.Profile PROFILE = new RestService.Profile(
+            "http", ConsoleHost.MOST_BYTES_UNDER_WAY, 0, _ -> ConsoleHost.MOST_BODY_BYTES, "Send less.", _ -> true);
+
+    private final Semaphore memory = new Semaphore(PROFILE.requestBytes());
     private final Map<String, Page> pages;
     private final Executor writer;
     private final ConsoleHost console;
     private final AllowedHosts hosts;
-    private final boolean encrypted;
-    private @Nullable HttpRequest request;
-    private ByteBuffer body = ByteBuffer.allocate(0);
-    private @Nullable Answer refusal;
-    private boolean answered;
 
     /** @param writer makes the pages that take time; may refuse */
-    OneRequest(Map<String, Page> pages, Executor writer, ConsoleHost console, AllowedHosts hosts, boolean encrypted) {
+    HttpRoutes(Map<String, Page> pages, Executor writer, ConsoleHost console, AllowedHosts hosts) {
         this.pages = pages;
         this.writer = writer;
         this.console = console;
         this.hosts = hosts;
-        this.encrypted = encrypted;
     }
 
-    @Override
-    protected void channelRead0(ChannelHandlerContext context, HttpObject message) {
-        if (message instanceof HttpRequest first && request == null) {
-            request = first;
-            refusal = admit(context, first);
-        }
-        if (answered || request == null) {
-            return;
-        }
-        if (message instanceof HttpContent part && part.content().readableBytes() <= body.remaining()) {
-            body.put(part.content().nioBuffer());
-        }
-        if (message instanceof LastHttpContent || message.decoderResult().isFailure()) {
-            answered = true;
-            answer(context, request);
-        }
+    HttpConnection handler(Channel connection) {
+        var shared = new HttpConnection.Shared(
+                PROFILE,
+                request -> serve(connection, request).thenApply(Answer::toResponse),
+                error -> completedFuture(rejection(error).toResponse()),
+                // The console checks its own requests.
+                head -> ConsoleHost.serves(path(head.uri())) || isScraper(head.headers()) || hosts.allows(head),
+                memory,
+                memory,
+                Duration.ZERO,
+                () -> true);
+        return new HttpConnection(connection, shared);
     }
 
     /**
@@ -84,73 +78,47 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
                 && SCRAPER.matcher(signs).find();
     }
 
-    /** Makes room for the body, or returns the refusal. */
-    private @Nullable Answer admit(ChannelHandlerContext context, HttpRequest head) {
-        if (head.decoderResult().isFailure()) {
-            return Answer.text(400, "not an HTTP request\n");
-        }
-        if (!ConsoleHost.serves(path(head.uri()))) {
-            // A request without the header is not from a browser. The console checks its own requests.
-            return encrypted
-                            || isScraper(head.headers())
-                            || head.headers().getAll(HttpHeaderNames.HOST).stream()
-                                    .allMatch(hosts::isOwnOrPrivate)
-                    ? null
-                    : UNKNOWN_HOST;
-        }
-        if (HttpUtil.isTransferEncodingChunked(head)) {
-            return Answer.text(411, "a request needs a Content-Length\n");
-        }
-        long length = HttpUtil.getContentLength(head, 0L);
-        if (length > ConsoleHost.MOST_BODY_BYTES) {
-            return Answer.text(413, "the request body exceeds the limit of 1 MiB\n");
-        }
-        if (!console.reserve(context.channel(), (int) length)) {
-            return Responses.BUSY;
-        }
-        body = ByteBuffer.allocate((int) length);
-        return null;
+    private static Answer rejection(RestException error) {
+        return error.code() == RestException.UNKNOWN_HOST
+                ? UNKNOWN_HOST
+                : Answer.text(error.code(), error.getMessage() + "\n");
     }
 
-    private void answer(ChannelHandlerContext context, HttpRequest head) {
-        String path = path(head.uri());
+    private CompletableFuture<Answer> serve(Channel connection, RestRequest request) {
+        String path = path(request.target());
+        if (ConsoleHost.serves(path)) {
+            return askConsole(request, path);
+        }
         Page page = page(path);
-        if (refusal != null) {
-            Responses.send(context.channel(), refusal);
-        } else if (ConsoleHost.serves(path)) {
-            askConsole(context, head, path);
-        } else if (page == null) {
-            Responses.send(context.channel(), Answer.text(404, "no such page\n"));
-        } else {
-            page.serve(context.channel(), writer);
-        }
+        return page == null ? completedFuture(Answer.text(404, "no such page\n")) : page.serve(connection, writer);
     }
 
-    private void askConsole(ChannelHandlerContext context, HttpRequest head, String path) {
+    private CompletableFuture<Answer> askConsole(RestRequest request, String path) {
         Map<String, String> headers = new HashMap<>();
-        head.headers()
-                .forEach(header -> headers.merge(
-                        header.getKey().toLowerCase(Locale.ROOT),
-                        header.getValue(),
-                        (one, other) -> one + "," + other));
-        InetAddress peer = ((InetSocketAddress) context.channel().remoteAddress()).getAddress();
-        var whole = new WebConsole.Request(head.method().name(), path, headers, body.flip(), peer, encrypted);
-        makeOn(console.threads(), context, () -> {
-            Answer answer = console.console().answer(whole);
+        for (String name : request.headerNames().get()) {
+            headers.put(
+                    name.toLowerCase(Locale.ROOT),
+                    String.join(",", request.headers().apply(name)));
+        }
+        if (headers.containsKey("transfer-encoding")) {
+            return completedFuture(Answer.text(411, "a request needs a Content-Length\n"));
+        }
+        InetAddress peer = ((InetSocketAddress) request.from()).getAddress();
+        Supplier<Answer> call = () -> {
+            ByteBuffer body = ByteBuffer.wrap(request.body().toByteArray());
+            Answer answer = console.console()
+                    .answer(new WebConsole.Request(request.method(), path, headers, body, peer, request.tls() != null));
+            // A small response is always sent: it may report a change that was made.
             int size = answer.body().remaining();
-            return size <= SMALL_BYTES || console.reserve(context.channel(), size) ? answer : Responses.BUSY;
-        });
-    }
-
-    private static void makeOn(Executor threads, ChannelHandlerContext context, Supplier<Answer> answer) {
+            return size <= HttpConnection.FREE_BYTES || request.reserve().test(size) ? answer : Responses.BUSY;
+        };
         try {
-            threads.execute(() -> {
-                if (context.channel().isActive()) {
-                    Responses.send(context.channel(), Responses.made(answer));
-                }
-            });
+            return CompletableFuture.supplyAsync(
+                            () -> request.abandoned().isDone() ? Responses.BUSY : Responses.made(call),
+                            console.threads())
+                    .exceptionally(error -> Answer.text(500, error + "\n"));
         } catch (RejectedExecutionException e) {
-            Responses.send(context.channel(), Responses.BUSY);
+            return completedFuture(Responses.BUSY);
         }
     }
 
@@ -170,11 +138,5 @@ final class OneRequest extends SimpleChannelInboundHandler<HttpObject> {
         } catch (URISyntaxException e) {
             return "";
         }
-    }
-
-    /** A client that leaves, or that sends what is no HTTP, is no fault of this broker. */
-    @Override
-    public void exceptionCaught(ChannelHandlerContext context, Throwable cause) {
-        context.close();
     }
 }

@@ -1,6 +1,7 @@
 package io.thalweg.broker.net.http;
 
 import io.netty.channel.Channel;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.Supplier;
 
@@ -8,10 +9,10 @@ import java.util.function.Supplier;
 interface Page {
 
     /** @param writer for work that takes time; may refuse */
-    void serve(Channel connection, Executor writer);
+    CompletableFuture<Answer> serve(Channel connection, Executor writer);
 
     /** A page that is made at once, and anew for each request. */
     static Page quick(Supplier<Answer> answer) {
-        return (connection, writer) -> Responses.send(connection, Responses.made(answer));
+        return (_, _) -> CompletableFuture.completedFuture(Responses.made(answer));
     }
 }

@@ -1,15 +1,16 @@
 package io.thalweg.broker.net.http;
 
+import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.Channel;
-import io.netty.channel.ChannelFutureListener;
+import io.netty.channel.ChannelFuture;
+import io.netty.channel.ChannelPromise;
 import io.netty.handler.codec.http.DefaultHttpContent;
 import io.netty.handler.codec.http.DefaultHttpResponse;
 import io.netty.handler.codec.http.DefaultLastHttpContent;
-import io.netty.handler.codec.http.HttpHeaderNames;
-import io.netty.handler.codec.http.HttpHeaderValues;
 import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpVersion;
+import io.thalweg.broker.rpc.rest.RestResponse;
 import java.nio.ByteBuffer;
 import java.util.function.Supplier;
 import org.slf4j.Logger;
@@ -37,34 +38,34 @@ final class Responses {
         }
     }
 
-    /** Closes the connection afterwards. For any thread. */
-    static void send(Channel connection, Answer answer) {
-        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(answer.code()));
+    /** The result completes when the last piece is written, or a piece has failed. */
+    static ChannelFuture send(Channel connection, RestResponse response, boolean keepAlive) {
+        var head = new DefaultHttpResponse(HttpVersion.HTTP_1_1, HttpResponseStatus.valueOf(response.status()));
+        response.headers().forEach(head.headers()::set);
         head.headers()
-                .set(HttpHeaderNames.CONTENT_TYPE, answer.type())
-                .set(HttpHeaderNames.CONTENT_LENGTH, answer.body().remaining())
-                .set(HttpHeaderNames.CONNECTION, HttpHeaderValues.CLOSE);
-        answer.headers().forEach(head.headers()::set);
+                .setInt("Content-Length", response.body().size())
+                .set("X-Content-Type-Options", "nosniff")
+                .set("Connection", keepAlive ? "keep-alive" : "close");
         connection.write(head);
-        sendRest(connection, answer.body().slice());
+        ByteBuffer[] body = response.body().asReadOnlyByteBufferList().toArray(ByteBuffer[]::new);
+        ChannelPromise sent = connection.newPromise();
+        sendRest(connection, Unpooled.wrappedBuffer(body), sent);
+        return sent;
     }
 
-    private static void sendRest(Channel connection, ByteBuffer rest) {
-        if (rest.remaining() <= PIECE_BYTES) {
-            connection
-                    .writeAndFlush(new DefaultLastHttpContent(Unpooled.wrappedBuffer(rest)))
-                    .addListener(ChannelFutureListener.CLOSE);
+    private static void sendRest(Channel connection, ByteBuf rest, ChannelPromise sent) {
+        if (rest.readableBytes() <= PIECE_BYTES) {
+            connection.writeAndFlush(new DefaultLastHttpContent(rest), sent);
             return;
         }
-        ByteBuffer later = rest.slice(PIECE_BYTES, rest.remaining() - PIECE_BYTES);
         connection
-                .writeAndFlush(new DefaultHttpContent(Unpooled.wrappedBuffer(rest.slice(0, PIECE_BYTES))))
+                .writeAndFlush(new DefaultHttpContent(rest.readRetainedSlice(PIECE_BYTES)))
                 .addListener(written -> {
                     if (written.isSuccess()) {
                         // As a task, so that other connections are served in between.
-                        connection.eventLoop().execute(() -> sendRest(connection, later));
+                        connection.eventLoop().execute(() -> sendRest(connection, rest, sent));
                     } else {
-                        connection.close();
+                        sent.tryFailure(written.cause());
                     }
                 });
     }

@@ -2,9 +2,10 @@ package io.thalweg.broker.net.http;
 
 import io.netty.channel.Channel;
 import java.util.ArrayDeque;
-import java.util.ArrayList;
 import java.util.Deque;
-import java.util.List;
+import java.util.LinkedHashMap;
+import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.RejectedExecutionException;
@@ -19,10 +20,10 @@ final class SharedPage implements Page {
 
     static final int MOST_UNREAD_BYTES = 32 << 20;
 
-    private record Unread(int bytes, List<Channel> readers) {}
+    private record Unread(int bytes, Set<Channel> readers) {}
 
     private final Supplier<Answer> answer;
-    private final List<Channel> waiting = new ArrayList<>();
+    private final Map<Channel, CompletableFuture<Answer>> waiting = new LinkedHashMap<>();
     private final Deque<Unread> unread = new ArrayDeque<>();
     private boolean making;
 
@@ -31,17 +32,22 @@ final class SharedPage implements Page {
     }
 
     @Override
-    public void serve(Channel connection, Executor writer) {
-        waiting.add(connection);
-        connection.closeFuture().addListener(closed -> waiting.remove(connection));
+    public CompletableFuture<Answer> serve(Channel connection, Executor writer) {
+        var page = new CompletableFuture<Answer>();
+        waiting.put(connection, page);
+        connection.closeFuture().addListener(_ -> {
+            waiting.remove(connection);
+            page.complete(Responses.BUSY);
+        });
         makeNext(writer);
+        return page;
     }
 
     private void makeNext(Executor writer) {
         if (making || waiting.isEmpty()) {
             return;
         }
-        List<Channel> readers = List.copyOf(waiting);
+        var readers = new LinkedHashMap<>(waiting);
         waiting.clear();
         try {
             CompletableFuture.supplyAsync(() -> Responses.made(answer), writer)
@@ -52,7 +58,7 @@ final class SharedPage implements Page {
                                 send(page, readers);
                                 makeNext(writer);
                             },
-                            readers.get(0).eventLoop());
+                            readers.firstEntry().getKey().eventLoop());
             making = true;
         } catch (RejectedExecutionException e) {
             send(Responses.BUSY, readers);
@@ -60,12 +66,12 @@ final class SharedPage implements Page {
     }
 
     /** The new page is not counted, so that one of any size is served. */
-    private void send(Answer page, List<Channel> readers) {
+    private void send(Answer page, Map<Channel, CompletableFuture<Answer>> readers) {
         unread.removeIf(earlier -> earlier.readers().stream().noneMatch(Channel::isOpen));
         while (unread.stream().mapToLong(Unread::bytes).sum() > MOST_UNREAD_BYTES) {
             unread.remove().readers().forEach(Channel::close);
         }
-        unread.add(new Unread(page.body().remaining(), readers));
-        readers.forEach(reader -> Responses.send(reader, page));
+        unread.add(new Unread(page.body().remaining(), Set.copyOf(readers.keySet())));
+        readers.values().forEach(reader -> reader.complete(page));
     }
 }

@@ -1,4 +1,4 @@
-/** The HTTP port: metrics and health, for machines that watch the broker. */
+/** The HTTP port for metrics, health and the console, and the connection handler of all HTTP ports. */
 @NullMarked
 package io.thalweg.broker.net.http;
 

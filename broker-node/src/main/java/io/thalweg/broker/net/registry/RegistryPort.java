@@ -6,15 +6,19 @@ import io.netty.channel.ChannelFuture;
 import io.netty.channel.ChannelInitializer;
 import io.netty.channel.ChannelOption;
 import io.netty.channel.socket.nio.NioServerSocketChannel;
+import io.netty.handler.codec.http.HttpResponseStatus;
 import io.netty.handler.codec.http.HttpServerCodec;
 import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.http.AllowedHosts;
+import io.thalweg.broker.net.http.HttpConnection;
 import io.thalweg.broker.net.tls.TlsAcceptor;
+import io.thalweg.broker.rpc.rest.RestResponse;
 import io.thalweg.broker.rpc.rest.RestService;
 import java.io.IOException;
 import java.net.InetSocketAddress;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.concurrent.Semaphore;
 import org.jspecify.annotations.Nullable;
 
@@ -54,11 +58,11 @@ public final class RegistryPort {
         this.profile = api.profile();
         this.requestMemory = new Semaphore(profile.requestBytes());
         this.responseMemory = new Semaphore(profile.responseBytes());
-        var shared = new RegistryConnection.Shared(
+        var shared = new HttpConnection.Shared(
                 profile,
-                api::serve,
+                request -> api.serve(request).thenApply(RegistryPort::withChallenge),
                 api::reject,
-                hosts::isOwnOrPrivate,
+                hosts::allows,
                 requestMemory,
                 responseMemory,
                 idleTimeout,
@@ -78,7 +82,9 @@ public final class RegistryPort {
                         if (tls != null) {
                             tls.negotiate(accepted);
                         }
-                        addHandlers(accepted, shared);
+                        accepted.pipeline()
+                                .addLast(new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, MAX_CHUNK_BYTES))
+                                .addLast(new HttpConnection(accepted, shared));
                     }
                 })
                 .bind(address)
@@ -89,10 +95,13 @@ public final class RegistryPort {
         this.listening = bound.channel();
     }
 
-    static void addHandlers(Channel channel, RegistryConnection.Shared shared) {
-        channel.pipeline()
-                .addLast(new HttpServerCodec(MAX_LINE_BYTES, MAX_HEADER_BYTES, MAX_CHUNK_BYTES))
-                .addLast(new RegistryConnection(channel, shared));
+    private static RestResponse withChallenge(RestResponse response) {
+        if (response.status() != HttpResponseStatus.UNAUTHORIZED.code()) {
+            return response;
+        }
+        var headers = new HashMap<>(response.headers());
+        headers.put("WWW-Authenticate", "Basic realm=\"thalweg\", charset=\"UTF-8\"");
+        return new RestResponse(response.status(), headers, response.body(), response.onUnsent());
     }
 
     public int port() {
@@ -123,10 +132,10 @@ public final class RegistryPort {
     /** After {@link #stopAccepting}, lets the open requests finish, and then closes. Blocks for at most 2.5 s. */
     public void drain() throws InterruptedException {
         if (!connections.awaitClosed(TRANSIT_MILLIS)) {
-            connections.broadcast(RegistryConnection.Stop.CLOSE_IF_IDLE);
+            connections.broadcast(HttpConnection.Stop.CLOSE_IF_IDLE);
         }
         if (!connections.awaitClosed(DRAIN_MILLIS)) {
-            connections.broadcast(RegistryConnection.Stop.RESPOND_NOW);
+            connections.broadcast(HttpConnection.Stop.RESPOND_NOW);
             connections.awaitClosed(TRANSIT_MILLIS);
         }
         close();

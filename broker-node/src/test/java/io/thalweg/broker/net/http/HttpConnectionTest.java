@@ -1,4 +1,4 @@
-package io.thalweg.broker.net.registry;
+package io.thalweg.broker.net.http;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -6,6 +6,7 @@ import com.google.protobuf.ByteString;
 import io.netty.buffer.ByteBuf;
 import io.netty.buffer.Unpooled;
 import io.netty.channel.embedded.EmbeddedChannel;
+import io.netty.handler.codec.http.HttpServerCodec;
 import io.thalweg.broker.rpc.rest.RestRequest;
 import io.thalweg.broker.rpc.rest.RestResponse;
 import io.thalweg.broker.rpc.rest.RestService;
@@ -20,7 +21,7 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
 
-final class RegistryConnectionTest {
+final class HttpConnectionTest {
     private static final int MEMORY_BYTES = 1_000;
     private static final int MAX_BODY_BYTES = 2 << 20;
     private static final Duration IDLE_TIMEOUT = Duration.ofSeconds(620);
@@ -35,18 +36,17 @@ final class RegistryConnectionTest {
     private EmbeddedChannel connect() {
         var channel = new EmbeddedChannel();
         channel.freezeTime();
-        RegistryPort.addHandlers(
-                channel,
-                new RegistryConnection.Shared(
-                        new RestService.Profile(
-                                "rest", MEMORY_BYTES, MEMORY_BYTES, target -> MAX_BODY_BYTES, "", target -> true),
-                        this::serve,
-                        error -> CompletableFuture.completedFuture(new RestResponse(error.code(), ByteString.EMPTY)),
-                        host -> true,
-                        memory,
-                        responseMemory,
-                        IDLE_TIMEOUT,
-                        () -> halfFull));
+        var shared = new HttpConnection.Shared(
+                new RestService.Profile(
+                        "rest", MEMORY_BYTES, MEMORY_BYTES, target -> MAX_BODY_BYTES, "", target -> true),
+                this::serve,
+                error -> CompletableFuture.completedFuture(new RestResponse(error.code(), ByteString.EMPTY)),
+                host -> true,
+                memory,
+                responseMemory,
+                IDLE_TIMEOUT,
+                () -> halfFull);
+        channel.pipeline().addLast(new HttpServerCodec(), new HttpConnection(channel, shared));
         return channel;
     }
 
@@ -70,7 +70,7 @@ final class RegistryConnectionTest {
     }
 
     private static String largePost(int missingBytes) {
-        int size = RegistryConnection.FREE_BYTES + MEMORY_BYTES;
+        int size = HttpConnection.FREE_BYTES + MEMORY_BYTES;
         return "POST / HTTP/1.1\r\nContent-Length: " + (size + missingBytes) + "\r\n\r\n" + "x".repeat(size);
     }
 
@@ -103,9 +103,9 @@ final class RegistryConnectionTest {
         exchange(stalled, largePost(1));
 
         assertThat(List.of(idle, silent, stalled))
-                .map(channel -> isOpenAfter(channel, RegistryConnection.TIMEOUT_SECONDS))
+                .map(channel -> isOpenAfter(channel, HttpConnection.TIMEOUT_SECONDS))
                 .containsExactly(true, false, false);
-        assertThat(isOpenAfter(idle, IDLE_TIMEOUT.toSeconds() - RegistryConnection.TIMEOUT_SECONDS - 1))
+        assertThat(isOpenAfter(idle, IDLE_TIMEOUT.toSeconds() - HttpConnection.TIMEOUT_SECONDS - 1))
                 .isTrue();
         assertThat(isOpenAfter(idle, 1)).isFalse();
     }
@@ -166,9 +166,9 @@ final class RegistryConnectionTest {
         exchange(channel, GET);
         requests.get(0).abandoned().thenRun(this::respond);
 
-        channel.pipeline().fireUserEventTriggered(RegistryConnection.Stop.CLOSE_IF_IDLE);
+        channel.pipeline().fireUserEventTriggered(HttpConnection.Stop.CLOSE_IF_IDLE);
         assertThat(exchange(channel, "")).isEmpty();
-        channel.pipeline().fireUserEventTriggered(RegistryConnection.Stop.RESPOND_NOW);
+        channel.pipeline().fireUserEventTriggered(HttpConnection.Stop.RESPOND_NOW);
 
         assertThat(exchange(channel, "")).endsWith("{}");
     }
@@ -194,7 +194,7 @@ final class RegistryConnectionTest {
 
         assertThat(exchange(other, largePost(0))).startsWith("HTTP/1.1 503");
         assertThat(exchange(other, GET)).startsWith("HTTP/1.1 200");
-        stalled.advanceTimeBy(RegistryConnection.TIMEOUT_SECONDS, TimeUnit.SECONDS);
+        stalled.advanceTimeBy(HttpConnection.TIMEOUT_SECONDS, TimeUnit.SECONDS);
         stalled.runPendingTasks();
 
         assertThat(stalled.isOpen()).isFalse();
@@ -208,7 +208,7 @@ final class RegistryConnectionTest {
         exchange(connect(), GET);
 
         assertThat(memory.availablePermits()).isZero();
-        assertThat(requests.get(0).reserve().test(RegistryConnection.FREE_BYTES + MEMORY_BYTES))
+        assertThat(requests.get(0).reserve().test(HttpConnection.FREE_BYTES + MEMORY_BYTES))
                 .isTrue();
         assertThat(requests.get(0).reserve().test(1)).isFalse();
     }
@@ -217,7 +217,7 @@ final class RegistryConnectionTest {
     void shouldHoldTheMemoryOfAClosedConnectionUntilItsRequestIsServed() {
         var channel = connect();
         exchange(channel, GET);
-        assertThat(requests.get(0).reserve().test(RegistryConnection.FREE_BYTES + 1L))
+        assertThat(requests.get(0).reserve().test(HttpConnection.FREE_BYTES + 1L))
                 .isTrue();
 
         channel.close();

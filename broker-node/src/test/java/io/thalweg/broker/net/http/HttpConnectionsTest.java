@@ -118,7 +118,7 @@ final class HttpConnectionsTest {
     void shouldAnswerOldAndHeaderOnlyRequests() throws IOException {
         assertThat(answer(send("GET /health/ready?verbose HTTP/1.0\r\n\r\n"))).endsWith("\r\n\r\nready\n");
         assertThat(answer(send("HEAD /health/live HTTP/1.1\r\nHost: broker\r\n\r\n")))
-                .contains("content-length: 5")
+                .contains("Content-Length: 5")
                 .endsWith("\r\n\r\n");
     }
 

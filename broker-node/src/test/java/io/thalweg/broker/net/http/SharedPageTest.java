@@ -76,7 +76,7 @@ final class SharedPageTest {
             }
         });
         clients.add(client);
-        page.serve(client, writer::add);
+        page.serve(client, writer::add).thenAccept(answer -> Responses.send(client, answer.toResponse(), false));
     }
 
     private void makePage() {
