@@ -90,7 +90,7 @@ record BatchBody(Format format, ProduceRequest request) {
     }
 
     private static int firstCharacter(ByteString body) {
-        for (var bytes = StrictJson.withoutByteOrderMark(body).iterator(); bytes.hasNext(); ) {
+        for (var bytes = RestJson.withoutByteOrderMark(body).iterator(); bytes.hasNext(); ) {
             int next = bytes.nextByte() & 0xff;
             if (!Character.isWhitespace(next)) {
                 return next;
@@ -173,7 +173,7 @@ record BatchBody(Format format, ProduceRequest request) {
                 add((cloudEvents ? record.addHeaders(CloudEvents.STRUCTURED_JSON) : record).build());
             }
             if (json.next() != null) {
-                throw RestException.invalid(StrictJson.SEVERAL_VALUES);
+                throw RestException.invalid(RestJson.SEVERAL_VALUES);
             }
             return records;
         }

@@ -53,7 +53,7 @@ record Delivery(List<ReceivedRecord> jobs, Consumer<List<ReceivedRecord>> unlock
 
     RestResponse response() {
         ByteString.Output body = ByteString.newOutput();
-        try (JsonGenerator json = StrictJson.MAPPER.createGenerator(body)) {
+        try (JsonGenerator json = RestJson.MAPPER.createGenerator(body)) {
             json.writeStartObject().writeArrayPropertyStart("records");
             jobs.forEach(job -> write(json, job));
             json.writeEndArray().writeEndObject();

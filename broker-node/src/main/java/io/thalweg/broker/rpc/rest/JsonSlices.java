@@ -32,10 +32,7 @@ final class JsonSlices {
 
     /** Invalid input throws a {@link RestException}. */
     static <T> T read(ByteString body, Function<JsonSlices, T> reader) {
-        ByteString text = StrictJson.withoutByteOrderMark(body);
-        if (!text.isValidUtf8()) {
-            throw RestException.invalid("The request body must be JSON in UTF-8.");
-        }
+        ByteString text = RestJson.utf8(body);
         // A shared factory would keep the field names of all senders.
         JsonFactory factory = JsonFactory.builder()
                 .disable(TokenStreamFactory.Feature.CHARSET_DETECTION)

@@ -154,7 +154,7 @@ final class KeyRoutes {
 
     private static RestResponse ok(Consumer<JsonGenerator> content) {
         ByteString.Output body = ByteString.newOutput();
-        try (JsonGenerator json = StrictJson.MAPPER.createGenerator(body)) {
+        try (JsonGenerator json = RestJson.MAPPER.createGenerator(body)) {
             content.accept(json);
         }
         return new RestResponse(200, HEADERS, body.toByteString(), () -> {});

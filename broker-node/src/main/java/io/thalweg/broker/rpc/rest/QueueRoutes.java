@@ -31,8 +31,8 @@ final class QueueRoutes {
     private QueueRoutes() {}
 
     static ReceiveRequest receive(String queue, ByteString body) {
-        StrictJson json =
-                StrictJson.parse(body, "topics", "maxRecords", "waitMillis", "lockMillis", "maxBytes", "requireGroup");
+        RestJson json =
+                RestJson.parse(body, "topics", "maxRecords", "waitMillis", "lockMillis", "maxBytes", "requireGroup");
         int maxBytes = json.number("maxBytes", MAX_BYTES);
         return ReceiveRequest.newBuilder()
                 .setGroup(queue)
@@ -47,8 +47,8 @@ final class QueueRoutes {
 
     static AcknowledgeRequest acknowledge(String queue, ByteString body) {
         AcknowledgeRequest.Builder request = AcknowledgeRequest.newBuilder().setGroup(queue);
-        for (StrictJson json :
-                StrictJson.parse(body, "acks").objects("acks", "receipt", "outcome", "delayMillis", "message")) {
+        for (RestJson json :
+                RestJson.parse(body, "acks").objects("acks", "receipt", "outcome", "delayMillis", "message")) {
             RecordAck.Builder ack = RecordAck.newBuilder()
                     .setReceipt(json.decoded("receipt", Base64.getUrlDecoder(), "the receipt of a received record"))
                     .setOutcome(outcome(json))
@@ -61,7 +61,7 @@ final class QueueRoutes {
         return request.build();
     }
 
-    private static AckOutcome outcome(StrictJson ack) {
+    private static AckOutcome outcome(RestJson ack) {
         return switch (ack.literal("outcome")) {
             case "accept" -> AckOutcome.ACCEPT;
             case "release" -> AckOutcome.RELEASE;

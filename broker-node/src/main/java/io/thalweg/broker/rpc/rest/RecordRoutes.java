@@ -85,8 +85,8 @@ final class RecordRoutes {
                     "An object with 'records' can have at most 2 MiB. Send fewer records, a JSON array, or JSON lines"
                             + " with Content-Type: application/x-ndjson.");
         }
-        StrictJson json = StrictJson.parse(body, "records");
-        List<StrictJson> records =
+        RestJson json = RestJson.parse(body, "records");
+        List<RestJson> records =
                 json.objects("records", "key", "keyBase64", "value", "valueBase64", "headers", "timestamp");
         json.require(
                 !records.isEmpty() && records.size() <= MAX_RECORDS, "records", "1 to " + MAX_RECORDS + " records");
@@ -114,7 +114,7 @@ final class RecordRoutes {
         return documents;
     }
 
-    private static Record.Builder record(StrictJson json, Iterator<ByteString> documents, long nowMillis) {
+    private static Record.Builder record(RestJson json, Iterator<ByteString> documents, long nowMillis) {
         Record.Builder record = Record.newBuilder();
         json.bytes("key").ifPresent(record::setKey);
         if (json.isObjectOrArray("value") && !json.has("valueBase64")) {
@@ -128,7 +128,7 @@ final class RecordRoutes {
                 "value",
                 "a string, an object, an array, or null for a tombstone");
         if (json.has("headers")) {
-            for (StrictJson header : json.objects("headers", "name", "value", "valueBase64")) {
+            for (RestJson header : json.objects("headers", "name", "value", "valueBase64")) {
                 record.addHeaders(RecordHeader.newBuilder()
                         .setName(header.text("name"))
                         .setValue(header.bytes("value").orElseThrow(() -> header.invalid("value", "a string"))));

@@ -151,7 +151,7 @@ final class RestCall {
                     RestException.WRONG_CONTENT_TYPE,
                     "Set Content-Type to application/json or " + RestResponse.CONTENT_TYPE + ".");
         }
-        return RestJson.parse(request.body());
+        return RestJson.parseLenient(request.body());
     }
 
     /** Raises the memory reserved for the response to that size. */

@@ -71,9 +71,9 @@ final class SchemaRoutes {
                 .setSchema(definition(call, body))
                 .setMatchEqual(true)
                 .setNormalize(call.flag("normalize"))
-                .setVersion(Math.max(0, body.number("version")));
-        if (body.number("id") >= 0) {
-            request.setId(body.number("id")).setGuid(body.text("guid"));
+                .setVersion(Math.max(0, body.numberOrQuoted("version")));
+        if (body.numberOrQuoted("id") >= 0) {
+            request.setId(body.numberOrQuoted("id")).setGuid(body.textOrEmpty("guid"));
         }
         return call.send(SchemaServiceGrpc.getRegisterSchemaMethod(), request.build())
                 .thenApply(version -> withGuid(call, version, Map.of("id", version.getId())));
@@ -108,21 +108,22 @@ final class SchemaRoutes {
 
     private static SchemaDefinition definition(RestCall call, RestJson body) {
         body.requireEmpty(RestException.INVALID_SCHEMA, "metadata", "ruleSet", "schemaTagsToAdd", "schemaTagsToRemove");
-        if (body.text("schema").isEmpty()) {
+        if (body.textOrEmpty("schema").isEmpty()) {
             throw new RestException(
                     RestException.INVALID_SCHEMA,
                     "The request needs the member 'schema', with the schema as a string.");
         }
-        var schema =
-                SchemaDefinition.newBuilder().setType(body.text("schemaType")).setText(body.text("schema"));
+        var schema = SchemaDefinition.newBuilder()
+                .setType(body.textOrEmpty("schemaType"))
+                .setText(body.textOrEmpty("schema"));
         if (schema.getType().equalsIgnoreCase("PROTOBUF") && call.countsMapEntries()) {
             schema.setText(SerializedForm.countingEntries(schema.getText()));
         }
-        for (RestJson reference : body.objects("references")) {
+        for (RestJson reference : body.has("references") ? body.objects("references") : List.<RestJson>of()) {
             schema.addReferencesBuilder()
-                    .setName(reference.text("name"))
-                    .setSubject(reference.text("subject"))
-                    .setVersion(reference.number("version"));
+                    .setName(reference.textOrEmpty("name"))
+                    .setSubject(reference.textOrEmpty("subject"))
+                    .setVersion(reference.numberOrQuoted("version"));
         }
         return schema.build();
     }

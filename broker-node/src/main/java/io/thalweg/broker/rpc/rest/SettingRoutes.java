@@ -55,11 +55,11 @@ enum SettingRoutes {
         RestJson body = call.body();
         body.requireEmpty(invalidCode, "alias", "validateFields", "compatibilityGroup");
         body.requireEmpty(invalidCode, "defaultMetadata", "overrideMetadata", "defaultRuleSet", "overrideRuleSet");
-        if (!body.text("compatibilityPolicy").equalsIgnoreCase("STRICT")) {
+        if (!body.textOrEmpty("compatibilityPolicy").equalsIgnoreCase("STRICT")) {
             body.requireEmpty(invalidCode, "compatibilityPolicy");
         }
-        String value = body.text(putMember).toUpperCase(Locale.ROOT);
-        String normalize = this == COMPATIBILITY ? body.flag("normalize") : "";
+        String value = body.textOrEmpty(putMember).toUpperCase(Locale.ROOT);
+        String normalize = this == COMPATIBILITY ? body.flagOrQuoted("normalize") : "";
         if (value.isBlank() && normalize.isEmpty()) {
             throw new RestException(invalidCode, "The request needs the member '" + putMember + "'.");
         }

@@ -6,6 +6,7 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.rest.BatchBody.Format;
 import io.thalweg.proto.v1.Record;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.atomic.AtomicLong;
@@ -164,6 +165,23 @@ final class BatchBodyTest {
         rejects("", BATCHED, "{}", 400, "JSON array");
         rejects("", BATCHED, "[{},1]", 400, "Element 1");
         rejects("", "application/cloudevents-batch+avro", "a", 415, "+json");
+    }
+
+    @Test
+    void shouldNameTheLineOfAByteThatIsNotUtf8() {
+        String valid = "{\"log\":\"ok\"}\r\n";
+        String lines = valid.repeat(136) + "{\"log\":\"café\"}\n" + valid.repeat(63);
+        for (String type : List.of(LINES, JSON)) {
+            RestRequest request = RecordsFuzzTest.request(
+                    "/v1/topics/a/batch",
+                    Map.of("content-type", type),
+                    ByteString.copyFrom(lines, StandardCharsets.ISO_8859_1),
+                    _ -> true);
+
+            assertThatThrownBy(() -> BatchBody.parse(RecordsTarget.parse(request.target()), request, 0))
+                    .isInstanceOf(RestException.class)
+                    .hasMessageContaining("not valid UTF-8 in line 137.");
+        }
     }
 
     /** Each body is invalid after the limit, so the error shows that parsing has stopped there. */

@@ -8,7 +8,7 @@ import tools.jackson.databind.JsonNode;
 /** Checks responses against {@code openapi.json}. Unlike a validator, it also rejects undeclared fields. */
 public final class OpenApi {
     public static final JsonNode DOCUMENT =
-            StrictJson.MAPPER.readTree(RecordsApi.class.getResourceAsStream("openapi.json"));
+            RestJson.MAPPER.readTree(RecordsApi.class.getResourceAsStream("openapi.json"));
 
     private OpenApi() {}
 
@@ -16,7 +16,7 @@ public final class OpenApi {
     public static JsonNode check(String target, int status, String body) {
         JsonNode response = resolve(
                 operation(RecordsTarget.parse(target.split("\\?")[0]).route()).requiredAt("/responses/" + status));
-        JsonNode json = StrictJson.MAPPER.readTree(body);
+        JsonNode json = RestJson.MAPPER.readTree(body);
         checkValue(response.requiredAt("/content/application~1json/schema"), json);
         return json;
     }
