@@ -5,11 +5,9 @@ import ch.qos.logback.classic.spi.ILoggingEvent;
 import ch.qos.logback.classic.spi.ThrowableProxyUtil;
 import ch.qos.logback.core.OutputStreamAppender;
 import ch.qos.logback.core.encoder.EncoderBase;
-import ch.qos.logback.core.encoder.JsonEscapeUtil;
 import io.thalweg.broker.security.audit.LogText;
 import java.nio.charset.StandardCharsets;
 import java.time.Instant;
-import java.util.StringJoiner;
 import org.slf4j.LoggerFactory;
 
 /** Writes each event of the log as one JSON object on one line. {@code time} is as in the audit log. Thread-safe. */
@@ -28,20 +26,19 @@ final class JsonLogLines extends EncoderBase<ILoggingEvent> {
 
     @Override
     public byte[] encode(ILoggingEvent event) {
-        StringJoiner json = new StringJoiner(",", "{", "}\n")
-                .add(field("time", Instant.ofEpochMilli(event.getTimeStamp()).toString()))
-                .add(field("level", event.getLevel().toString()))
-                .add(field("thread", event.getThreadName()))
-                .add(field("logger", event.getLoggerName()))
-                .add(field("message", String.valueOf(event.getFormattedMessage())));
-        if (event.getThrowableProxy() != null) {
-            json.add(field("exception", ThrowableProxyUtil.asString(LogEscaping.escaped(event.getThrowableProxy()))));
-        }
-        return json.toString().getBytes(StandardCharsets.UTF_8);
-    }
-
-    private static String field(String name, String value) {
-        return "\"" + name + "\":\"" + LogText.escape(JsonEscapeUtil.jsonEscapeString(value)) + "\"";
+        String line = LogText.jsonObject(false, json -> {
+            json.writeStringProperty(
+                            "time", Instant.ofEpochMilli(event.getTimeStamp()).toString())
+                    .writeStringProperty("level", event.getLevel().toString())
+                    .writeStringProperty("thread", event.getThreadName())
+                    .writeStringProperty("logger", event.getLoggerName())
+                    .writeStringProperty("message", String.valueOf(event.getFormattedMessage()));
+            if (event.getThrowableProxy() != null) {
+                json.writeStringProperty(
+                        "exception", ThrowableProxyUtil.asString(LogEscaping.escaped(event.getThrowableProxy())));
+            }
+        });
+        return (line + "\n").getBytes(StandardCharsets.UTF_8);
     }
 
     @Override

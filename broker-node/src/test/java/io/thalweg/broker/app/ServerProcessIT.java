@@ -61,7 +61,7 @@ class ServerProcessIT {
                 .as("an unused schema registry loads none of its libraries")
                 .anyMatch(line -> line.startsWith("org.rocksdb."))
                 .filteredOn(line -> line.matches(
-                        "(org.apache.avro|com.(fasterxml|networknt|squareup)|tools.jackson|kotlin|okio)\\..*"))
+                        "(org.apache.avro|com.(fasterxml|networknt|squareup)|tools.jackson.databind|kotlin|okio)\\..*"))
                 .isEmpty();
     }
 

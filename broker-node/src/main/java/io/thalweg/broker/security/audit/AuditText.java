@@ -1,7 +1,5 @@
 package io.thalweg.broker.security.audit;
 
-import java.util.HexFormat;
-
 /** Makes text that clients chose safe to keep and to write. Pure. */
 final class AuditText {
     /** More than any valid name has, with its type before it. */
@@ -21,21 +19,5 @@ final class AuditText {
 
     private static String cut(String text, int mostChars) {
         return text.length() <= mostChars ? text : text.substring(0, mostChars) + "...";
-    }
-
-    /** A JSON string of printable ASCII only, so that no name can begin a line or steer a terminal. */
-    static String quoted(String text) {
-        StringBuilder json = new StringBuilder(text.length() + 2).append('"');
-        for (int index = 0; index < text.length(); index++) {
-            char next = text.charAt(index);
-            if (next == '"' || next == '\\') {
-                json.append('\\').append(next);
-            } else if (next < ' ' || next > '~') {
-                json.append("\\u").append(HexFormat.of().toHexDigits(next));
-            } else {
-                json.append(next);
-            }
-        }
-        return json.append('"').toString();
     }
 }

@@ -12,7 +12,6 @@ import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.LongAdder;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
-import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -186,26 +185,27 @@ public final class JsonAuditLog implements AuditLog {
 
     private String json(Line line) {
         AuditEvent event = line.event();
-        StringBuilder json = new StringBuilder("{\"log\":\"thalweg.audit\"");
-        field(json, "time", Instant.ofEpochMilli(line.timeMillis()).toString());
-        json.append(",\"broker\":").append(broker);
-        field(json, "user", event.actor().user());
-        if (!event.actor().decidingRoles().isEmpty()) {
-            json.append(event.actor().decidingRoles().stream()
-                    .map(AuditText::quoted)
-                    .collect(Collectors.joining(",", ",\"roles\":[", "]")));
-        }
-        field(json, "credential", event.actor().credential());
-        field(json, "address", event.actor().address());
-        field(json, "action", event.action());
-        field(json, "resource", event.resource());
-        field(json, "outcome", event.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'));
-        field(json, "detail", event.detail());
-        json.append(",\"index\":").append(event.index());
-        return json.append(",\"count\":").append(line.count()).append('}').toString();
-    }
-
-    private static void field(StringBuilder json, String name, String value) {
-        json.append(",\"").append(name).append("\":").append(AuditText.quoted(value));
+        return LogText.jsonObject(true, json -> {
+            json.writeStringProperty("log", "thalweg.audit")
+                    .writeStringProperty(
+                            "time", Instant.ofEpochMilli(line.timeMillis()).toString())
+                    .writeNumberProperty("broker", broker)
+                    .writeStringProperty("user", event.actor().user());
+            if (!event.actor().decidingRoles().isEmpty()) {
+                json.writeArrayPropertyStart("roles");
+                event.actor().decidingRoles().forEach(json::writeString);
+                json.writeEndArray();
+            }
+            json.writeStringProperty("credential", event.actor().credential())
+                    .writeStringProperty("address", event.actor().address())
+                    .writeStringProperty("action", event.action())
+                    .writeStringProperty("resource", event.resource())
+                    .writeStringProperty(
+                            "outcome",
+                            event.outcome().name().toLowerCase(Locale.ROOT).replace('_', '-'))
+                    .writeStringProperty("detail", event.detail())
+                    .writeNumberProperty("index", event.index())
+                    .writeNumberProperty("count", line.count());
+        });
     }
 }

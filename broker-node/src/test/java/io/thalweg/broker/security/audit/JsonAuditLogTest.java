@@ -33,7 +33,14 @@ final class JsonAuditLogTest {
     void shouldLetNoNameForgeOrBloatALine() {
         log.record(AuditEvent.refused(ALICE, "Fetch", "a\"\\\n" + "x".repeat(100_000), ""));
 
-        assertThat(written().get(0)).contains("\"a\\\"\\\\\\u000axx").hasSizeLessThan(600);
+        assertThat(written().get(0)).contains("\"a\\\"\\\\\\nxx").hasSizeLessThan(600);
+    }
+
+    @Test
+    void shouldWriteOnlyPrintableAscii() {
+        log.record(AuditEvent.refused(ALICE, "Fetch", "\u001b\u007fé\u202e\ud800", ""));
+
+        assertThat(written().get(0)).contains("\"\\u001b\\u007f\\u00e9\\u202e\\ud800\"");
     }
 
     @Test
