@@ -26,6 +26,10 @@
       <artifactId>thalweg-object-store</artifactId>
     </dependency>
     <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-codec</artifactId>
+    </dependency>
+    <dependency>
       <groupId>me.tongfei</groupId>
       <artifactId>progressbar</artifactId>
     </dependency>

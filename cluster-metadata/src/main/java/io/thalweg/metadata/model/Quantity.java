@@ -1,5 +1,6 @@
 package io.thalweg.metadata.model;
 
+import io.thalweg.codec.time.Durations;
 import java.util.Locale;
 
 /** Numbers with units: {@code 7d}, {@code 500ms}, {@code 10GB}, {@code 1MiB}; without a unit milliseconds or bytes. */
@@ -54,19 +55,8 @@ public final class Quantity {
     private static long factor(String suffix, Unit unit) {
         return switch (unit) {
             case COUNT -> 0;
-            case MILLIS -> millis(suffix);
+            case MILLIS -> Durations.unitMillis(suffix);
             case BYTES -> bytes(suffix);
-        };
-    }
-
-    private static long millis(String suffix) {
-        return switch (suffix) {
-            case "ms" -> 1;
-            case "s" -> 1_000;
-            case "m" -> 60_000;
-            case "h" -> 3_600_000;
-            case "d" -> 86_400_000;
-            default -> 0;
         };
     }
 

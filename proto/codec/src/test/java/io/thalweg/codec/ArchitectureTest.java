@@ -12,6 +12,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row("hash")
                 .row("retry")
                 .row("rate")
+                .row("time")
                 .row("varint")
                 .shell("file");
     }

@@ -1,6 +1,7 @@
 package io.thalweg.cli.option;
 
 import io.thalweg.cli.value.Positions;
+import io.thalweg.codec.time.Durations;
 import java.time.Duration;
 import java.time.Instant;
 import picocli.CommandLine.ITypeConverter;
@@ -10,11 +11,12 @@ import picocli.CommandLine.TypeConversionException;
 public final class PastTimeConverter implements ITypeConverter<Instant> {
     @Override
     public Instant convert(String text) {
-        if (text.matches("\\d{1,4}d")) {
-            return Instant.now().minus(Duration.ofDays(Long.parseLong(text.replace("d", ""))));
-        }
-        if (!text.contains("-")) {
-            return Instant.now().minus(new DurationConverter().convert(text));
+        Duration age = Durations.parse(text, "s");
+        if (age != null) {
+            // No record is older, and an earlier time could overflow.
+            return age.toSeconds() < Instant.now().getEpochSecond()
+                    ? Instant.now().minus(age)
+                    : Instant.EPOCH;
         }
         Instant time;
         try {

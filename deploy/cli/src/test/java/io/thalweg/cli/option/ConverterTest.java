@@ -2,10 +2,13 @@ package io.thalweg.cli.option;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.assertj.core.api.Assertions.within;
 
 import io.thalweg.client.api.Position;
 import java.time.Duration;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -52,6 +55,25 @@ final class ConverterTest {
         assertThat(duration.convert("5")).isEqualTo(Duration.ofSeconds(5));
         assertThat(duration.convert("2m")).isEqualTo(Duration.ofMinutes(2));
         assertThat(duration.convert("1h")).isEqualTo(Duration.ofHours(1));
+        assertThat(duration.convert("7d")).isEqualTo(Duration.ofDays(7));
+        assertThat(duration.convert("5 S")).isEqualTo(Duration.ofSeconds(5));
+    }
+
+    @Test
+    void shouldRequireAUnitForALifetime() {
+        var lifetime = new LifetimeConverter();
+
+        assertThat(lifetime.convert("3650d")).isEqualTo(Duration.ofDays(3_650));
+        for (String text : List.of("90", "500ms", "6M", "36501d")) {
+            assertThatThrownBy(() -> lifetime.convert(text)).isInstanceOf(TypeConversionException.class);
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"400d", "9600h", "34560000"})
+    void shouldReadAnAgeOfMoreThanAYear(String text) {
+        assertThat(new PastTimeConverter().convert(text))
+                .isCloseTo(Instant.now().minus(Duration.ofDays(400)), within(1, ChronoUnit.HOURS));
     }
 
     @ParameterizedTest
@@ -61,7 +83,7 @@ final class ConverterTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"", "0", "0s", "5 s", "-1s", "5d", "soon"})
+    @ValueSource(strings = {"", "0", "0s", "6M", "-1s", "5w", "soon"})
     void shouldRefuseOtherDurations(String text) {
         assertThatThrownBy(() -> duration.convert(text)).isInstanceOf(TypeConversionException.class);
     }
