@@ -1,28 +1,16 @@
 package io.thalweg.broker.config;
 
+import io.thalweg.codec.file.TextFiles;
+import io.thalweg.codec.file.UnreadableTextException;
 import java.io.IOException;
-import java.io.InputStream;
 import java.io.StringReader;
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.CharsetDecoder;
-import java.nio.charset.CoderResult;
-import java.nio.charset.CodingErrorAction;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Locale;
 import java.util.Properties;
 
-/**
- * A properties file as people save it: in UTF-8, with or without a byte-order mark, or in UTF-16 with one, and with any
- * line ends. What cannot be read is refused with the line and the encoding that it probably has.
- */
+/** A properties file with any line ends, in an encoding that {@link TextFiles} reads. */
 final class ConfigurationFile {
 
     private static final int MOST_BYTES = 1 << 20;
-    private static final String SAVE_AS_UTF8 = "Save the file as UTF-8.";
 
     private final Path path;
 
@@ -80,66 +68,15 @@ final class ConfigurationFile {
     }
 
     private String text() throws SettingsException {
-        byte[] bytes;
-        try (InputStream file = Files.newInputStream(path)) {
-            bytes = file.readNBytes(MOST_BYTES + 1);
+        try {
+            return TextFiles.read(path, MOST_BYTES);
+        } catch (UnreadableTextException e) {
+            throw unreadable("Line " + e.line() + " " + e.problem() + ".", "Save the file as UTF-8.");
         } catch (IOException e) {
             throw unreadable(
                     e.getClass().getSimpleName() + ": " + e.getMessage(),
                     "Specify a readable properties file (key = value per line, UTF-8) with --config.");
         }
-        if (bytes.length > MOST_BYTES) {
-            throw unreadable(
-                    "It is larger than " + MOST_BYTES + " bytes.",
-                    "Specify a properties file (key = value per line, UTF-8) with --config.");
-        }
-        if (startsWith(bytes, 0xEF, 0xBB, 0xBF)) {
-            return decode(bytes, 3, StandardCharsets.UTF_8);
-        }
-        if (startsWith(bytes, 0xFF, 0xFE)) {
-            return decode(bytes, 2, StandardCharsets.UTF_16LE);
-        }
-        if (startsWith(bytes, 0xFE, 0xFF)) {
-            return decode(bytes, 2, StandardCharsets.UTF_16BE);
-        }
-        return decode(bytes, 0, StandardCharsets.UTF_8);
-    }
-
-    private static boolean startsWith(byte[] bytes, int... mark) {
-        for (int index = 0; index < mark.length; index++) {
-            if (index == bytes.length || (bytes[index] & 0xFF) != mark[index]) {
-                return false;
-            }
-        }
-        return true;
-    }
-
-    private String decode(byte[] bytes, int from, Charset charset) throws SettingsException {
-        CharsetDecoder decoder = charset.newDecoder()
-                .onMalformedInput(CodingErrorAction.REPORT)
-                .onUnmappableCharacter(CodingErrorAction.REPORT);
-        ByteBuffer input = ByteBuffer.wrap(bytes, from, bytes.length - from);
-        CharBuffer text = CharBuffer.allocate(bytes.length - from);
-        CoderResult result = decoder.decode(input, text, true);
-        text.flip();
-        int line = 1 + (int) text.chars().filter(c -> c == '\n').count();
-        if (result.isError()) {
-            throw unreadable(
-                    String.format(
-                            Locale.ROOT,
-                            "Line %d is not %s: the byte 0x%02X is not part of a valid character. Older editors write"
-                                    + " Windows-1252 or ISO 8859-1.",
-                            line,
-                            charset,
-                            input.get(input.position()) & 0xFF),
-                    SAVE_AS_UTF8);
-        }
-        if (text.chars().anyMatch(c -> c == 0)) {
-            throw unreadable(
-                    "It contains NUL characters, so it may be a binary file or encoded in UTF-16 or UTF-32.",
-                    SAVE_AS_UTF8);
-        }
-        return text.toString();
     }
 
     private SettingsException unreadable(String why, String remedy) {

@@ -3,10 +3,10 @@ package io.thalweg.broker.config;
 import static io.thalweg.broker.config.SettingCatalogue.BROKER_RACK;
 import static io.thalweg.broker.config.SettingCatalogue.BROKER_RACK_FILE;
 
-import java.io.FileInputStream;
+import io.thalweg.codec.file.TextFiles;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.charset.StandardCharsets;
+import java.nio.file.InvalidPathException;
+import java.nio.file.Path;
 
 /**
  * The rack, as written or from a file that the platform fills. An empty file stops the start: without a rack, all
@@ -29,16 +29,14 @@ final class RackSetting {
                     "Remove one of them.");
         }
         String file = values.text(BROKER_RACK_FILE);
-        byte[] bytes;
-        try (InputStream content = new FileInputStream(file)) {
-            bytes = content.readNBytes(MOST_BYTES + 1);
-        } catch (IOException e) {
+        String rack;
+        try {
+            rack = TextFiles.read(Path.of(file), MOST_BYTES).strip();
+        } catch (IOException | InvalidPathException e) {
             String strange = StrayText.inPath(file);
-            throw refusal(file, "It cannot be read: " + e.getMessage() + "." + (strange == null ? "" : " " + strange));
+            throw refusal(file, "It cannot be read: " + e + "." + (strange == null ? "" : " " + strange));
         }
-        String rack =
-                new String(bytes, StandardCharsets.UTF_8).replace("\uFEFF", "").strip();
-        if (bytes.length > MOST_BYTES || rack.chars().anyMatch(Character::isISOControl)) {
+        if (rack.chars().anyMatch(Character::isISOControl)) {
             throw refusal(file, "It must contain one line of UTF-8, up to " + MOST_BYTES + " bytes.");
         }
         if (rack.isEmpty()) {

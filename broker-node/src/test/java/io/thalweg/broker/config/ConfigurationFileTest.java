@@ -54,11 +54,11 @@ final class ConfigurationFileTest {
     }
 
     @Test
-    void shouldNameTheLineAndTheEncodingOfAFileInACodePage() {
+    void shouldNameTheLineOfAByteThatIsNotUtf8() {
         SettingsException problem = problemOf(CLEAN.getBytes(Charset.forName("windows-1252")));
 
         assertThat(problem).hasMessageContaining("Cannot read the configuration file");
-        assertThat(problem.why()).contains("Line 1 ", "UTF-8", "0xFC", "Windows-1252");
+        assertThat(problem.why()).isEqualTo("Line 1 is not valid UTF-8.");
         assertThat(problem.remedy()).isEqualTo("Save the file as UTF-8.");
     }
 

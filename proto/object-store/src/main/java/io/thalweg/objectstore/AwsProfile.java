@@ -1,5 +1,6 @@
 package io.thalweg.objectstore;
 
+import io.thalweg.codec.file.TextFiles;
 import io.thalweg.objectstore.ObjectStoreException.Kind;
 import java.io.IOException;
 import java.nio.file.Files;
@@ -158,7 +159,7 @@ final class AwsProfile {
 
     private static String text(Path file) {
         try {
-            return Files.readString(file).replace("\uFEFF", "");
+            return TextFiles.decode(Files.readAllBytes(file));
         } catch (IOException e) {
             throw ObjectStoreException.ofFile(
                     Kind.INVALID_CONFIG, "read", file, e, "check the path and its permissions");

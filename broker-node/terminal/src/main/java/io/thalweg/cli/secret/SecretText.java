@@ -1,17 +1,13 @@
 package io.thalweg.cli.secret;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.FileFailure;
+import io.thalweg.codec.file.TextFiles;
+import io.thalweg.codec.file.UnreadableTextException;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 
@@ -61,16 +57,11 @@ public final class SecretText {
         if (bytes.length > MOST_BYTES) {
             throw unusable(source + " has more than " + MOST_BYTES + " bytes");
         }
-        int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-        Charset charset = mark == 0xFEFF || mark == 0xFFFE ? StandardCharsets.UTF_16 : UTF_8;
         String secret;
         try {
-            secret = charset.newDecoder()
-                    .decode(ByteBuffer.wrap(bytes))
-                    .toString()
-                    .replaceAll("\\A\\x{FEFF}|[\r\n]+\\z", "");
-        } catch (CharacterCodingException e) {
-            throw unusable(source + " is not " + charset + " text");
+            secret = TextFiles.decode(bytes).replaceFirst("[\r\n]+\\z", "");
+        } catch (UnreadableTextException e) {
+            throw unusable(source + " " + e.problem());
         }
         if (secret.isBlank()) {
             throw unusable(source + " is empty");

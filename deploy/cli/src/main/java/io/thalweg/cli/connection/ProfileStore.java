@@ -3,6 +3,7 @@ package io.thalweg.cli.connection;
 import io.thalweg.cli.secret.PrivateFiles;
 import io.thalweg.cli.terminal.FileFailure;
 import io.thalweg.client.api.security.Profile;
+import io.thalweg.codec.file.TextFiles;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -62,8 +63,7 @@ public final class ProfileStore {
             return NONE;
         }
         try {
-            String name = Files.readString(folder.resolve(CURRENT))
-                    .replace("\uFEFF", "")
+            String name = TextFiles.decode(Files.readAllBytes(folder.resolve(CURRENT)))
                     .strip();
             return name.isEmpty() ? NONE : name;
         } catch (IOException e) {

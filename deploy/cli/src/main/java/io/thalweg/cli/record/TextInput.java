@@ -2,6 +2,7 @@ package io.thalweg.cli.record;
 
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.codec.file.TextFiles;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.PushbackInputStream;
@@ -17,27 +18,6 @@ import org.jspecify.annotations.Nullable;
 public final class TextInput {
     private static final int LONGEST_MARK = 4;
     private static final int SAMPLE = 64;
-    /** Byte-order marks in the order of the search: that of UTF-16 begins that of UTF-32. */
-    private enum Mark {
-        UTF_8(StandardCharsets.UTF_8, "\u00ef\u00bb\u00bf"),
-        UTF_32LE(Charset.forName("UTF-32LE"), "\u00ff\u00fe\0\0"),
-        UTF_32BE(Charset.forName("UTF-32BE"), "\0\0\u00fe\u00ff"),
-        UTF_16LE(StandardCharsets.UTF_16LE, "\u00ff\u00fe"),
-        UTF_16BE(StandardCharsets.UTF_16BE, "\u00fe\u00ff");
-
-        private final String charset;
-        /** A character for each byte. */
-        private final String bytes;
-
-        Mark(Charset charset, String bytes) {
-            this.charset = charset.name();
-            this.bytes = bytes;
-        }
-
-        boolean begins(byte[] text) {
-            return new String(text, StandardCharsets.ISO_8859_1).startsWith(bytes);
-        }
-    }
 
     /** A stream whose first bytes were looked at. Reading them again does not wait for further ones. */
     private static final class Peeked extends PushbackInputStream {
@@ -62,12 +42,11 @@ public final class TextInput {
     public static InputStream decode(InputStream in) throws IOException {
         var text = new Peeked(in);
         byte[] head = head(text);
-        for (Mark watermark : Mark.values()) {
-            if (watermark.begins(head)) {
-                int length = watermark.bytes.length();
-                text.unread(head, length, head.length - length);
-                return watermark == Mark.UTF_8 ? text : new Utf8Stream(text, Charset.forName(watermark.charset));
-            }
+        Charset charset = TextFiles.declaredCharset(head).orElse(null);
+        if (charset != null) {
+            int length = TextFiles.BYTE_ORDER_MARK.getBytes(charset).length;
+            text.unread(head, length, head.length - length);
+            return charset.equals(StandardCharsets.UTF_8) ? text : new Utf8Stream(text, charset);
         }
         String unmarked = unmarkedUtf16(head);
         if (unmarked != null) {

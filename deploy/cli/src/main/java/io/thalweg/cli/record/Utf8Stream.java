@@ -4,10 +4,10 @@ import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import java.io.IOException;
 import java.io.InputStream;
-import java.io.InputStreamReader;
-import java.io.Reader;
-import java.nio.charset.CharacterCodingException;
+import java.nio.ByteBuffer;
+import java.nio.CharBuffer;
 import java.nio.charset.Charset;
+import java.nio.charset.CharsetDecoder;
 import java.nio.charset.StandardCharsets;
 
 /** Text of another charset as UTF-8. Not thread-safe. */
@@ -15,19 +15,17 @@ final class Utf8Stream extends InputStream {
     private static final int CHARS = 8 << 10;
 
     private final InputStream source;
-    private final Reader reader;
-    private final Charset charset;
-    /** One more than is read at once, for the second half of a character. */
-    private final char[] chars = new char[CHARS + 1];
+    private final CharsetDecoder decoder;
+    private final ByteBuffer input = ByteBuffer.allocate(CHARS);
+    private final CharBuffer chars = CharBuffer.allocate(CHARS);
 
     private byte[] bytes = {};
     private int position;
+    private long line = 1;
 
     Utf8Stream(InputStream source, Charset charset) {
         this.source = source;
-        this.charset = charset;
-        // A decoder of its own reports what is no text, where one by name would replace it.
-        this.reader = new InputStreamReader(source, charset.newDecoder());
+        this.decoder = charset.newDecoder();
     }
 
     @Override
@@ -54,23 +52,27 @@ final class Utf8Stream extends InputStream {
     }
 
     private boolean fill() throws IOException {
-        try {
-            int count = reader.read(chars, 0, CHARS);
-            if (count < 0) {
-                return false;
+        int count = 0;
+        for (chars.clear(); chars.position() == 0 && count >= 0; input.compact()) {
+            count = source.read(input.array(), input.position(), input.remaining());
+            input.limit(input.position() + Math.max(0, count)).rewind();
+            boolean malformed = decoder.decode(input, chars, count < 0).isError();
+            line += chars.duplicate()
+                    .flip()
+                    .chars()
+                    .filter(each -> each == '\n')
+                    .count();
+            if (malformed) {
+                throw new CommandFailure(
+                        ExitCode.FAILED,
+                        "NOT_TEXT",
+                        "the input starts as " + decoder.charset() + ", but line " + line
+                                + " is invalid in that encoding",
+                        "convert it to UTF-8, or send the bytes unchanged with --raw");
             }
-            if (Character.isHighSurrogate(chars[count - 1])) {
-                count += Math.max(0, reader.read(chars, count, 1));
-            }
-            bytes = new String(chars, 0, count).getBytes(StandardCharsets.UTF_8);
-            position = 0;
-            return true;
-        } catch (CharacterCodingException e) {
-            throw new CommandFailure(
-                    ExitCode.FAILED,
-                    "NOT_TEXT",
-                    "the input starts as " + charset + ", but contains bytes that are invalid in that encoding",
-                    "convert it to UTF-8, or send the bytes unchanged with --raw");
         }
+        bytes = chars.flip().toString().getBytes(StandardCharsets.UTF_8);
+        position = 0;
+        return bytes.length > 0;
     }
 }

@@ -3,17 +3,16 @@ package io.thalweg.cli.schema;
 import static java.nio.charset.StandardCharsets.UTF_8;
 
 import io.thalweg.cli.payload.VersionName;
-import io.thalweg.cli.record.TextInput;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.FileFailure;
 import io.thalweg.client.api.schema.SchemaDefinition;
 import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaType;
+import io.thalweg.codec.file.TextFiles;
+import io.thalweg.codec.file.UnreadableTextException;
 import java.io.IOException;
 import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.CharacterCodingException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
@@ -26,6 +25,9 @@ import picocli.CommandLine.Parameters;
 public final class SchemaFileOptions {
     /** Leaves room for carriage returns. The broker applies the exact limit. */
     private static final int MAX_BYTES = 1 << 20;
+
+    /** A file in UTF-32 has up to four times the bytes of its text in UTF-8. */
+    private static final int MAX_FILE_BYTES = 4 * MAX_BYTES;
 
     @Parameters(index = "0", paramLabel = "SUBJECT", description = "the subject, usually TOPIC-value or TOPIC-key")
     private String subject = "";
@@ -59,17 +61,22 @@ public final class SchemaFileOptions {
     /** Reads a schema file in UTF-8, or in any Unicode encoding with a byte-order mark. */
     public static String readText(String file, InputStream standardInput) {
         try (InputStream in = file.equals("-") ? standardInput : Files.newInputStream(Path.of(file))) {
-            byte[] bytes = TextInput.decode(in).readNBytes(MAX_BYTES + 1);
-            if (bytes.length > MAX_BYTES) {
+            byte[] bytes = in.readNBytes(MAX_FILE_BYTES + 1);
+            String text = bytes.length > MAX_FILE_BYTES ? null : TextFiles.decode(bytes);
+            if (text == null || text.getBytes(UTF_8).length > MAX_BYTES) {
                 throw new CommandFailure(
                         ExitCode.REFUSED,
                         "SCHEMA_INVALID",
                         file + " exceeds the limit of 512 KiB for a schema",
                         "move some types to referenced schemas");
             }
-            return UTF_8.newDecoder().decode(ByteBuffer.wrap(bytes)).toString();
-        } catch (CharacterCodingException e) {
-            throw new CommandFailure(ExitCode.FAILED, "NOT_UTF_8", file + " is not UTF-8", "save it as UTF-8");
+            return text;
+        } catch (UnreadableTextException e) {
+            throw new CommandFailure(
+                    ExitCode.FAILED,
+                    "NOT_UTF_8",
+                    "line " + e.line() + " of " + file + " " + e.problem(),
+                    "save it as UTF-8");
         } catch (IOException e) {
             throw FileFailure.reading(Path.of(file), e);
         }

@@ -14,6 +14,7 @@ import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
+import java.util.Arrays;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -69,6 +70,14 @@ final class RecordSourceTest {
         assertThatThrownBy(() -> keyed(CLEAN.getBytes(Charset.forName(charset))))
                 .isInstanceOf(CommandFailure.class)
                 .hasMessageContaining(charset);
+    }
+
+    @Test
+    void shouldNameTheLineOfATruncatedCharacterInUtf16() {
+        byte[] text = ("\ufeff" + "k=😀\n".repeat(5_000) + "k").getBytes(StandardCharsets.UTF_16LE);
+
+        assertThatThrownBy(() -> keyed(Arrays.copyOf(text, text.length - 1)))
+                .hasMessageContainingAll("UTF-16LE", "line 5001 ");
     }
 
     @Test

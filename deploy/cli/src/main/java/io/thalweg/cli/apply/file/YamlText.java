@@ -1,13 +1,9 @@
 package io.thalweg.cli.apply.file;
 
-import java.nio.ByteBuffer;
-import java.nio.CharBuffer;
-import java.nio.charset.Charset;
-import java.nio.charset.StandardCharsets;
+import io.thalweg.codec.file.TextFiles;
+import io.thalweg.codec.file.UnreadableTextException;
 import java.text.Normalizer;
 import java.util.ArrayList;
-import java.util.Arrays;
-import java.util.HexFormat;
 import java.util.List;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
@@ -45,36 +41,13 @@ final class YamlText {
             problems.invalid(Problems.NO_LINE, "the file is larger than " + (MAX_BYTES >> 20) + " MiB; split it");
             throw problems.failure();
         }
-        Charset charset = charset(bytes);
-        CharBuffer chars = CharBuffer.allocate(bytes.length);
-        boolean malformed =
-                charset.newDecoder().decode(ByteBuffer.wrap(bytes), chars, true).isError();
-        String text = chars.flip().toString();
-        if (malformed) {
-            problems.invalid(lastLine(text), "the text is not valid " + charset + "; save the file as UTF-8");
+        try {
+            // Concatenated files have a byte-order mark at the start of each part.
+            return TextFiles.decode(bytes).replaceAll("(?m)^\\x{FEFF}+", "");
+        } catch (UnreadableTextException e) {
+            problems.invalid(e.line(), "the text " + e.problem() + "; save the file as UTF-8");
             throw problems.failure();
         }
-        // Concatenated files have a byte-order mark at the start of each part.
-        return text.replaceAll("(?m)^\\x{FEFF}+", "");
-    }
-
-    /** Detects the encoding as YAML 1.2 specifies: by the byte-order mark, or by the zeros in the first character. */
-    private static Charset charset(byte[] bytes) {
-        String head = HexFormat.of().formatHex(Arrays.copyOf(bytes, Math.min(4, bytes.length)));
-        if (head.matches("0000feff|000000..")) {
-            return Charset.forName("UTF-32BE");
-        }
-        if (head.matches("fffe0000|..000000")) {
-            return Charset.forName("UTF-32LE");
-        }
-        if (head.matches("(feff|00..).*")) {
-            return StandardCharsets.UTF_16BE;
-        }
-        return head.matches("(fffe|..00).*") ? StandardCharsets.UTF_16LE : StandardCharsets.UTF_8;
-    }
-
-    private static int lastLine(String text) {
-        return (int) (text + ".").lines().count();
     }
 
     /** Removes whitespace that has no meaning, but that the parser rejects. No valid value contains a tab. */
@@ -140,7 +113,7 @@ final class YamlText {
             }
         } catch (ReaderException e) {
             problems.invalid(
-                    lastLine(text.substring(0, Math.max(0, text.indexOf(e.getCodePoint())))),
+                    TextFiles.lineAfter(text.substring(0, Math.max(0, text.indexOf(e.getCodePoint())))),
                     "YAML does not allow the character U+%04X; remove it".formatted(e.getCodePoint()));
         } catch (YamlEngineException e) {
             problems.invalid(Problems.NO_LINE, "invalid YAML: " + e.getMessage());

@@ -99,7 +99,10 @@ final class DeclarationReaderTest {
                 SAMPLE.replace("\n", " \t\n").replace(": ", ":\t"),
                 SAMPLE.replace("true", "True").strip(),
                 SAMPLE.replace("true", "YES") + "\t# the end\n")) {
-            assertThat(read(text.getBytes(Charset.forName(charset)))).as(text).isEqualTo(read(SAMPLE));
+            String mark = charset.equals("UTF-8") ? "" : "\ufeff";
+            assertThat(read((mark + text).getBytes(Charset.forName(charset))))
+                    .as(text)
+                    .isEqualTo(read(SAMPLE));
         }
     }
 
@@ -122,6 +125,8 @@ final class DeclarationReaderTest {
         assertInvalid("[".repeat(20_000)).hasMessageContaining("invalid YAML");
         assertThatThrownBy(() -> read(SAMPLE.getBytes(ISO_8859_1)))
                 .hasMessageContaining("f:8: the text is not valid UTF-8");
+        assertThatThrownBy(() -> read(SAMPLE.getBytes(Charset.forName("UTF-16LE"))))
+                .hasMessageContainingAll("f:1:", "UTF-16 without a byte-order mark");
     }
 
     @Test
