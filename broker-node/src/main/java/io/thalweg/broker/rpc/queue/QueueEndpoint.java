@@ -6,7 +6,6 @@ import io.grpc.stub.StreamObserver;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.rpc.CallDeadline;
 import io.thalweg.broker.rpc.Failure;
-import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
@@ -34,14 +33,12 @@ public final class QueueEndpoint extends QueueServiceGrpc.QueueServiceImplBase {
     private static final int MAX_TOPICS = 1_000;
     private static final int MAX_NAME_CHARS = 249;
 
-    private final ImageView view;
     private final RequestListener listener;
     private final CurrentImages images;
     private final QueueRouter router;
     private final AckRouter acks;
 
     public QueueEndpoint(QueueRouter router, AckRouter acks, CurrentImages images) {
-        this.view = router.parts().view();
         this.listener = router.parts().listener();
         this.images = images;
         this.router = router;
