@@ -1,4 +1,4 @@
-// Programs that worked with release 0.5.0: in TypeScript, and in JavaScript with values of other types.
+// Programs that worked with release 0.6.0: in TypeScript, and in JavaScript with values of other types.
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { ServerDuplexStream } from '@grpc/grpc-js';

@@ -55,7 +55,7 @@ final class ClusterSecrets {
         return Map.of(
                 "tls.certificate", folder.resolve("broker.crt").toString(),
                 "tls.key", folder.resolve("broker.key").toString(),
-                "tls.authorities", authorities().toString(),
+                "tls.ca", authorities().toString(),
                 "admin.secret.file", adminSecret().toString());
     }
 
@@ -74,7 +74,7 @@ final class ClusterSecrets {
         try {
             List<String> lines = List.of(
                     Profile.BOOTSTRAP + " = " + bootstrap,
-                    Profile.TLS_AUTHORITIES + " = " + authorities().getFileName(),
+                    Profile.TLS_CA + " = " + authorities().getFileName(),
                     Profile.TOKEN_FILE + " = " + privateFile(".token", token).getFileName());
             return privateFile(".properties", String.join("\n", lines) + "\n");
         } catch (IOException e) {

@@ -198,11 +198,6 @@ public final class ThalwegCluster implements AutoCloseable {
         return secrets().authorities();
     }
 
-    /** The former name of {@link #ca}. */
-    public Path authorities() {
-        return ca();
-    }
-
     /** The file with the admin secret of a secured cluster. */
     public Path adminSecretFile() {
         return secrets().adminSecret();

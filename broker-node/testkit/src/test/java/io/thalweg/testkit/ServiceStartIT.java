@@ -100,7 +100,7 @@ final class ServiceStartIT {
                         System.getProperty("java.class.path"),
                         ColdService.class.getName(),
                         cluster.bootstrap(),
-                        cluster.authorities().toString())
+                        cluster.ca().toString())
                 .redirectErrorStream(true)
                 .redirectOutput(output.toFile())
                 .start();

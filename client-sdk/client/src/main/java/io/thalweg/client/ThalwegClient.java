@@ -1,6 +1,5 @@
 package io.thalweg.client;
 
-import io.thalweg.client.api.ClientSettings;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessAdmin;
@@ -8,8 +7,6 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.ConsumerSettings;
-import io.thalweg.client.api.consumer.Isolation;
-import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.keys.Keys;
 import io.thalweg.client.api.listener.Listener;
@@ -36,7 +33,7 @@ import io.thalweg.client.internal.runtime.admin.ClusterAccess;
 import io.thalweg.client.internal.runtime.admin.ClusterAdmin;
 import io.thalweg.client.internal.runtime.admin.ClusterCopying;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
-import io.thalweg.client.internal.runtime.cluster.ClientOptions;
+import io.thalweg.client.internal.runtime.cluster.ClientSettings;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Deadline;
 import io.thalweg.client.internal.runtime.cluster.Shared;
@@ -96,22 +93,18 @@ public final class ThalwegClient implements AutoCloseable {
     private final AtomicBoolean closed = new AtomicBoolean();
     private final CompletableFuture<Void> ended = new CompletableFuture<>();
 
-    ThalwegClient(
-            ClientSettings settings, ClientOptions options, @Nullable Tls tls, @Nullable Credentials credentials) {
-        this(settings, options, tls, credentials, System::nanoTime);
+    ThalwegClient(ClientSettings settings, @Nullable Tls tls, @Nullable Credentials credentials) {
+        this(settings, tls, credentials, System::nanoTime);
     }
 
     /** @param nanoTime the clock of all deadlines */
     ThalwegClient(
-            ClientSettings settings,
-            ClientOptions options,
-            @Nullable Tls tls,
-            @Nullable Credentials credentials,
-            LongSupplier nanoTime) {
+            ClientSettings settings, @Nullable Tls tls, @Nullable Credentials credentials, LongSupplier nanoTime) {
+
         name = "thalweg-" + CLIENTS.incrementAndGet();
         Clocks clocks = new Clocks(System::currentTimeMillis, nanoTime);
-        network = new GrpcNetwork(settings, tls, credentials, options.useProxy(), clocks, SecureRandom::new);
-        core = new ClientCore(settings, options, network, UUID::randomUUID, clocks, THREADS.acquire(), name);
+        network = new GrpcNetwork(settings, tls, credentials, clocks, SecureRandom::new);
+        core = new ClientCore(settings, network, UUID::randomUUID, clocks, THREADS.acquire(), name);
         admin = new ClusterAdmin(core);
         keys = new ClusterKeys(core);
     }
@@ -227,13 +220,12 @@ public final class ThalwegClient implements AutoCloseable {
      */
     public <K, V> ConsumerBuilder<K, V> consumer(
             Deserializer<? extends K> keyDeserializer, Deserializer<? extends V> valueDeserializer) {
-        return new ConsumerBuilder<>(keyDeserializer, valueDeserializer, Isolation.READ_COMMITTED, this::startConsumer);
+        return new ConsumerBuilder<>(keyDeserializer, valueDeserializer, this::startConsumer);
     }
 
-    private <K, V> Consumer<K, V> startConsumer(
-            ConsumerSettings<K, V> settings, Isolation isolation, PollLimits limits) {
+    private <K, V> Consumer<K, V> startConsumer(ConsumerSettings<K, V> settings) {
         requireOpen();
-        PollConsumer<K, V> consumer = new PollConsumer<>(core, settings, isolation, limits);
+        PollConsumer<K, V> consumer = new PollConsumer<>(core, settings);
         consumers.add(consumer);
         consumer.ended().thenRun(() -> consumers.remove(consumer));
         return consumer;
@@ -270,7 +262,7 @@ public final class ThalwegClient implements AutoCloseable {
     public <K, V> Keys<K, V> keys(String topic, Serializer<? super K> keySerializer, Serde<V> valueSerde) {
         requireOpen();
         return new SerdeKeys<>(
-                keys, topic, keySerializer, valueSerde, core.options().recordClock());
+                keys, topic, keySerializer, valueSerde, core.settings().recordClock());
     }
 
     private void requireOpen() {
@@ -404,6 +396,6 @@ public final class ThalwegClient implements AutoCloseable {
     public void close() {
         long drainNanos =
                 listeners.values().stream().mapToLong(Clocks::nanosOf).max().orElse(0);
-        close(core.options().closeTimeoutOr(ClientOptions.DEFAULT_CLOSE_TIMEOUT.plusNanos(drainNanos)));
+        close(core.settings().closeTimeoutOr(ClientSettings.DEFAULT_CLOSE_TIMEOUT.plusNanos(drainNanos)));
     }
 }

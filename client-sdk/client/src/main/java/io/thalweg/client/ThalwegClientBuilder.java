@@ -1,14 +1,13 @@
 package io.thalweg.client;
 
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.ClientSettings;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.observe.Interceptor;
 import io.thalweg.client.api.observe.StateListener;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Profile;
 import io.thalweg.client.api.security.Tls;
-import io.thalweg.client.internal.runtime.cluster.ClientOptions;
+import io.thalweg.client.internal.runtime.cluster.ClientSettings;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.time.InstantSource;
@@ -180,12 +179,12 @@ public final class ThalwegClientBuilder {
      *     reject the connection, or with {@code INVALID_CONFIG} if a file cannot be used
      */
     public ThalwegClient connect() {
-        return start(new ThalwegClient(settings(), options(), tls, credentials));
+        return start(new ThalwegClient(settings(), tls, credentials));
     }
 
     /** Like {@link #connect()}, but measures timeouts with this clock. */
     ThalwegClient connect(LongSupplier nanoTime) {
-        return start(new ThalwegClient(settings(), options(), tls, credentials, nanoTime));
+        return start(new ThalwegClient(settings(), tls, credentials, nanoTime));
     }
 
     private ThalwegClient start(ThalwegClient client) {
@@ -198,11 +197,8 @@ public final class ThalwegClientBuilder {
         return client;
     }
 
-    private ClientSettings settings() {
-        return new ClientSettings(bootstrap, clientId, connectTimeout, requestTimeout);
-    }
-
-    ClientOptions options() {
-        return new ClientOptions(interceptors, closeTimeout, clock, rack, useProxy);
+    ClientSettings settings() {
+        return new ClientSettings(
+                bootstrap, clientId, connectTimeout, requestTimeout, interceptors, closeTimeout, clock, rack, useProxy);
     }
 }

@@ -118,11 +118,4 @@ final class AdminArgumentsTest {
 
         assertThat(thrown).isNotNull().isNotInstanceOf(java.util.concurrent.TimeoutException.class);
     }
-
-    @Test
-    void shouldSayThatAnOlderBrokerCannotForceAChange() {
-        assertThatThrownBy(client.admin().deleteTopicWithWarnings("dead", true)::join)
-                .hasMessageContainingAll("cannot force", "queue mail");
-        assertThatThrownBy(client.admin().deleteTopic("dead")::join).hasMessageNotContaining("cannot force");
-    }
 }

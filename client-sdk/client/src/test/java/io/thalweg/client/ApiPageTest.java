@@ -41,10 +41,15 @@ final class ApiPageTest {
     /** Its default depends on another setting, so only what is built tells. */
     private static boolean idempotentByDefault() {
         AtomicBoolean idempotent = new AtomicBoolean();
-        new ProducerBuilder<String, String>(Serdes.string(), Serdes.string(), new Murmur2Partitioner(), settings -> {
-                    idempotent.set(settings.delivery().idempotent());
-                    return FakeProducer.of(Serdes.string(), Serdes.string());
-                })
+        new ProducerBuilder<String, String>(
+                        Serdes.string(),
+                        Serdes.string(),
+                        new Murmur2Partitioner(),
+                        settings -> {
+                            idempotent.set(settings.delivery().idempotent());
+                            return FakeProducer.of(Serdes.string(), Serdes.string());
+                        },
+                        null)
                 .build();
         return idempotent.get();
     }
@@ -98,7 +103,7 @@ final class ApiPageTest {
 
     private static String defaultOf(Object builder, String setting) throws ReflectiveOperationException {
         return switch (setting) {
-            case "closeTimeout" -> text(ThalwegClient.builder().options().closeTimeout());
+            case "closeTimeout" -> text(ThalwegClient.builder().settings().closeTimeout());
             case "idempotent" -> text(idempotentByDefault());
             case "profile" -> field(builder, "credentials");
             case "ordered" -> field(builder, "ordering");

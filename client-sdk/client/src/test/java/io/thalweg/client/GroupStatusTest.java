@@ -43,9 +43,9 @@ final class GroupStatusTest {
     }
 
     @Test
-    void shouldSayThatAnOldBrokerCannotRemoveAMember() {
+    void shouldNameAMethodThatTheBrokerLacks() {
         assertThatThrownBy(() ->
                         client.admin().removeGroupMember("billing", "stalled").join())
-                .hasMessageContaining("does not support removing a member; upgrade it to 0.6.0 or later");
+                .hasMessageContainingAll("RemoveMember", "upgrade");
     }
 }

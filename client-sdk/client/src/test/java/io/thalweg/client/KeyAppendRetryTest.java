@@ -96,9 +96,10 @@ final class KeyAppendRetryTest {
     }
 
     @Test
-    void shouldExplainAnOlderBrokerAndAClosedClient() {
-        assertThat(catchThrowableOfType(ThalwegException.class, () -> keys.latest("a")))
-                .hasMessageContaining("feature level 6");
+    void shouldExplainAMissingMethodAndAClosedClient() {
+        assertThat(catchThrowableOfType(ThalwegException.class, () -> keys.latest("a"))
+                        .reason())
+                .isEqualTo(ErrorReason.FEATURE_LEVEL_UNSUPPORTED);
         client.close();
 
         assertThat(failedAppend().reason()).isEqualTo(ErrorReason.CLOSED);

@@ -313,14 +313,6 @@ final class TransactionalProducerTest {
     }
 
     @Test
-    void shouldExplainBrokersWithoutTransactions() {
-        coordinator.removeSupport();
-
-        assertThat(assertAborts(ErrorReason.FEATURE_LEVEL_UNSUPPORTED, () -> write(producer(), "a")))
-                .hasMessageContaining("does not support transactions");
-    }
-
-    @Test
     void shouldNotSendTheRestOfATransactionToARecreatedTopic() {
         var producer = builder().linger(ListenerRig.NEVER).transactional("billing-1");
         write(producer, "a");

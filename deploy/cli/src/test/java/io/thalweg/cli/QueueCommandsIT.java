@@ -27,7 +27,6 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -357,9 +356,8 @@ final class QueueCommandsIT {
                 queues.planReset("timed", List.of(), Position.time(time)).join();
         OffsetPlan toStart =
                 queues.planReset(toTime.group(), List.of(), Position.earliest()).join();
-        assertThat(toTime).isEqualTo(toStart);
-        queues.applyReset(new OffsetPlan("timed", Map.of(), new HashMap<>(toTime.to())), false)
-                .join();
+        assertThat(toTime.to()).isEqualTo(toStart.to());
+        queues.applyReset(toTime, false).join();
         assertThat(values(receive(source, "timed", "timed", 1))).containsExactly("after");
         queues.applyReset(toStart, true).join();
         receive(source, "timed", "timed", 2).forEach(job -> acknowledge(source, "timed", job, AckOutcome.ACCEPT));

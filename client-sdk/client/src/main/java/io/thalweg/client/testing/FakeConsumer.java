@@ -11,9 +11,8 @@ import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.GroupSettings;
 import io.thalweg.client.api.consumer.Isolation;
-import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.consumer.RebalanceListener;
-import io.thalweg.client.internal.runtime.cluster.ClientOptions;
+import io.thalweg.client.internal.runtime.cluster.ClientSettings;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.SingleThreadGuard;
 import io.thalweg.client.internal.runtime.consume.PollInterrupts;
@@ -77,9 +76,9 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     private record Subscription(Predicate<String> topics, RebalanceListener listener) {}
 
-    FakeConsumer(FakeTopics topics, ConsumerSettings<K, V> settings, Isolation isolation, PollLimits limits) {
-        this.liveness = new PollLiveness(settings.group(), limits);
-        this.isolation = isolation;
+    FakeConsumer(FakeTopics topics, ConsumerSettings<K, V> settings) {
+        this.liveness = new PollLiveness(settings.group());
+        this.isolation = settings.isolation();
         this.topics = topics;
         this.settings = settings;
         this.lastAutoCommit = topics.clock().instant();
@@ -382,7 +381,7 @@ public final class FakeConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void close() {
-        close(ClientOptions.DEFAULT_CLOSE_TIMEOUT);
+        close(ClientSettings.DEFAULT_CLOSE_TIMEOUT);
     }
 
     @Override

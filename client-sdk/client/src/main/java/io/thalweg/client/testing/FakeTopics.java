@@ -5,7 +5,6 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
-import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.keys.Keys;
 import io.thalweg.client.api.listener.Listener;
 import io.thalweg.client.api.listener.ListenerBuilder;
@@ -222,11 +221,7 @@ public final class FakeTopics {
      */
     public <K, V> FakeConsumer<K, V> consumer(
             Deserializer<K> keys, Deserializer<V> values, UnaryOperator<ConsumerBuilder<K, V>> settings) {
-        ConsumerBuilder<K, V> builder = new ConsumerBuilder<>(
-                keys,
-                values,
-                Isolation.READ_COMMITTED,
-                (chosen, isolation, limits) -> new FakeConsumer<>(this, chosen, isolation, limits));
+        ConsumerBuilder<K, V> builder = new ConsumerBuilder<>(keys, values, chosen -> new FakeConsumer<>(this, chosen));
         return (FakeConsumer<K, V>) settings.apply(builder).build();
     }
 
@@ -304,7 +299,7 @@ public final class FakeTopics {
         return group(group).committed();
     }
 
-    /** Simulates a leader change in a cluster below feature level 3, which leaves a gap in the offsets. */
+    /** Simulates a leader change that leaves a gap in the offsets, as stored logs may have. */
     public void changeLeader(TopicPartition partition) {
         log(partition).changeLeader();
     }

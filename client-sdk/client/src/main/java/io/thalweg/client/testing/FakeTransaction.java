@@ -125,8 +125,7 @@ final class FakeTransaction {
 
         @Override
         public <A, B> Transaction<A, B> using(Serializer<A> keySerializer, Serializer<B> valueSerializer) {
-            return new View<>(new ProducerSettings<>(
-                    keySerializer, valueSerializer, settings.partitioner(), settings.batching(), settings.delivery()));
+            return new View<>(settings.using(keySerializer, valueSerializer));
         }
 
         @Override

@@ -6,12 +6,8 @@ import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.BrokerLoad;
 import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.CreateTopicResponse;
-import io.thalweg.proto.v1.DeleteTopicRequest;
-import io.thalweg.proto.v1.DeleteTopicResponse;
 import io.thalweg.proto.v1.DescribeClusterRequest;
 import io.thalweg.proto.v1.DescribeClusterResponse;
-import io.thalweg.proto.v1.DescribeFeaturesRequest;
-import io.thalweg.proto.v1.DescribeFeaturesResponse;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.MetadataUpdate;
 import io.thalweg.proto.v1.RecoverPartitionRequest;
@@ -73,22 +69,5 @@ final class FakeAdminService extends AdminServiceGrpc.AdminServiceImplBase {
         }
         out.onNext(answer.build());
         out.onCompleted();
-    }
-
-    @Override
-    public void describeFeatures(DescribeFeaturesRequest request, StreamObserver<DescribeFeaturesResponse> out) {
-        var levels = DescribeFeaturesResponse.newBuilder()
-                .setFinalised(cluster.queues().featureLevel());
-        levels.addBrokersBuilder().setBrokerId(1).setLevel(4);
-        out.onNext(levels.build());
-        out.onCompleted();
-    }
-
-    /** Rejects the call as 0.4.0 does, which ignores {@code force}. */
-    @Override
-    public void deleteTopic(DeleteTopicRequest request, StreamObserver<DeleteTopicResponse> out) {
-        out.onError(FakeBroker.toFailure(new Refused(
-                ErrorReason.ERROR_REASON_INVALID_CONFIG,
-                "Topic dead cannot be deleted, because queue mail writes its dead letters to it.")));
     }
 }

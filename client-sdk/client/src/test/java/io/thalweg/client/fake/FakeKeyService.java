@@ -11,7 +11,7 @@ import java.util.Queue;
 import java.util.concurrent.ConcurrentLinkedQueue;
 import java.util.concurrent.CopyOnWriteArrayList;
 
-/** Records conditional appends, and responds as the test says. Reads are unimplemented, as in older releases. */
+/** Records conditional appends, and responds as the test says. Reads are unimplemented. */
 public final class FakeKeyService extends KeyServiceGrpc.KeyServiceImplBase {
     private final Queue<String> failures = new ConcurrentLinkedQueue<>();
     private final List<KeyAppendRequest.Producer> attempts = new CopyOnWriteArrayList<>();

@@ -54,19 +54,9 @@ public final class FakeQueues {
     private int acknowledgeCalls;
     private int refusedAcks;
     private final List<ResetQueueRequest> resets = new CopyOnWriteArrayList<>();
-    private int featureLevel = 4;
 
     public List<ResetQueueRequest> resets() {
         return List.copyOf(resets);
-    }
-
-    /** The finalized feature level. The brokers support level 4. */
-    public synchronized void featureLevel(int level) {
-        featureLevel = level;
-    }
-
-    synchronized int featureLevel() {
-        return featureLevel;
     }
 
     public synchronized void offer(String... values) {

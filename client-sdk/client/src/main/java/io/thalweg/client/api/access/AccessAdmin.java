@@ -83,12 +83,12 @@ public interface AccessAdmin {
     /** Lists the ACLs whose user is exactly this name. */
     CompletableFuture<List<AccessRule>> listRules(String user);
 
-    /** Like {@link #addRules}, but also accepts the ACLs of roles, which require feature level 5. */
+    /** Like {@link #addRules}, but also accepts the ACLs of roles. */
     default CompletableFuture<List<AclEntry>> addAcls(Collection<? extends AclEntry> acls) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("addAcls"));
     }
 
-    /** Like {@link #removeRules}, but also accepts the ACLs of roles, which require feature level 5. */
+    /** Like {@link #removeRules}, but also accepts the ACLs of roles. */
     default CompletableFuture<List<AclEntry>> removeAcls(Collection<? extends AclEntry> acls) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("removeAcls"));
     }
@@ -108,7 +108,7 @@ public interface AccessAdmin {
     CompletableFuture<AccessDecision> test(String user, Operation operation, Resource resource);
 
     /**
-     * Like {@link #test}, for a user whose JWT has these roles. Roles require feature level 5.
+     * Like {@link #test}, for a user whose JWT has these roles.
      *
      * @param user may be empty if there are roles, for a user without ACLs of their own
      */
@@ -128,8 +128,7 @@ public interface AccessAdmin {
 
     /**
      * Returns those of the ACLs that can match no client with the settings of the broker that responds, such as an ACL
-     * for {@code CN=app} while {@code tls.user} is {@code cn}. Fails with {@code FEATURE_LEVEL_UNSUPPORTED} if that
-     * broker is older than release 0.6.0.
+     * for {@code CN=app} while {@code tls.user} is {@code cn}.
      */
     default CompletableFuture<Map<AclEntry, Ineffective>> findIneffectiveAcls(Collection<? extends AclEntry> acls) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("findIneffectiveAcls"));

@@ -5,7 +5,7 @@ import java.util.List;
 /**
  * The security status of the cluster.
  *
- * @param featureLevel the finalised feature level; users and ACLs require level 2
+ * @param featureLevel the finalised feature level
  * @param brokers all registered brokers, sorted by id
  * @param observed the would-be denials since each broker started, summed over the brokers, most frequent first
  * @param observedDropped the number of would-be denials that did not fit into the brokers' tables

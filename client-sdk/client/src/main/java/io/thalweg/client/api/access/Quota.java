@@ -30,8 +30,8 @@ public final class Quota {
     }
 
     /**
-     * Restricts the quota to a client id; {@code *} applies it to each client id separately. Such a quota requires
-     * feature level 4, and cannot limit connections.
+     * Restricts the quota to a client id; {@code *} applies it to each client id separately. Such a quota cannot limit
+     * connections.
      */
     public Quota clientId(String value) {
         return new Quota(user, value, produceBytesPerSecond, fetchBytesPerSecond, connections);

@@ -72,8 +72,7 @@ public interface Admin {
 
     /**
      * Like {@link #alterTopic}, but a change that would lose or block a queue's jobs causes a warning instead of
-     * {@code INVALID_CONFIG}. Also requires {@code DELETE} on the topic. Fails with {@code FEATURE_LEVEL_UNSUPPORTED}
-     * if a broker of 0.4.0, which has no override, rejects the change.
+     * {@code INVALID_CONFIG}. Also requires {@code DELETE} on the topic.
      */
     default CompletableFuture<AlteredTopic> forceAlterTopic(TopicAlteration change) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("forceAlterTopic"));
@@ -96,8 +95,8 @@ public interface Admin {
     /**
      * Plans the deletion of the records before a position in every partition of a topic, without deleting them.
      * {@link Position#latest()} selects all records. Fails with {@code TOPIC_NOT_FOUND}, with
-     * {@code OFFSET_OUT_OF_RANGE} for an offset above the high watermark, with {@code INVALID_CONFIG} if
-     * {@code cleanup.policy} is only {@code compact}, and with {@code FEATURE_LEVEL_UNSUPPORTED} below feature level 2.
+     * {@code OFFSET_OUT_OF_RANGE} for an offset above the high watermark, and with {@code INVALID_CONFIG} if
+     * {@code cleanup.policy} is only {@code compact}.
      */
     default CompletableFuture<TrimPlan> planTrim(String topic, Position before) {
         return CompletableFuture.failedFuture(
@@ -131,15 +130,14 @@ public interface Admin {
 
     /**
      * Checks whether writes would continue without a broker. The check reserves nothing, so stop one broker at a time.
-     * Fails with {@code FEATURE_LEVEL_UNSUPPORTED} if the broker that responds runs 0.4.0 or an earlier release.
      */
     default CompletableFuture<StopCheck> checkStop(int brokerId) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("checkStop"));
     }
 
     /**
-     * Describes each rack whose loss would stop the cluster or writes to a partition. Brokers up to 0.4.0 and the
-     * default implementation report none.
+     * Describes each rack whose loss would stop the cluster or writes to a partition. The default implementation
+     * reports none.
      */
     default CompletableFuture<List<String>> checkRacks() {
         return CompletableFuture.completedFuture(List.of());
@@ -157,8 +155,7 @@ public interface Admin {
     /**
      * Marks a broker as degraded until {@link #restoreBroker}: it loses its leaderships and leaves the in-sync sets,
      * wherever other brokers can replace it. Unlike a drain, this works while the broker's disk hangs, and survives a
-     * restart. Returns the number of partitions that the broker still leads. Fails with
-     * {@code FEATURE_LEVEL_UNSUPPORTED} below feature level 4.
+     * restart. Returns the number of partitions that the broker still leads.
      */
     default CompletableFuture<Integer> demoteBroker(int brokerId) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("demoteBroker"));
@@ -171,7 +168,7 @@ public interface Admin {
 
     /**
      * Changes Kafka's settings of a consumer group, such as {@code consumer.session.timeout.ms}. They apply to Kafka's
-     * consumers with {@code group.protocol=consumer}. The group need not exist. Requires feature level 4.
+     * consumers with {@code group.protocol=consumer}. The group need not exist.
      */
     default CompletableFuture<Void> alterGroupSettings(String group, Map<String, String> set, Set<String> unset) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("alterGroupSettings"));
@@ -184,7 +181,7 @@ public interface Admin {
 
     /**
      * Removes and then sets the cluster's defaults for new topics, such as {@code retention.ms}. Existing topics do not
-     * change. Returns warnings for the operator. Requires feature level 6.
+     * change. Returns warnings for the operator.
      *
      * @param dryRun validates the request without changing anything
      */
@@ -193,7 +190,7 @@ public interface Admin {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("alterTopicDefaults"));
     }
 
-    /** Returns the cluster's defaults for new topics. Requires brokers of release 0.6.0 or later. */
+    /** Returns the cluster's defaults for new topics. */
     default CompletableFuture<ClusterDefaults> describeTopicDefaults() {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("describeTopicDefaults"));
     }
@@ -221,7 +218,7 @@ public interface Admin {
     /**
      * Enables tiering to object storage, permanently. Every active broker first tests the location with its own
      * credentials; the call fails with {@code INVALID_CONFIG} if one cannot use it. A call with the current location
-     * only repeats the test. Requires feature level 4 and, in a cluster with users, a super user without an API token.
+     * only repeats the test. In a cluster with users, requires a super user without an API token.
      *
      * @param location {@code s3://BUCKET/PATH}, or the absolute path of a directory that all brokers share
      * @param endpoint the URL of the S3 server; empty for a broker's {@code AWS_ENDPOINT_URL}, or else for AWS
@@ -237,8 +234,8 @@ public interface Admin {
     }
 
     /**
-     * Turns on the continuous backup to the tier's location, without waiting for its first copy. Requires tiering,
-     * feature level 5, and the same permission as {@link #enableTiering}.
+     * Turns on the continuous backup to the tier's location, without waiting for its first copy. Requires tiering
+     * and the same permission as {@link #enableTiering}.
      */
     default CompletableFuture<TieringState> enableBackup() {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("enableBackup"));
@@ -250,8 +247,8 @@ public interface Admin {
     }
 
     /**
-     * Begins to move the tier to another bucket or endpoint; the current location cancels a move. Requires feature
-     * level 5. The test, the permission and the first three arguments are those of {@link #enableTiering}.
+     * Begins to move the tier to another bucket or endpoint; the current location cancels a move.
+     * The test, the permission and the first three arguments are those of {@link #enableTiering}.
      *
      * @param envPrefix at the new location, a broker's AWS variables with this prefix replace those without it
      */
@@ -303,7 +300,7 @@ public interface Admin {
      * As {@link #recoverPartition}, with a choice of offsets.
      *
      * @param gap whether new records should follow a gap, so that none gets the offset of a lost record. There is no
-     *     gap below feature level 6, in a standby, or in an internal topic; the result says which applies
+     *     gap in a standby or in an internal topic; the result says which applies
      * @param dryRun whether to report the result without changing anything
      */
     default CompletableFuture<RecoveryOutcome.WithGap> recover(
@@ -418,7 +415,7 @@ public interface Admin {
     /**
      * Removes a member from a group. Its partitions go to the other members immediately, and its later commits are
      * rejected. Its process is not stopped, and rejoins when it polls again. Fails with {@code GROUP_NOT_FOUND} if the
-     * group does not exist, and with {@code FEATURE_LEVEL_UNSUPPORTED} on brokers before 0.6.0.
+     * group does not exist.
      *
      * @param member a member id or a static id
      * @return false if the group had no such member

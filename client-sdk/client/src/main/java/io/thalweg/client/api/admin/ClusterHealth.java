@@ -9,7 +9,7 @@ import java.util.List;
  * @param cluster the cluster according to its metadata, which shows fenced brokers and offline partitions
  * @param problems the problems that the metadata does not show, such as unreachable brokers, full disks and stalled
  *     leaders; each is a sentence that includes the remedy
- * @param brokersAsked whether the brokers were queried; a broker of an older release checks only the metadata
+ * @param brokersAsked whether the brokers were queried
  * @param warnings the conditions that need attention but do not yet affect clients, such as unsecured brokers and
  *     certificates that expire soon; each is a sentence that includes the remedy
  */

@@ -3,7 +3,6 @@ package io.thalweg.client.api.consumer;
 import io.thalweg.client.api.serde.Deserializer;
 import java.time.Duration;
 import java.util.Objects;
-import java.util.function.BiFunction;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
@@ -11,8 +10,8 @@ import org.jspecify.annotations.Nullable;
 public final class ConsumerBuilder<K, V> {
     private final Deserializer<? extends K> keyDeserializer;
     private final Deserializer<? extends V> valueDeserializer;
-    private final Factory<K, V> factory;
-    private Isolation isolation;
+    private final Function<ConsumerSettings<K, V>, Consumer<K, V>> factory;
+    private Isolation isolation = Isolation.READ_COMMITTED;
     private int maxPollRecords = 1_000;
     private long bufferMemory = 32L << 20;
     private OffsetReset reset = OffsetReset.EARLIEST;
@@ -24,46 +23,11 @@ public final class ConsumerBuilder<K, V> {
     private @Nullable Duration maxPollInterval;
     private boolean leaveOnThreadExit = true;
 
-    /** Creates the consumer of a builder. Implemented by the client and by its fakes. */
-    @FunctionalInterface
-    public interface Factory<K, V> {
-        Consumer<K, V> create(ConsumerSettings<K, V> settings, Isolation isolation, PollLimits limits);
-    }
-
-    /** Creates a builder that only reads committed records; get a builder from {@code ThalwegClient.consumer}. */
+    /** Internal, and not part of the API. Get a builder from {@code ThalwegClient.consumer}. */
     public ConsumerBuilder(
             Deserializer<? extends K> keyDeserializer,
             Deserializer<? extends V> valueDeserializer,
             Function<ConsumerSettings<K, V>, Consumer<K, V>> factory) {
-        this(keyDeserializer, valueDeserializer, Isolation.READ_COMMITTED, (settings, isolation) -> {
-            if (isolation != Isolation.READ_COMMITTED) {
-                throw new UnsupportedOperationException("this builder does not support " + isolation);
-            }
-            return factory.apply(settings);
-        });
-    }
-
-    /** Creates a builder with only the default poll limits; get a builder from {@code ThalwegClient.consumer}. */
-    public ConsumerBuilder(
-            Deserializer<? extends K> keyDeserializer,
-            Deserializer<? extends V> valueDeserializer,
-            Isolation isolation,
-            BiFunction<ConsumerSettings<K, V>, Isolation, Consumer<K, V>> factory) {
-        this(keyDeserializer, valueDeserializer, isolation, (settings, chosen, limits) -> {
-            if (!limits.equals(PollLimits.DEFAULT)) {
-                throw new UnsupportedOperationException("this builder does not support " + limits);
-            }
-            return factory.apply(settings, chosen);
-        });
-    }
-
-    /** Called by the client; get a builder from {@code ThalwegClient.consumer}. */
-    public ConsumerBuilder(
-            Deserializer<? extends K> keyDeserializer,
-            Deserializer<? extends V> valueDeserializer,
-            Isolation isolation,
-            Factory<K, V> factory) {
-        this.isolation = isolation;
         this.keyDeserializer = keyDeserializer;
         this.valueDeserializer = valueDeserializer;
         this.factory = factory;
@@ -166,15 +130,20 @@ public final class ConsumerBuilder<K, V> {
         if (group.isEmpty() && !(staticId.isEmpty() && autoCommitInterval.isZero())) {
             throw new IllegalArgumentException("staticId and autoCommit need a group; call group(name)");
         }
-        PollLimits limits = new PollLimits(maxPollInterval, leaveOnThreadExit);
         if (group.isEmpty() && maxPollInterval != null) {
             throw new IllegalArgumentException("maxPollInterval needs a group; call group(name)");
         }
         GroupSettings membership = group.isEmpty()
                 ? null
-                : new GroupSettings(group, staticId, sessionTimeout, assignor, autoCommitInterval);
+                : new GroupSettings(
+                        group,
+                        staticId,
+                        sessionTimeout,
+                        assignor,
+                        autoCommitInterval,
+                        maxPollInterval,
+                        leaveOnThreadExit);
         FetchSettings fetch = new FetchSettings(maxPollRecords, bufferMemory, reset);
-        return factory.create(
-                new ConsumerSettings<>(keyDeserializer, valueDeserializer, fetch, membership), isolation, limits);
+        return factory.apply(new ConsumerSettings<>(keyDeserializer, valueDeserializer, fetch, isolation, membership));
     }
 }

@@ -3,7 +3,7 @@ package io.thalweg.client.api.consumer;
 import java.util.Objects;
 
 /**
- * The fetch settings of a consumer.
+ * The fetch settings of a consumer. Internal, and not part of the API.
  *
  * @param maxPollRecords the maximum number of records that one poll returns
  * @param bufferMemory the maximum number of compressed bytes to prefetch

@@ -2,9 +2,10 @@ package io.thalweg.client.api.consumer;
 
 import java.time.Duration;
 import java.util.Objects;
+import org.jspecify.annotations.Nullable;
 
 /**
- * The group settings of a consumer.
+ * The group settings of a consumer. Internal, and not part of the API.
  *
  * @param group name of the group
  * @param staticId the id for static membership, or empty for none
@@ -12,9 +13,17 @@ import java.util.Objects;
  * @param assignor the partition assignment strategy
  * @param autoCommitInterval how often {@code poll} commits the records of earlier polls; zero disables automatic
  *     commits
+ * @param maxPollInterval see {@link ConsumerBuilder#maxPollInterval}; null for no limit
+ * @param leaveOnThreadExit see {@link ConsumerBuilder#leaveOnThreadExit}
  */
 public record GroupSettings(
-        String group, String staticId, Duration sessionTimeout, Assignor assignor, Duration autoCommitInterval) {
+        String group,
+        String staticId,
+        Duration sessionTimeout,
+        Assignor assignor,
+        Duration autoCommitInterval,
+        @Nullable Duration maxPollInterval,
+        boolean leaveOnThreadExit) {
     private static final Duration SHORTEST_SESSION = Duration.ofSeconds(1);
     private static final Duration LONGEST_SESSION = Duration.ofMinutes(5);
 
@@ -29,6 +38,9 @@ public record GroupSettings(
         }
         if (autoCommitInterval.isNegative()) {
             throw new IllegalArgumentException("autoCommitInterval must not be negative");
+        }
+        if (maxPollInterval != null && maxPollInterval.compareTo(Duration.ofSeconds(1)) < 0) {
+            throw new IllegalArgumentException("maxPollInterval must be at least 1 s, but is " + maxPollInterval);
         }
     }
 

@@ -26,8 +26,6 @@ public interface Copying extends StoredLogs {
     /**
      * Takes a cut of these topics, which are given as a map from name to id. Requires permission to read them, and a
      * leader for each of their partitions and for each coordinator partition.
-     *
-     * @return empty if the cluster is below feature level 5
      */
     default Optional<ClusterCut> cut(Map<String, UUID> topics) {
         return Optional.empty();
@@ -35,15 +33,14 @@ public interface Copying extends StoredLogs {
 
     /**
      * As {@link #cut}, but omits the logs of unavailable partitions instead of failing. A transaction of the cut may
-     * have written to them. The cut still has the offsets that groups have committed in them. Brokers of release 0.5.0
-     * fail as for {@link #cut}.
+     * have written to them. The cut still has the offsets that groups have committed in them.
      */
     default Optional<ClusterCut> partialCut(Map<String, UUID> topics) {
         return cut(topics);
     }
 
     /**
-     * Creates a topic that begins with the tiered records of another topic. Requires feature level 5, and the
+     * Creates a topic that begins with the tiered records of another topic. Requires the
      * permission to enable tiering. Fails with {@code INVALID_CONFIG}, and creates nothing, if tiering is off or a
      * broker cannot read those records.
      *
@@ -55,7 +52,7 @@ public interface Copying extends StoredLogs {
 
     /**
      * Like {@link #readSource}, and continues past the open transactions that a cut excludes. Their batches are part of
-     * the result, and may still be aborted. Requires feature level 5.
+     * the result, and may still be aborted.
      */
     default SourceRead readCut(ClusterCut cut, LogName log, long offset, int maxBytes) {
         throw new UnsupportedOperationException("readCut");
@@ -84,7 +81,6 @@ public interface Copying extends StoredLogs {
 
     /**
      * Imports ACLs, quotas, users and their unexpired tokens. The access mode does not change. The call is idempotent.
-     * The ACLs of roles require feature level 5.
      *
      * @return the users that already exist with a different password or status; they are not changed, and their tokens
      *     are not imported
@@ -104,7 +100,7 @@ public interface Copying extends StoredLogs {
 
     /**
      * Waits until every active broker knows whether the cluster is promoted, and has responded to the changes of
-     * mirrors that it admitted earlier. Requires feature level 5.
+     * mirrors that it admitted earlier.
      */
     default void awaitMirrorFence() {
         throw new UnsupportedOperationException("awaitMirrorFence");
@@ -118,14 +114,14 @@ public interface Copying extends StoredLogs {
         return List.of();
     }
 
-    /** Returns a queue's progress in a log. Requires feature level 4. */
+    /** Returns a queue's progress in a log. */
     default QueueState exportQueue(String group, LogName log) {
         throw new UnsupportedOperationException("exportQueue");
     }
 
     /**
-     * Adds exported progress to an existing queue: a record is finished if it is finished in either state. Requires
-     * feature level 4. Fails with {@code GROUP_NOT_EMPTY} while the queue has members, or locked records in this log.
+     * Adds exported progress to an existing queue: a record is finished if it is finished in either state.
+     * Fails with {@code GROUP_NOT_EMPTY} while the queue has members, or locked records in this log.
      *
      * @param runs where the source's records are in this log, in order
      * @param readPosition the state's read position as an offset of this log, and at most its end

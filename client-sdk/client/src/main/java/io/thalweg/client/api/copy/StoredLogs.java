@@ -63,8 +63,7 @@ public interface StoredLogs {
     }
 
     /**
-     * Like {@link #read(LogName, long, long, int)}, with what is needed to compare the batches with a cut. Brokers
-     * before 0.5.0 report no transactions and no compaction.
+     * Like {@link #read(LogName, long, long, int)}, with what is needed to compare the batches with a cut.
      */
     default SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
         return new SourceRead(
@@ -76,7 +75,7 @@ public interface StoredLogs {
 
     /**
      * If retention has removed records from this offset on while a scheduled job holds the log start, returns the end
-     * of that range. Otherwise returns 0, as brokers before 0.6.0 always do.
+     * of that range. Otherwise returns 0.
      */
     default long expiredEnd(LogName log, long offset) {
         return 0;
@@ -100,7 +99,7 @@ public interface StoredLogs {
      * Like {@link #append(LogName, long, UUID, List, long)}, with an append time for the gaps after the batches.
      *
      * @param fillTimeMillis if positive, those gaps count as content of the log: the end offset that Kafka clients see
-     *     lies after them, and retention treats them like records of this age. This requires feature level 3
+     *     lies after them, and retention treats them like records of this age
      */
     default Appended append(
             LogName log, long logEnd, UUID sourceTopicId, List<StoredBatch> batches, long fillTo, long fillTimeMillis) {
@@ -121,15 +120,14 @@ public interface StoredLogs {
      * Compaction appends control batches. Repeat the call with the same arguments to find out when it has finished.
      *
      * @param logEnd the log end offset at the time of the first call
-     * @return whether compaction is still in progress; always false for brokers of version 0.2.0
+     * @return whether compaction is still in progress
      */
     default boolean compact(LogName log, long logEnd) {
         return false;
     }
 
     /**
-     * Returns the last committed batch that {@link #append} has stored, even if it has been deleted since. Brokers
-     * before 0.5.0 do not record it, so the result may be empty or an earlier batch.
+     * Returns the last committed batch that {@link #append} has stored, even if it has been deleted since.
      */
     default Optional<Copied> lastCopied(LogName log) {
         return Optional.empty();

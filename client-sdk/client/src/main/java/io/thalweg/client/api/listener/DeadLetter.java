@@ -115,7 +115,6 @@ public final class DeadLetter {
         if (key == null || key.length > MAX_REFERENCE_KEY_BYTES) {
             key = (text(own, "partition") + ":" + text(own, "offset")).getBytes(StandardCharsets.UTF_8);
         }
-        // Without a timestamp, release 0.2.0 does not take it for a dead letter, and cannot redeliver its empty value.
         return Optional.of(ProducerRecord.of(letter.topic(), key, new byte[0])
                 .headers(own.without(PREFIX + "timestamp").with(DIGEST, digest(letter.key(), letter.value()))));
     }

@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * The batching settings of a producer.
+ * The batching settings of a producer. Internal, and not part of the API.
  *
  * @param linger how long a batch waits for more records when the connection is idle; zero sends as soon as possible
  * @param batchSize the size in bytes at which a batch is full; with compression, it is estimated from the ratio of

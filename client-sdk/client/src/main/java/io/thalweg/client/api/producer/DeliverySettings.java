@@ -4,7 +4,7 @@ import java.time.Duration;
 import java.util.Objects;
 
 /**
- * The delivery guarantees of a producer.
+ * The delivery guarantees of a producer. Internal, and not part of the API.
  *
  * @param acks when a record is acknowledged
  * @param deliveryTimeout the maximum time from {@code send} to its outcome, including queueing, retries and leader

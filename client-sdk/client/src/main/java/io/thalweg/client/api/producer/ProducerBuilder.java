@@ -23,7 +23,7 @@ public final class ProducerBuilder<K, V> {
     private Partitioner partitioner;
     private Keyless keyless = Keyless.ADAPTIVE;
 
-    /** Creates transactional producers. For the library's own use. */
+    /** Internal, and not part of the API. Creates transactional producers. */
     @FunctionalInterface
     public interface TransactionalFactory<K, V> {
         /** @param timeout null for the cluster's default */
@@ -31,18 +31,7 @@ public final class ProducerBuilder<K, V> {
                 ProducerSettings<K, V> settings, String transactionalId, @Nullable Duration timeout);
     }
 
-    /** Creates a builder that does not support transactions; get a builder from {@code ThalwegClient.producer}. */
-    public ProducerBuilder(
-            Serializer<? super K> keySerializer,
-            Serializer<? super V> valueSerializer,
-            Partitioner partitioner,
-            Function<ProducerSettings<K, V>, Producer<K, V>> factory) {
-        this(keySerializer, valueSerializer, partitioner, factory, (settings, id, timeout) -> {
-            throw new UnsupportedOperationException("this builder cannot create transactional producers");
-        });
-    }
-
-    /** Called by the client; get a builder from {@code ThalwegClient.producer}. */
+    /** Internal, and not part of the API. Get a builder from {@code ThalwegClient.producer}. */
     public ProducerBuilder(
             Serializer<? super K> keySerializer,
             Serializer<? super V> valueSerializer,
@@ -186,7 +175,8 @@ public final class ProducerBuilder<K, V> {
         return new ProducerSettings<>(
                 keySerializer,
                 valueSerializer,
-                keyless == Keyless.ADAPTIVE ? partitioner : new KeylessPartitioner(partitioner, keyless),
+                partitioner,
+                keyless,
                 new BatchingSettings(linger, batchSize, bufferMemory, bufferFull, compression),
                 new DeliverySettings(acks, deliveryTimeout, exactlyOnce));
     }

@@ -6,7 +6,7 @@ import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Manages the schema registry. Thread-safe. Changes require feature level 4. A subject is authorized as the topic of
+ * Manages the schema registry. Thread-safe. A subject is authorized as the topic of
  * its name, less {@code -key} or {@code -value}.
  */
 public interface SchemaAdmin extends SchemaRegistry {
@@ -68,7 +68,7 @@ public interface SchemaAdmin extends SchemaRegistry {
 
     /**
      * Sets whether the schemas of a subject, or with {@link #GLOBAL} of all subjects, are normalized before they are
-     * compared and stored. Null unsets it. True requires feature level 5.
+     * compared and stored. Null unsets it.
      */
     default CompletableFuture<SchemaConfig> setNormalize(String subject, @Nullable Boolean normalize) {
         return unsupported("normalize schemas");
@@ -103,7 +103,7 @@ public interface SchemaAdmin extends SchemaRegistry {
             List<SchemaVersion> versions, List<SubjectSummary> subjects, int highestId);
 
     /**
-     * Also imports the extras of these versions and subjects. Below feature level 5, warnings name what is omitted.
+     * Also imports the extras of these versions and subjects.
      *
      * @param undelete whether a version that is not deleted ends the soft deletion of an existing one
      */
@@ -129,7 +129,7 @@ public interface SchemaAdmin extends SchemaRegistry {
 
     /**
      * Lets an import give the id of a permanently deleted schema to another schema. Records that have the id, and
-     * clients that have cached it, then use the wrong schema. Requires feature level 5 and ALTER on the cluster.
+     * clients that have cached it, then use the wrong schema. Requires ALTER on the cluster.
      */
     default CompletableFuture<Void> releaseId(int id) {
         return unsupported("release schema ids");

@@ -35,7 +35,7 @@ public final class Profile {
     public static final String TLS = "tls";
     public static final String TLS_CA = "tls.ca";
 
-    /** The former name of {@link #TLS_CA}. {@link #values} uses it, so that older clients can read saved profiles. */
+    /** The alias of {@link #TLS_CA} that {@link #values} and saved profiles use. */
     public static final String TLS_AUTHORITIES = "tls.authorities";
 
     public static final String TLS_CERTIFICATE = "tls.certificate";

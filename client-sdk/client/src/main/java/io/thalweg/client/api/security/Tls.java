@@ -30,11 +30,6 @@ public final class Tls {
         return authorities;
     }
 
-    /** The former name of {@link #ca}. */
-    public @Nullable Path authorities() {
-        return authorities;
-    }
-
     @Override
     public boolean equals(Object other) {
         return other instanceof Tls that && Objects.equals(authorities, that.authorities);

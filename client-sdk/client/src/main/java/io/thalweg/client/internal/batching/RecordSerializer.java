@@ -25,9 +25,7 @@ public final class RecordSerializer<K, V> {
 
     /** Returns a serializer for records of other types. */
     public <A, B> RecordSerializer<A, B> using(Serializer<A> keys, Serializer<B> values) {
-        return new RecordSerializer<>(
-                new ProducerSettings<>(keys, values, settings.partitioner(), settings.batching(), settings.delivery()),
-                clock);
+        return new RecordSerializer<>(settings.using(keys, values), clock);
     }
 
     public RawRecord serialize(ProducerRecord<K, V> record) {

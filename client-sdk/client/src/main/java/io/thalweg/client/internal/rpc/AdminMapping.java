@@ -1,8 +1,6 @@
 package io.thalweg.client.internal.rpc;
 
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.AlteredTopic;
 import io.thalweg.client.api.admin.BrokerDescription;
@@ -212,11 +210,6 @@ final class AdminMapping {
     }
 
     static StopCheck toStopCheck(DescribeClusterResponse cluster) {
-        if (!cluster.hasStopRisks()) {
-            throw ThalwegException.of(
-                    ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                    "the broker that responded runs 0.4.0 or an earlier release, which cannot check a stop");
-        }
         var risks = cluster.getStopRisks();
         return new StopCheck(risks.getReasonsList(), risks.getNonRedundantList());
     }

@@ -2,7 +2,6 @@ package io.thalweg.client.internal.rpc;
 
 import com.google.protobuf.ByteString;
 import io.grpc.Channel;
-import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ClusterCut;
@@ -27,14 +26,12 @@ import java.util.concurrent.TimeUnit;
 /** One attempt to take a cut: the first call, and one more for each further page of offsets. */
 final class CutCall {
     private final Channel channel;
-    private final BrokerAddress broker;
     private final long attemptMillis;
     private final Map<ByteString, String> names = new HashMap<>();
     private final Map<String, Map<TopicPartition, CommittedOffset>> positions = new TreeMap<>();
 
-    CutCall(Channel channel, BrokerAddress broker, long attemptMillis, Map<String, UUID> topics) {
+    CutCall(Channel channel, long attemptMillis, Map<String, UUID> topics) {
         this.channel = channel;
-        this.broker = broker;
         this.attemptMillis = attemptMillis;
         topics.forEach((name, id) -> names.put(Ids.toBytes(id), name));
     }
@@ -45,8 +42,7 @@ final class CutCall {
                 .setPartial(partial)
                 .build();
         return UnaryCall.<TakeCutResponse, TakeCutResponse>start(
-                        response -> stub().takeCut(request, new UnlessUnsupported<>(broker, "cuts", 5, response)),
-                        cut -> cut)
+                        response -> stub().takeCut(request, response), cut -> cut)
                 .thenCompose(cut -> addPages(cut.getBarrier(), cut.getOffsets()).thenApply(done -> toCut(cut)));
     }
 

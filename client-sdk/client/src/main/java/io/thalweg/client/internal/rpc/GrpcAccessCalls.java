@@ -50,7 +50,6 @@ import java.util.function.Function;
 
 /** The access calls on gRPC. */
 final class GrpcAccessCalls implements AccessCalls {
-
     private final Channels channels;
     private final long attemptMillis;
 
@@ -250,7 +249,7 @@ final class GrpcAccessCalls implements AccessCalls {
                 answer -> ClientCalls.asyncUnaryCall(
                         channels.to(broker).newCall(AccessServiceGrpc.getFindIneffectiveMethod(), options),
                         request,
-                        UnlessUnsupported.since(broker, "checks of user names", "0.6.0", answer)),
+                        answer),
                 response -> {
                     Map<Integer, Ineffective> found = new HashMap<>();
                     entries.apply(response)

@@ -2,8 +2,6 @@ package io.thalweg.client.internal.rpc;
 
 import com.google.protobuf.ByteString;
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.AlteredTopic;
 import io.thalweg.client.api.admin.ClusterDescription;
@@ -95,13 +93,9 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
-import java.util.regex.Pattern;
 
 /** The admin calls on gRPC. */
 final class GrpcAdminCalls implements AdminCalls {
-    private static final Pattern QUEUE_REJECTION =
-            Pattern.compile("cannot be (deleted|changed in this way|checked), because (queue|a queue|a coordinator) ");
-
     private final Channels channels;
     private final long attemptMillis;
 
@@ -131,7 +125,7 @@ final class GrpcAdminCalls implements AdminCalls {
                 .setSource(ByteString.copyFrom(source))
                 .build();
         return UnaryCall.<CreateTopicResponse, Indexed<CreatedTopic>>start(
-                answer -> stub(broker).attachTopic(request, new UnlessUnsupported<>(broker, "attaching", 5, answer)),
+                answer -> stub(broker).attachTopic(request, answer),
                 created -> new Indexed<>(AdminMapping.toCreated(created), created.getMetadataIndex()));
     }
 
@@ -146,33 +140,18 @@ final class GrpcAdminCalls implements AdminCalls {
                 .setForce(force)
                 .setValidateOnly(validateOnly)
                 .build();
-        var call = UnaryCall.<AlterTopicResponse, Indexed<AlteredTopic>>start(
+        return UnaryCall.<AlterTopicResponse, Indexed<AlteredTopic>>start(
                 answer -> stub(broker).alterTopic(request, answer),
                 altered -> new Indexed<>(AdminMapping.toAltered(altered), altered.getMetadataIndex()));
-        return force ? forced(broker, call) : call;
     }
 
     @Override
     public CompletableFuture<Indexed<List<String>>> deleteTopic(BrokerAddress broker, String name, boolean force) {
         DeleteTopicRequest request =
                 DeleteTopicRequest.newBuilder().setName(name).setForce(force).build();
-        var call = UnaryCall.<DeleteTopicResponse, Indexed<List<String>>>start(
+        return UnaryCall.<DeleteTopicResponse, Indexed<List<String>>>start(
                 answer -> stub(broker).deleteTopic(request, answer),
                 deleted -> new Indexed<>(List.copyOf(deleted.getWarningsList()), deleted.getMetadataIndex()));
-        return force ? forced(broker, call) : call;
-    }
-
-    /** Only a broker that does not know {@code force} rejects a forced change because of a queue. */
-    private static <T> CompletableFuture<T> forced(BrokerAddress broker, CompletableFuture<T> call) {
-        return call.exceptionallyCompose(problem -> {
-            ThalwegException failure = ThalwegException.from(problem);
-            if (!QUEUE_REJECTION.matcher(String.valueOf(failure.getMessage())).find()) {
-                return CompletableFuture.failedFuture(failure);
-            }
-            String message = "the broker at " + broker + " runs 0.4.0 and cannot force a change; upgrade it. ";
-            return CompletableFuture.failedFuture(
-                    ThalwegException.of(ErrorReason.FEATURE_LEVEL_UNSUPPORTED, message + failure.getMessage()));
-        });
     }
 
     @Override
@@ -293,8 +272,7 @@ final class GrpcAdminCalls implements AdminCalls {
                 .setDemote(demote)
                 .build();
         return UnaryCall.<DemoteBrokerResponse, Integer>start(
-                answer -> stub(broker).demoteBroker(request, new UnlessUnsupported<>(broker, "demotion", 4, answer)),
-                DemoteBrokerResponse::getLeadersLeft);
+                answer -> stub(broker).demoteBroker(request, answer), DemoteBrokerResponse::getLeadersLeft);
     }
 
     @Override
@@ -306,8 +284,7 @@ final class GrpcAdminCalls implements AdminCalls {
                 .addAllUnset(unset)
                 .build();
         return UnaryCall.<AlterGroupSettingsResponse, Long>start(
-                answer -> stub(broker)
-                        .alterGroupSettings(request, new UnlessUnsupported<>(broker, "group settings", 4, answer)),
+                answer -> stub(broker).alterGroupSettings(request, answer),
                 AlterGroupSettingsResponse::getMetadataIndex);
     }
 
@@ -320,10 +297,7 @@ final class GrpcAdminCalls implements AdminCalls {
             BrokerAddress broker, String page, Map<String, Map<String, String>> all) {
         var request = ListGroupSettingsRequest.newBuilder().setPage(page).build();
         return UnaryCall.<ListGroupSettingsResponse, String>start(
-                        answer -> stub(broker)
-                                .listGroupSettings(
-                                        request, new UnlessUnsupported<>(broker, "group settings", 4, answer)),
-                        listed -> {
+                        answer -> stub(broker).listGroupSettings(request, answer), listed -> {
                             listed.getGroupsList()
                                     .forEach(group -> all.put(group.getGroup(), Map.copyOf(group.getSettingsMap())));
                             return listed.getNextPage();
@@ -382,7 +356,7 @@ final class GrpcAdminCalls implements AdminCalls {
                 .setRegion(region)
                 .build();
         return UnaryCall.<EnableTieringResponse, EnabledTiering>start(
-                answer -> stub(broker).enableTiering(request, new UnlessUnsupported<>(broker, "tiering", 4, answer)),
+                answer -> stub(broker).enableTiering(request, answer),
                 done -> new EnabledTiering(
                         done.getLocation(),
                         done.getEndpoint(),

@@ -79,7 +79,7 @@ final class GrpcCopyCalls implements CopyCalls {
 
     @Override
     public CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics, boolean partial) {
-        return new CutCall(channels.to(broker), broker, attemptMillis, topics).start(partial);
+        return new CutCall(channels.to(broker), attemptMillis, topics).start(partial);
     }
 
     @Override
@@ -154,7 +154,6 @@ final class GrpcCopyCalls implements CopyCalls {
         return call(leader, ProduceServiceGrpc.getCopyBatchesMethod(), request, CopyBatchesResponse::getLogEnd);
     }
 
-    /** With a source topic id, an older broker takes the request for an append of nothing. */
     @Override
     public CompletableFuture<Boolean> compact(BrokerAddress leader, LogName log, long logEnd) {
         var request = copyTo(log, logEnd)
@@ -164,7 +163,6 @@ final class GrpcCopyCalls implements CopyCalls {
         return call(leader, ProduceServiceGrpc.getCopyBatchesMethod(), request, CopyBatchesResponse::getCompacting);
     }
 
-    /** An older broker takes this request for an append of nothing too. */
     @Override
     public CompletableFuture<Optional<StoredLogs.Copied>> lastCopied(BrokerAddress leader, LogName log) {
         var request = copyTo(log, 0)

@@ -20,16 +20,11 @@ import java.util.function.Function;
 
 /** {@link DefaultsCalls} over gRPC. */
 record GrpcDefaultsCalls(Function<BrokerAddress, AdminServiceGrpc.AdminServiceStub> stubs) implements DefaultsCalls {
-    private static final String FEATURE = "defaults for new topics";
-    private static final int FEATURE_LEVEL = 6;
-
     @Override
     public CompletableFuture<ClusterDefaults> describe(BrokerAddress broker) {
         return UnaryCall.<DescribeTopicDefaultsResponse, ClusterDefaults>start(
                 answer -> stubs.apply(broker)
-                        .describeTopicDefaults(
-                                DescribeTopicDefaultsRequest.getDefaultInstance(),
-                                new UnlessUnsupported<>(broker, FEATURE, FEATURE_LEVEL, answer)),
+                        .describeTopicDefaults(DescribeTopicDefaultsRequest.getDefaultInstance(), answer),
                 found -> new ClusterDefaults(found.getStoredMap(), found.getConfiguredMap()));
     }
 
@@ -51,8 +46,7 @@ record GrpcDefaultsCalls(Function<BrokerAddress, AdminServiceGrpc.AdminServiceSt
                 .setValidateOnly(dryRun)
                 .build();
         return UnaryCall.<AlterTopicDefaultsResponse, Indexed<List<String>>>start(
-                answer -> stubs.apply(broker)
-                        .alterTopicDefaults(request, new UnlessUnsupported<>(broker, FEATURE, FEATURE_LEVEL, answer)),
+                answer -> stubs.apply(broker).alterTopicDefaults(request, answer),
                 done -> new Indexed<>(List.copyOf(done.getWarningsList()), done.getMetadataIndex()));
     }
 }

@@ -140,11 +140,7 @@ final class GrpcGroupCalls implements GroupCalls {
                 .setMemberId(memberId)
                 .build();
         return UnaryCall.<RemoveMemberResponse, Boolean>start(
-                        response -> stub(coordinator)
-                                .removeMember(
-                                        request,
-                                        UnlessUnsupported.since(coordinator, "removing a member", "0.6.0", response)),
-                        done -> true)
+                        response -> stub(coordinator).removeMember(request, response), done -> true)
                 .thenAccept(done -> {});
     }
 }

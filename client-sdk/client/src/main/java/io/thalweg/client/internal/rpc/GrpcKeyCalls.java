@@ -2,7 +2,6 @@ package io.thalweg.client.internal.rpc;
 
 import com.google.protobuf.ByteString;
 import com.google.protobuf.UnsafeByteOperations;
-import io.grpc.stub.StreamObserver;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.Header;
 import io.thalweg.client.api.Headers;
@@ -33,15 +32,13 @@ import org.jspecify.annotations.Nullable;
 
 /** The calls by key over gRPC. */
 record GrpcKeyCalls(Channels channels, long requestMillis) implements KeyCalls {
-    private static final int FEATURE_LEVEL = 6;
-
     @Override
     public CompletableFuture<Optional<ConsumerRecord<byte[], byte[]>>> latest(
             BrokerAddress broker, String topic, byte[] key) {
         LatestRequest request =
                 LatestRequest.newBuilder().setTopic(topic).setKey(wrap(key)).build();
         return UnaryCall.<LatestResponse, Optional<ConsumerRecord<byte[], byte[]>>>start(
-                answer -> stub(broker).latest(request, explained(broker, answer)),
+                answer -> stub(broker).latest(request, answer),
                 found -> found.hasRecord()
                         ? Optional.of(toRecord(topic, found.getPartition(), key, found.getRecord()))
                         : Optional.empty());
@@ -57,7 +54,7 @@ record GrpcKeyCalls(Channels channels, long requestMillis) implements KeyCalls {
                 .setTopicId(topicId == null ? ByteString.EMPTY : Ids.toBytes(topicId))
                 .build();
         return UnaryCall.<HistoryResponse, KeyPage>start(
-                answer -> stub(broker).history(request, explained(broker, answer)),
+                answer -> stub(broker).history(request, answer),
                 page -> new KeyPage(
                         page.getRecordsList().stream()
                                 .map(record -> toRecord(topic, page.getPartition(), key, record))
@@ -98,7 +95,7 @@ record GrpcKeyCalls(Channels channels, long requestMillis) implements KeyCalls {
             }
         }
         return UnaryCall.<KeyAppendResponse, RecordMetadata>start(
-                answer -> stub(broker).append(request.build(), explained(broker, answer)),
+                answer -> stub(broker).append(request.build(), answer),
                 stored -> new RecordMetadata(
                         new TopicPartition(topic, stored.getPartition()),
                         stored.getLastOffset(),
@@ -107,10 +104,6 @@ record GrpcKeyCalls(Channels channels, long requestMillis) implements KeyCalls {
 
     private KeyServiceGrpc.KeyServiceStub stub(BrokerAddress broker) {
         return KeyServiceGrpc.newStub(channels.to(broker)).withDeadlineAfter(requestMillis, TimeUnit.MILLISECONDS);
-    }
-
-    private static <A> StreamObserver<A> explained(BrokerAddress broker, StreamObserver<A> answer) {
-        return new UnlessUnsupported<>(broker, "reads and appends by key", FEATURE_LEVEL, answer);
     }
 
     private static ByteString wrap(byte[] bytes) {

@@ -1,13 +1,13 @@
 package io.thalweg.client.internal.rpc;
 
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.ClientSettings;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.security.Credentials;
 import io.thalweg.client.api.security.Tls;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.rpc.security.ChannelSecurity;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
+import io.thalweg.client.internal.runtime.cluster.ClientSettings;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.port.AccessCalls;
 import io.thalweg.client.internal.runtime.port.AdminCalls;
@@ -60,7 +60,6 @@ public final class GrpcNetwork implements Network {
             ClientSettings settings,
             @Nullable Tls tls,
             @Nullable Credentials credentials,
-            boolean useProxy,
             Clocks clocks,
             Supplier<RandomGenerator> random) {
         Undeployment.prepare();
@@ -68,7 +67,7 @@ public final class GrpcNetwork implements Network {
             this.channels = new Channels(
                     settings.clientId(),
                     new ChannelSecurity(tls, credentials, clocks, random, StatusMapper::toError),
-                    useProxy);
+                    settings.useProxy());
         } finally {
             Undeployment.clearThreadLocals();
         }

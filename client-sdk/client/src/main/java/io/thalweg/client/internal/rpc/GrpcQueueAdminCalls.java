@@ -36,7 +36,6 @@ import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
-import org.jspecify.annotations.Nullable;
 
 /** The calls that manage queues, on gRPC. */
 record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements QueueAdminCalls {
@@ -98,21 +97,17 @@ record GrpcQueueAdminCalls(Channels channels, long attemptMillis) implements Que
     }
 
     @Override
-    public CompletableFuture<Void> reset(
-            BrokerAddress broker,
-            OffsetPlan plan,
-            @Nullable Instant dueSince,
-            Map<TopicPartition, Long> ends,
-            boolean force) {
+    public CompletableFuture<Void> reset(BrokerAddress broker, OffsetPlan plan, boolean force) {
+
         var request = ResetQueueRequest.newBuilder().setGroup(plan.group()).setForce(force);
         plan.to()
                 .forEach((partition, offset) -> request.addOffsetsBuilder()
                         .setTopic(partition.topic())
                         .setPartition(partition.partition())
                         .setOffset(offset)
-                        .setEndOffset(ends.getOrDefault(partition, 0L)));
-        if (dueSince != null) {
-            request.setDueSinceMillis(dueSince.toEpochMilli());
+                        .setEndOffset(plan.ends().getOrDefault(partition, 0L)));
+        if (plan.time() != null) {
+            request.setDueSinceMillis(plan.time().toEpochMilli());
         }
         return call(broker, QueueAdminServiceGrpc.getResetQueueMethod(), request.build(), done -> done)
                 .thenAccept(done -> {});

@@ -4,8 +4,6 @@ import io.grpc.CallOptions;
 import io.grpc.MethodDescriptor;
 import io.grpc.stub.ClientCalls;
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.Compatibility;
 import io.thalweg.client.api.schema.ImportedSchemas;
 import io.thalweg.client.api.schema.ResolvedSchema;
@@ -27,7 +25,6 @@ import io.thalweg.proto.v1.FindSchemaRequest;
 import io.thalweg.proto.v1.GetSchemaConfigRequest;
 import io.thalweg.proto.v1.GetSchemaRequest;
 import io.thalweg.proto.v1.ImportSchemasRequest;
-import io.thalweg.proto.v1.ImportSchemasResponse;
 import io.thalweg.proto.v1.ListSchemasRequest;
 import io.thalweg.proto.v1.ListSchemasResponse;
 import io.thalweg.proto.v1.ListSubjectsRequest;
@@ -47,9 +44,6 @@ import org.jspecify.annotations.Nullable;
 
 /** The schema registry, on gRPC. Any broker accepts every call. */
 record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) implements SchemaAdmin {
-    private static final int FEATURE_LEVEL = 4;
-    private static final String UPGRADE = "upgrade all brokers, then run `thalweg cluster features --finalise 5`";
-
     @Override
     public SchemaAdmin matchingEqual() {
         return new GrpcSchemaAdmin(core, channels, true);
@@ -88,8 +82,7 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
 
     @Override
     public CompletableFuture<Integer> idOf(UUID guid) {
-        // A broker of 0.4.0 ignores the GUID. With a valid version, it reports that it found nothing.
-        var request = GetSchemaRequest.newBuilder().setGuid(guid.toString()).setVersion(SchemaVersion.LATEST);
+        var request = GetSchemaRequest.newBuilder().setGuid(guid.toString());
         return read(
                 SchemaServiceGrpc.getGetSchemaMethod(),
                 request.build(),
@@ -261,15 +254,7 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
     public CompletableFuture<SchemaConfig> setNormalize(String subject, @Nullable Boolean normalize) {
         var request =
                 AlterSchemaConfigRequest.newBuilder().setSubject(subject).setNormalize(Objects.toString(normalize, ""));
-        return change(SchemaServiceGrpc.getAlterSchemaConfigMethod(), request.build(), config -> {
-            // A broker of 0.4.0 ignores the field.
-            if (normalize != null && normalize && !config.hasNormalize()) {
-                throw ThalwegException.of(
-                        ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                        "the setting 'normalize' needs feature level 5: " + UPGRADE);
-            }
-            return SchemaMapping.toConfig(config);
-        });
+        return change(SchemaServiceGrpc.getAlterSchemaConfigMethod(), request.build(), SchemaMapping::toConfig);
     }
 
     @Override
@@ -343,28 +328,17 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
         for (var subject : request.getSubjectsBuilderList()) {
             Optional.ofNullable(extras.normalize().get(subject.getSubject())).ifPresent(subject::setNormalize);
         }
-        return change(SchemaServiceGrpc.getImportSchemasMethod(), request.build(), done -> {
-            List<String> warnings = new ArrayList<>(done.getWarningsList());
-            if (!done.getKnowsExtras()
-                    && (!extras.guids().isEmpty() || extras.normalize().containsValue(true))) {
-                warnings.add("The target stores neither GUIDs nor the setting 'normalize': " + UPGRADE
-                        + ", and copy again.");
-            }
-            return new ImportedSchemas(done.getAdded(), warnings);
-        });
+        return change(
+                SchemaServiceGrpc.getImportSchemasMethod(),
+                request.build(),
+                done -> new ImportedSchemas(done.getAdded(), List.copyOf(done.getWarningsList())));
     }
 
     @Override
     public CompletableFuture<Void> releaseId(int id) {
         var request = ImportSchemasRequest.newBuilder().setReleaseId(id).build();
-        return change(SchemaServiceGrpc.getImportSchemasMethod(), request, ImportSchemasResponse::getKnowsExtras)
-                .thenAccept(supported -> {
-                    if (!supported) {
-                        throw ThalwegException.of(
-                                ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                                "the cluster cannot release schema ids: " + UPGRADE);
-                    }
-                });
+        return change(SchemaServiceGrpc.getImportSchemasMethod(), request, Function.identity())
+                .thenAccept(done -> {});
     }
 
     @Override
@@ -392,10 +366,7 @@ record GrpcSchemaAdmin(ClientCore core, Channels channels, boolean matchEqual) i
         long timeoutMillis = Clocks.millisOf(core.settings().requestTimeout());
         CallOptions options = CallOptions.DEFAULT.withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
         return UnaryCall.<A, A>start(
-                response -> ClientCalls.asyncUnaryCall(
-                        channels.to(broker).newCall(method, options),
-                        request,
-                        new UnlessUnsupported<>(broker, "the schema registry", FEATURE_LEVEL, response)),
+                response -> ClientCalls.asyncUnaryCall(channels.to(broker).newCall(method, options), request, response),
                 Function.identity());
     }
 }

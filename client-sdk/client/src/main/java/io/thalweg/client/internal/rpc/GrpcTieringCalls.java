@@ -15,16 +15,10 @@ import java.util.function.Function;
 
 /** {@link TieringCalls} over gRPC. */
 record GrpcTieringCalls(Function<BrokerAddress, AdminServiceGrpc.AdminServiceStub> stubs) implements TieringCalls {
-
-    private static final String FEATURE = "continuous backups and moves of the tier";
-
     @Override
     public CompletableFuture<TieringState> describe(BrokerAddress broker) {
         return UnaryCall.<DescribeTieringResponse, TieringState>start(
-                answer -> stubs.apply(broker)
-                        .describeTiering(
-                                DescribeTieringRequest.getDefaultInstance(),
-                                new UnlessUnsupported<>(broker, FEATURE, 5, answer)),
+                answer -> stubs.apply(broker).describeTiering(DescribeTieringRequest.getDefaultInstance(), answer),
                 GrpcTieringCalls::state);
     }
 
@@ -50,9 +44,7 @@ record GrpcTieringCalls(Function<BrokerAddress, AdminServiceGrpc.AdminServiceStu
 
     private CompletableFuture<TieringState> alter(BrokerAddress broker, AlterTieringRequest request) {
         return UnaryCall.<DescribeTieringResponse, TieringState>start(
-                answer ->
-                        stubs.apply(broker).alterTiering(request, new UnlessUnsupported<>(broker, FEATURE, 5, answer)),
-                GrpcTieringCalls::state);
+                answer -> stubs.apply(broker).alterTiering(request, answer), GrpcTieringCalls::state);
     }
 
     private static TieringState state(DescribeTieringResponse tier) {

@@ -113,7 +113,7 @@ final class GrpcTransactionCalls implements TransactionCalls {
                 response -> method.accept(
                         TransactionServiceGrpc.newStub(channels.to(broker))
                                 .withDeadlineAfter(attemptMillis, TimeUnit.MILLISECONDS),
-                        new UnlessUnsupported<>(broker, "transactions", 3, response)),
+                        response),
                 mapping);
     }
 

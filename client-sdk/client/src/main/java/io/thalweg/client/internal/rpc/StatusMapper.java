@@ -71,11 +71,17 @@ final class StatusMapper {
             case RESOURCE_EXHAUSTED -> isTooLarge(status) ? ErrorReason.RECORD_TOO_LARGE : ErrorReason.OVERLOADED;
             case UNAUTHENTICATED -> ErrorReason.UNAUTHENTICATED;
             case PERMISSION_DENIED -> ErrorReason.FORBIDDEN;
-            case UNIMPLEMENTED, INVALID_ARGUMENT, NOT_FOUND, OUT_OF_RANGE, FAILED_PRECONDITION ->
-                ErrorReason.INVALID_REQUEST;
+            case UNIMPLEMENTED ->
+                isMissingMethod(status) ? ErrorReason.FEATURE_LEVEL_UNSUPPORTED : ErrorReason.INVALID_REQUEST;
+            case INVALID_ARGUMENT, NOT_FOUND, OUT_OF_RANGE, FAILED_PRECONDITION -> ErrorReason.INVALID_REQUEST;
             case INTERNAL, UNKNOWN, DATA_LOSS -> ErrorReason.INTERNAL;
             default -> isRefused(status) ? ErrorReason.UNREACHABLE : ErrorReason.CONNECTION_LOST;
         };
+    }
+
+    /** gRPC has one code for a broker that lacks a method and for a web server's 404. */
+    private static boolean isMissingMethod(io.grpc.Status status) {
+        return String.valueOf(status.getDescription()).startsWith("Method ");
     }
 
     /** gRPC has one code for a server that is busy and for a message that it will never take. */

@@ -93,7 +93,7 @@ final class BasketSplitterIT {
         ApplicationContextRunner trusting = application()
                 .withPropertyValues(
                         "thalweg.bootstrap=" + cluster.bootstrap(),
-                        "thalweg.security.authorities=" + cluster.authorities());
+                        "thalweg.security.authorities=" + cluster.ca());
 
         assertGetsIn(trusting, "token-file=" + token);
         assertGetsIn(trusting, "token=" + Files.readString(token).strip());

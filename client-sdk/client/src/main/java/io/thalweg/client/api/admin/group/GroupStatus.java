@@ -22,7 +22,7 @@ public final class GroupStatus {
         return description;
     }
 
-    /** Returns the stalls by member id. Brokers before 0.6.0 report none. */
+    /** Returns the stalls by member id. */
     public Map<String, MemberStall> stalls() {
         return stalls;
     }

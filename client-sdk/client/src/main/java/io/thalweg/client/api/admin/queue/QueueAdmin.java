@@ -12,8 +12,8 @@ import java.util.concurrent.CompletableFuture;
 
 /**
  * Manages queues. A queue is a share group, and has the ACLs of a group of its name. Calls fail with
- * {@code FEATURE_LEVEL_UNSUPPORTED} below feature level 3, and with {@code WRONG_GROUP_TYPE} if the name belongs to a
- * consumer group. Naming a dead-letter topic requires {@code WRITE} on it. Thread-safe.
+ * {@code WRONG_GROUP_TYPE} if the name belongs to a consumer group. Naming a dead-letter topic requires {@code WRITE}
+ * on it. Thread-safe.
  */
 public interface QueueAdmin {
     /** The setting that names a queue's dead-letter topic. */
@@ -53,9 +53,8 @@ public interface QueueAdmin {
      * Plans a reset without applying it. If {@code topics} is empty, the queue must exist, and the plan covers all
      * topics that it has read.
      *
-     * <p>A plan for a time keeps that time for {@link #applyReset}. So does a plan that is built from its {@code
-     * group()} or from the keys of its {@code to()}, for each unchanged offset. A plan that was serialized has only
-     * offsets; pass it to {@link #applyResetToTime}.
+     * <p>A plan for a time has that time, for {@link #applyReset}. A plan that is rebuilt from its offsets alone does
+     * not; pass it to {@link #applyResetToTime}.
      */
     CompletableFuture<OffsetPlan> planReset(String group, Collection<String> topics, Position position);
 
@@ -64,7 +63,7 @@ public interface QueueAdmin {
      * finished, and earlier ones are never delivered. Fails with {@code GROUP_NOT_EMPTY} while the queue has members.
      *
      * <p>If the plan is for a time, a queue with {@code schedule=timestamp} also skips the records that were due before
-     * it. Below feature level 4, the call applies the offsets alone, and logs a warning.
+     * it.
      *
      * @param force if false, the call also fails while workers hold records of these partitions
      */
@@ -79,8 +78,8 @@ public interface QueueAdmin {
     CompletableFuture<Void> delete(String group, boolean force);
 
     /**
-     * Lists the records of a partition that are not due yet, in offset order. Requires feature level 4,
-     * {@code DESCRIBE} on the group, and {@code READ} on the topic.
+     * Lists the records of a partition that are not due yet, in offset order. Requires {@code DESCRIBE} on the group,
+     * and {@code READ} on the topic.
      *
      * @param limit a shorter result is complete; otherwise, continue after its last offset
      */
@@ -90,8 +89,7 @@ public interface QueueAdmin {
     }
 
     /**
-     * Finishes a record that is not due yet, for this queue only. Requires feature level 4, and {@code READ} on the
-     * group and on the topic.
+     * Finishes a record that is not due yet, for this queue only. Requires {@code READ} on the group and on the topic.
      *
      * @return false if the record does not exist, is due, or is finished
      */
@@ -116,7 +114,7 @@ public interface QueueAdmin {
 
     /**
      * Like {@link #applyReset}. A queue with {@code schedule=timestamp} also skips the existing records that were due
-     * before the time. Fails with {@code FEATURE_LEVEL_UNSUPPORTED} below feature level 4.
+     * before the time.
      */
     default CompletableFuture<Void> applyResetToTime(OffsetPlan plan, Instant time, boolean force) {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("applyResetToTime"));

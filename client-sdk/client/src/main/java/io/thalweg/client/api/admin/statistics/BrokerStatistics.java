@@ -80,7 +80,7 @@ public final class BrokerStatistics {
         return Optional.ofNullable(tier);
     }
 
-    /** Returns how the store uses the disk; empty for a broker before version 0.3.0. */
+    /** Returns how the store uses the disk, if the broker reports it. */
     public Optional<StoreStatistics> store() {
         return Optional.ofNullable(store);
     }

@@ -19,7 +19,7 @@ record EncryptedChannels(ClientTls context) {
 
     /** Reads the files; null for plaintext. */
     static @Nullable EncryptedChannels of(@Nullable Tls trust, @Nullable Credentials credentials) {
-        TlsFiles anonymous = new TlsFiles(null, null, trust == null ? null : trust.authorities());
+        TlsFiles anonymous = new TlsFiles(null, null, trust == null ? null : trust.ca());
         TlsFiles files = credentials == null ? anonymous : credentials.dispatch(new WithCertificate(anonymous));
         if (trust == null && files.certificate() != null) {
             throw ThalwegException.of(

@@ -5,8 +5,6 @@ import io.grpc.Channel;
 import io.grpc.ClientCall;
 import io.grpc.Metadata;
 import io.grpc.Status;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.internal.credential.ScramClient;
 import io.thalweg.proto.v1.AuthServiceGrpc;
 import io.thalweg.proto.v1.LoginRequest;
@@ -95,10 +93,7 @@ final class PasswordLogin {
 
         @Override
         public void onClose(Status status, Metadata trailers) {
-            if (status.getCode() == Status.Code.UNIMPLEMENTED) {
-                session.completeExceptionally(ThalwegException.of(
-                        ErrorReason.UNAUTHENTICATED, "the broker's release does not support passwords; upgrade it"));
-            } else if (!session.isDone()) {
+            if (!session.isDone()) {
                 session.completeExceptionally(
                         tools.errors().apply(status.asException(trailers)).toException());
             }

@@ -1,8 +1,6 @@
 package io.thalweg.client.internal.runtime.admin;
 
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessAdmin;
 import io.thalweg.client.api.access.AccessDecision;
 import io.thalweg.client.api.access.AccessMode;
@@ -22,7 +20,6 @@ import io.thalweg.client.api.access.rule.AclEntry;
 import io.thalweg.client.api.access.rule.Operation;
 import io.thalweg.client.api.access.rule.PatternType;
 import io.thalweg.client.api.access.rule.Resource;
-import io.thalweg.client.api.access.rule.RoleRule;
 import io.thalweg.client.internal.credential.ApiToken;
 import io.thalweg.client.internal.credential.ScramKeys;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
@@ -42,7 +39,6 @@ import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
-import java.util.Optional;
 import java.util.TreeMap;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -175,14 +171,7 @@ public final class ClusterAccess implements AccessAdmin {
     }
 
     private CompletableFuture<List<AclEntry>> add(List<AclEntry> acls) {
-        // Brokers of releases before 0.3.0 would store such an ACL.
-        Optional<String> problem = acls.stream()
-                .flatMap(rule -> rule.resource().whyUnmatchable().stream())
-                .findFirst();
-        if (problem.isPresent()) {
-            return CompletableFuture.failedFuture(ThalwegException.of(ErrorReason.INVALID_REQUEST, problem.get()));
-        }
-        return ifSupported(hasRoles(acls), () -> change(broker -> calls().addRules(broker, acls, allowIneffective)));
+        return change(broker -> calls().addRules(broker, acls, allowIneffective));
     }
 
     @Override
@@ -196,7 +185,7 @@ public final class ClusterAccess implements AccessAdmin {
     }
 
     private CompletableFuture<List<AclEntry>> remove(List<AclEntry> acls) {
-        return ifSupported(hasRoles(acls), () -> change(broker -> calls().removeRules(broker, acls)));
+        return change(broker -> calls().removeRules(broker, acls));
     }
 
     @Override
@@ -234,28 +223,7 @@ public final class ClusterAccess implements AccessAdmin {
         if (resource.pattern() != PatternType.LITERAL) {
             throw new IllegalArgumentException("test a name, not the prefix " + resource.name());
         }
-        return ifSupported(
-                !roles.isEmpty(), () -> core.onAny(broker -> calls().test(broker, user, roles, operation, resource)));
-    }
-
-    /** A broker of an earlier release would ignore the roles of a test, and report a role's ACL as lacking a user. */
-    private <T> CompletableFuture<T> ifSupported(boolean hasRoles, Supplier<CompletableFuture<T>> call) {
-        if (!hasRoles) {
-            return call.get();
-        }
-        return core.onAny(core.network().admin()::describeFeatures).thenCompose(levels -> {
-            if (levels.finalised() < RoleRule.FEATURE_LEVEL) {
-                throw ThalwegException.of(
-                        ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                        "roles require feature level " + RoleRule.FEATURE_LEVEL + ", but the cluster is at level "
-                                + levels.finalised());
-            }
-            return call.get();
-        });
-    }
-
-    private static boolean hasRoles(List<AclEntry> acls) {
-        return acls.stream().anyMatch(RoleRule.class::isInstance);
+        return core.onAny(broker -> calls().test(broker, user, roles, operation, resource));
     }
 
     private static List<AccessRule> ofUsers(List<AclEntry> acls) {

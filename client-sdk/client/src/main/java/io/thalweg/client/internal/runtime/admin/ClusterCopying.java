@@ -46,7 +46,6 @@ import java.util.stream.Collectors;
 public final class ClusterCopying implements Copying {
 
     private static final String COORDINATOR_TOPIC = "__coordinator";
-    private static final int ACCESS_FEATURE_LEVEL = 2;
 
     /** A commit is one batch, and each position may have 4,096 characters of metadata. */
     private static final int POSITIONS_IN_A_CALL = 64;
@@ -124,14 +123,7 @@ public final class ClusterCopying implements Copying {
     }
 
     private Optional<ClusterCut> cut(Map<String, UUID> topics, boolean partial) {
-        try {
-            return Optional.of(await(core.onAny(broker -> calls.cut(broker, topics, partial))));
-        } catch (ThalwegException e) {
-            if (e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-                throw e;
-            }
-            return Optional.empty();
-        }
+        return Optional.of(await(core.onAny(broker -> calls.cut(broker, topics, partial))));
     }
 
     @Override
@@ -271,9 +263,7 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public ExportedAccess exportAccess() {
-        return await(new ClusterAdmin(core).describeFeatures()).finalised() < ACCESS_FEATURE_LEVEL
-                ? ExportedAccess.NONE
-                : await(core.onAny(broker -> shardCount(broker).thenCompose(fresh -> calls.exportAccess(broker))));
+        return await(core.onAny(broker -> shardCount(broker).thenCompose(fresh -> calls.exportAccess(broker))));
     }
 
     @Override

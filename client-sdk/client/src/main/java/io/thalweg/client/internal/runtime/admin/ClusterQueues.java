@@ -16,21 +16,17 @@ import io.thalweg.client.internal.runtime.port.QueueAdminCalls;
 import java.time.Instant;
 import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
-import org.slf4j.Logger;
-import org.slf4j.LoggerFactory;
+import java.util.function.Supplier;
 
 /** The part of the admin service that deals with queues. */
 record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
-    private static final Logger LOG = LoggerFactory.getLogger(ClusterQueues.class);
     private static final int MAX_PAGE_JOBS = 1_000;
-    private static final int RESET_TO_TIME_LEVEL = 4;
 
     @Override
     public CompletableFuture<Boolean> create(String group, Map<String, String> settings) {
@@ -102,27 +98,23 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
     @Override
     public CompletableFuture<OffsetPlan> planReset(String group, Collection<String> topics, Position position) {
         Objects.requireNonNull(position, "the position must not be null");
-        return plan(group, List.copyOf(topics), position, true);
+        List<String> names = List.copyOf(topics);
+        var found = names.isEmpty() ? find(group, false) : findOrEmpty(group);
+        return core.callbacks()
+                .handOver(found.thenCompose(queue -> groups.planReset(group, queue.startOffsets(), names, position))
+                        .thenCompose(plan -> position instanceof Position.AtTime at
+                                ? withTime(plan, at.time())
+                                : CompletableFuture.completedFuture(plan)));
     }
 
     @Override
     public CompletableFuture<OffsetPlan> planResetToTime(String group, Collection<String> topics, Instant time) {
-        return plan(group, List.copyOf(topics), Position.time(time), false);
+        return planReset(group, topics, Position.time(time));
     }
 
-    private CompletableFuture<OffsetPlan> plan(
-            String group, List<String> topics, Position position, boolean carriesTime) {
-        var found = topics.isEmpty() ? find(group, false) : findOrEmpty(group);
-        return core.callbacks()
-                .handOver(found.thenCompose(queue -> groups.planReset(group, queue.startOffsets(), topics, position))
-                        .thenCompose(plan -> carriesTime && position instanceof Position.AtTime at
-                                ? ends(plan).thenApply(ends -> PlanOrigins.remember(plan, at.time(), ends))
-                                : CompletableFuture.completedFuture(PlanOrigins.remember(plan, null, Map.of()))));
-    }
-
-    private CompletableFuture<Map<TopicPartition, Long>> ends(OffsetPlan plan) {
+    private CompletableFuture<OffsetPlan> withTime(OffsetPlan plan, Instant time) {
         return groups.planReset(plan.group(), plan.to(), List.of(), Position.latest())
-                .thenApply(OffsetPlan::to);
+                .thenApply(latest -> new OffsetPlan(plan.group(), plan.from(), plan.to(), time, latest.to()));
     }
 
     private CompletableFuture<QueueDescription> findOrEmpty(String group) {
@@ -140,75 +132,31 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
     @Override
     public CompletableFuture<Void> applyReset(OffsetPlan plan, boolean force) {
         Objects.requireNonNull(plan, "the plan must not be null");
-        var endsByTime = PlanOrigins.endsByTime(plan);
         return core.callbacks()
                 .handOver(
-                        endsByTime.isEmpty()
-                                ? resetOffsets(plan, force)
-                                : findOrEmpty(plan.group())
-                                        .thenCompose(queue -> isScheduled(queue)
-                                                ? resetToTimes(plan, endsByTime, force)
-                                                : resetOffsets(plan, force)));
-    }
-
-    private CompletableFuture<Void> resetOffsets(OffsetPlan plan, boolean force) {
-        return core.changeOnAny(broker -> calls().reset(broker, plan, null, Map.of(), force));
-    }
-
-    /** A request has one time, so a merged plan takes several. The first includes the partitions without a time. */
-    private CompletableFuture<Void> resetToTimes(
-            OffsetPlan plan, Map<Instant, Map<TopicPartition, Long>> endsByTime, boolean force) {
-        Map<TopicPartition, Long> offsets = new HashMap<>(plan.to());
-        endsByTime.values().forEach(ends -> offsets.keySet().removeAll(ends.keySet()));
-        CompletableFuture<Void> done = CompletableFuture.allOf();
-        for (var timed : endsByTime.entrySet()) {
-            timed.getValue()
-                    .keySet()
-                    .forEach(partition -> offsets.put(partition, plan.to().get(partition)));
-            var part = new OffsetPlan(plan.group(), plan.from(), offsets);
-            offsets.clear();
-            done = done.thenCompose(previous -> resetScheduled(part, timed.getKey(), timed.getValue(), force)
-                    .exceptionallyCompose(problem -> resetAtLowerLevel(part, force, problem)));
-        }
-        return done;
-    }
-
-    /** Programs of 0.3.0 must keep working at feature level 3, which can store only an offset. */
-    private CompletableFuture<Void> resetAtLowerLevel(OffsetPlan plan, boolean force, Throwable problem) {
-        if (ThalwegException.from(problem).reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-            return CompletableFuture.failedFuture(problem);
-        }
-        return resetOffsets(plan, force)
-                .thenRun(() -> LOG.warn(
-                        "Scheduled queue {} was reset by offset and may repeat older jobs. To skip these jobs,"
-                                + " finalize feature level 4 and repeat the reset.",
-                        plan.group()));
+                        plan.time() == null
+                                ? reset(plan, force)
+                                : resetToTime(plan, () -> CompletableFuture.completedFuture(plan), force));
     }
 
     @Override
     public CompletableFuture<Void> applyResetToTime(OffsetPlan plan, Instant time, boolean force) {
         Instant clamped = new Position.AtTime(time).time();
-        return core.callbacks()
-                .handOver(findOrEmpty(plan.group())
-                        .thenCompose(queue -> isScheduled(queue)
-                                ? ends(plan).thenCompose(ends -> resetScheduled(plan, clamped, ends, force))
-                                : resetOffsets(plan, force)));
+        return core.callbacks().handOver(resetToTime(plan, () -> withTime(plan, clamped), force));
     }
 
-    private CompletableFuture<Void> resetScheduled(
-            OffsetPlan plan, Instant time, Map<TopicPartition, Long> ends, boolean force) {
-        return core.onAny(core.network().admin()::describeFeatures).thenCompose(levels -> {
-            // An older broker would ignore the time.
-            if (levels.finalised() < RESET_TO_TIME_LEVEL) {
-                throw ThalwegException.of(
-                        ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                        "a reset of a scheduled queue to a time needs feature level " + RESET_TO_TIME_LEVEL
-                                + "; finish the upgrade, or specify an offset",
-                        Map.of("level", Integer.toString(RESET_TO_TIME_LEVEL)),
-                        null);
-            }
-            return core.changeOnAny(broker -> calls().reset(broker, plan, time, ends, force));
-        });
+    /** Applies the plan with a time to a scheduled queue, and only the offsets to any other queue. */
+    private CompletableFuture<Void> resetToTime(
+            OffsetPlan plan, Supplier<CompletableFuture<OffsetPlan>> timed, boolean force) {
+        return findOrEmpty(plan.group())
+                .thenCompose(queue -> isScheduled(queue)
+                        ? timed.get()
+                        : CompletableFuture.completedFuture(new OffsetPlan(plan.group(), plan.from(), plan.to())))
+                .thenCompose(chosen -> reset(chosen, force));
+    }
+
+    private CompletableFuture<Void> reset(OffsetPlan plan, boolean force) {
+        return core.changeOnAny(broker -> calls().reset(broker, plan, force));
     }
 
     @Override

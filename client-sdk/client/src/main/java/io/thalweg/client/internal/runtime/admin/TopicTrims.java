@@ -1,10 +1,7 @@
 package io.thalweg.client.internal.runtime.admin;
 
-import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.admin.FeatureLevels;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.admin.trim.PartitionTrim;
@@ -21,7 +18,6 @@ import java.util.stream.Collectors;
 
 /** Plans and applies trims. Each partition is a matter of its leader. */
 final class TopicTrims {
-    private static final int FEATURE_LEVEL = 2;
     private static final long HIGH_WATERMARK = -1;
 
     private final ClientCore core;
@@ -38,9 +34,7 @@ final class TopicTrims {
     }
 
     CompletableFuture<TrimPlan> plan(String name, Function<TopicDescription, Map<Integer, Position>> positions) {
-        return core.onAny(core.network().admin()::describeFeatures)
-                .thenAccept(TopicTrims::requireLevel)
-                .thenCompose(none -> core.onAny(broker -> core.network().admin().describeTopic(broker, name)))
+        return core.onAny(broker -> core.network().admin().describeTopic(broker, name))
                 .thenCompose(topic -> {
                     List<CompletableFuture<PartitionTrim>> asked = new ArrayList<>();
                     new TreeMap<>(positions.apply(topic))
@@ -48,17 +42,6 @@ final class TopicTrims {
                                     asked.add(plan(new TopicPartition(name, index), topic.topicId(), before)));
                     return gathered(name, topic.topicId(), asked);
                 });
-    }
-
-    /** A leader of an older release does not know the call, and could not say why. */
-    private static void requireLevel(FeatureLevels levels) {
-        if (levels.finalised() < FEATURE_LEVEL) {
-            throw ThalwegException.withoutEffect(
-                    ErrorReason.FEATURE_LEVEL_UNSUPPORTED,
-                    "trimming needs feature level " + FEATURE_LEVEL + ", and the cluster uses " + levels.finalised(),
-                    Map.of("level", Integer.toString(FEATURE_LEVEL)),
-                    null);
-        }
     }
 
     private CompletableFuture<PartitionTrim> plan(TopicPartition partition, UUID topicId, Position before) {

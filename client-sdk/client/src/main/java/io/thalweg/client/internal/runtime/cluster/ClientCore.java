@@ -1,7 +1,6 @@
 package io.thalweg.client.internal.runtime.cluster;
 
 import io.thalweg.client.api.BrokerAddress;
-import io.thalweg.client.api.ClientSettings;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
@@ -31,7 +30,6 @@ public final class ClientCore {
     private static final long MISSING_GRACE_NANOS = 1_000_000_000;
 
     private final ClientSettings settings;
-    private final ClientOptions options;
     private final Meters meters;
     private final Interceptors interceptors;
     private final ConnectionState connection;
@@ -51,16 +49,14 @@ public final class ClientCore {
 
     public ClientCore(
             ClientSettings settings,
-            ClientOptions options,
             Network network,
             Supplier<UUID> callIds,
             Clocks clocks,
             Shared<SharedThreads>.Lease threads,
             String name) {
         this.settings = settings;
-        this.options = options;
         this.meters = new Meters(nameOf(settings));
-        this.interceptors = new Interceptors(options.interceptors());
+        this.interceptors = new Interceptors(settings.interceptors());
         this.network = network;
         this.callIds = callIds;
         this.clocks = clocks;
@@ -78,10 +74,6 @@ public final class ClientCore {
 
     public ClientSettings settings() {
         return settings;
-    }
-
-    public ClientOptions options() {
-        return options;
     }
 
     public Meters meters() {

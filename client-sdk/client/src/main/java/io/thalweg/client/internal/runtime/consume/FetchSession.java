@@ -216,7 +216,7 @@ final class FetchSession {
     }
 
     String rack() {
-        return core.options().rack();
+        return core.settings().rack();
     }
 
     OffsetReset resetPolicy() {

@@ -10,8 +10,6 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecords;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.GroupSettings;
-import io.thalweg.client.api.consumer.Isolation;
-import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.runtime.cluster.Answers;
@@ -63,15 +61,15 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
 
     private volatile boolean closed;
 
-    public PollConsumer(ClientCore core, ConsumerSettings<K, V> settings, Isolation isolation, PollLimits limits) {
+    public PollConsumer(ClientCore core, ConsumerSettings<K, V> settings) {
         this.core = core;
         GroupSettings membership = settings.group();
-        this.liveness = new PollLiveness(membership, limits);
+        this.liveness = new PollLiveness(membership);
         this.group = membership == null ? null : new GroupCoordination(core, membership, liveness, buffer::wake);
         GroupOffsets offsets = group == null ? null : group.offsets();
-        this.session = new FetchSession(core, settings.fetch(), isolation, buffer, offsets);
+        this.session = new FetchSession(core, settings.fetch(), settings.isolation(), buffer, offsets);
         this.reader = new RecordReader<>(session, buffer, settings);
-        this.lag = new ConsumerLag(core, settings.fetch().reset(), isolation, offsets);
+        this.lag = new ConsumerLag(core, settings.fetch().reset(), settings.isolation(), offsets);
         this.gauges = new ConsumerGauges(core, session.groupName(), reader, session, lag);
         if (group != null) {
             group.attach(reader);
@@ -392,7 +390,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
 
     @Override
     public void close() {
-        close(core.options().closeTimeout());
+        close(core.settings().closeTimeout());
     }
 
     @Override

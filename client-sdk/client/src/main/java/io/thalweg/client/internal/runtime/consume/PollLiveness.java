@@ -3,7 +3,6 @@ package io.thalweg.client.internal.runtime.consume;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.GroupSettings;
-import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import java.time.Duration;
 import java.util.Map;
@@ -22,7 +21,8 @@ public final class PollLiveness {
     /** A thread that has polled this recently is not observed. If it ends meanwhile, its grace counts from its poll. */
     private static final long RECENT_NANOS = 1_000_000_000;
 
-    private final PollLimits limits;
+    private final @Nullable Duration maxPollInterval;
+    private final boolean leaveOnThreadExit;
     private final long graceNanos;
     private @Nullable Thread poller;
     private boolean changedThreads;
@@ -32,8 +32,9 @@ public final class PollLiveness {
     private long graceStartNanos;
     private int lastCommitHash;
 
-    public PollLiveness(@Nullable GroupSettings group, PollLimits limits) {
-        this.limits = limits;
+    public PollLiveness(@Nullable GroupSettings group) {
+        this.maxPollInterval = group == null ? null : group.maxPollInterval();
+        this.leaveOnThreadExit = group == null || group.leaveOnThreadExit();
         this.graceNanos = Math.max(MIN_GRACE_NANOS, group == null ? 0 : Clocks.nanosOf(group.sessionTimeout()));
     }
 
@@ -83,20 +84,20 @@ public final class PollLiveness {
 
     /** Returns how long {@link #reasonToLeave} need not be called, because the application has polled recently. */
     public synchronized long nanosUntilCheck(long nowNanos) {
-        Duration limit = limits.maxPollInterval();
+        Duration limit = maxPollInterval;
         return Math.min(RECENT_NANOS, limit == null ? RECENT_NANOS : Clocks.nanosOf(limit)) - idleNanos(nowNanos);
     }
 
     /** Returns the cause and its remedy, or null if the member stays. Call it often: it also observes the thread. */
     public synchronized @Nullable String reasonToLeave(long nowNanos) {
-        Duration limit = limits.maxPollInterval();
+        Duration limit = maxPollInterval;
         if (limit != null && idleNanos(nowNanos) > Clocks.nanosOf(limit)) {
             return "it has not polled within its maxPollInterval of " + Clocks.millisOf(limit)
                     + " ms. Raise maxPollInterval, or lower maxPollRecords";
         }
         if (poller == null || poller.isAlive()) {
             graceStartNanos = nowNanos;
-        } else if (limits.leaveOnThreadExit() && !movesBetweenThreads && nowNanos - graceStartNanos >= graceNanos) {
+        } else if (leaveOnThreadExit && !movesBetweenThreads && nowNanos - graceStartNanos >= graceNanos) {
             return "its polling thread " + poller.getName() + " has ended. Close the consumer in a finally block,"
                     + " or set leaveOnThreadExit(false) if another thread continues the work";
         }

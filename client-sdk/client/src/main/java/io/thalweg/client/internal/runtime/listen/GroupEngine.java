@@ -5,7 +5,6 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.consumer.FetchSettings;
 import io.thalweg.client.api.consumer.Isolation;
-import io.thalweg.client.api.consumer.PollLimits;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.serde.Serdes;
@@ -50,9 +49,8 @@ final class GroupEngine implements ListenerEngine {
         FetchSettings fetch = new FetchSettings(POLL_RECORDS, FETCH_BYTES, settings.reset());
         consumer = new PollConsumer<>(
                 core,
-                new ConsumerSettings<>(Serdes.bytes(), Serdes.bytes(), fetch, settings.membership()),
-                Isolation.READ_COMMITTED,
-                PollLimits.DEFAULT);
+                new ConsumerSettings<>(
+                        Serdes.bytes(), Serdes.bytes(), fetch, Isolation.READ_COMMITTED, settings.membership()));
         consumer.control().reportStalls(watchdog::longestStall);
         BooleanSupplier surelyMember = consumer.control()::isSurelyMember;
         queue = new WorkQueue(settings, core.clocks(), surelyMember, consumer::wakeup);

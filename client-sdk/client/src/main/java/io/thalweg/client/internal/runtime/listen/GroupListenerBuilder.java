@@ -167,7 +167,7 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
             throw new IllegalArgumentException("scheduled requires a queue; call queue()");
         }
         GroupSettings membership =
-                new GroupSettings(group, staticId, sessionTimeout, Assignor.UNIFORM_STICKY, Duration.ZERO);
+                new GroupSettings(group, staticId, sessionTimeout, Assignor.UNIFORM_STICKY, Duration.ZERO, null, true);
         return factory.apply(new ListenerSettings<>(
                 keys,
                 values,

@@ -64,7 +64,7 @@ final class ListenerStatus {
     /** Begins the end, with the whole drain time unless the client's close timeout is shorter. */
     void stop() {
         Duration whole = Duration.ofNanos(drainNanos + LEAVE_NANOS);
-        Duration allowed = core.options().closeTimeoutOr(whole);
+        Duration allowed = core.settings().closeTimeoutOr(whole);
         if (allowed.compareTo(whole) < 0) {
             stop(allowed);
         } else {

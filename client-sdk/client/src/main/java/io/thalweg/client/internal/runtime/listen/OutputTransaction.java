@@ -8,6 +8,7 @@ import io.thalweg.client.api.producer.BatchingSettings;
 import io.thalweg.client.api.producer.BufferFull;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.DeliverySettings;
+import io.thalweg.client.api.producer.Keyless;
 import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serdes;
@@ -34,6 +35,7 @@ final class OutputTransaction {
             Serdes.bytes(),
             Serdes.bytes(),
             new Murmur2Partitioner(),
+            Keyless.ADAPTIVE,
             new BatchingSettings(
                     Duration.ofMillis(5),
                     256 << 10,

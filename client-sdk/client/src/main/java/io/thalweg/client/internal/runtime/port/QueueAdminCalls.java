@@ -7,12 +7,10 @@ import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
 import io.thalweg.client.api.admin.queue.ScheduledJob;
-import java.time.Instant;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
-import org.jspecify.annotations.Nullable;
 
 /** Single attempts of the calls that manage queues. Every broker accepts them. */
 public interface QueueAdminCalls {
@@ -28,13 +26,7 @@ public interface QueueAdminCalls {
 
     CompletableFuture<QueueStatus<QueueDescription>> describe(BrokerAddress broker, String group, boolean withFigures);
 
-    /** @param ends the end offsets, if there is a time */
-    CompletableFuture<Void> reset(
-            BrokerAddress broker,
-            OffsetPlan plan,
-            @Nullable Instant dueSince,
-            Map<TopicPartition, Long> ends,
-            boolean force);
+    CompletableFuture<Void> reset(BrokerAddress broker, OffsetPlan plan, boolean force);
 
     CompletableFuture<Void> delete(BrokerAddress broker, String group, boolean force);
 

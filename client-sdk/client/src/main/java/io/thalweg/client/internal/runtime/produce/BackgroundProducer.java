@@ -56,7 +56,7 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
         this.core = core;
         this.settings = settings;
         this.budget = new MemoryBudget(settings.batching().bufferMemory(), InFlightLimit.MIN_BYTES);
-        this.serializer = new RecordSerializer<>(settings, core.options().recordClock());
+        this.serializer = new RecordSerializer<>(settings, core.settings().recordClock());
         this.intercepted = !core.interceptors().isEmpty();
         this.meters =
                 new ProducerMeters(core.meters(), budget, settings.batching().batchSize());
@@ -286,6 +286,6 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
 
     @Override
     public void close() {
-        close(core.options().closeTimeoutOr(settings.delivery().deliveryTimeout()));
+        close(core.settings().closeTimeoutOr(settings.delivery().deliveryTimeout()));
     }
 }

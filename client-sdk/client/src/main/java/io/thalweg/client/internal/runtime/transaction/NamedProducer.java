@@ -67,7 +67,7 @@ public final class NamedProducer<K, V> implements TransactionalProducer<K, V> {
             Runnable onClosed) {
         this.core = core;
         this.settings = settings;
-        this.serializer = new RecordSerializer<>(settings, core.options().recordClock());
+        this.serializer = new RecordSerializer<>(settings, core.settings().recordClock());
         this.writer = writer;
         this.session = CoordinatorSession.named(core, transactionalId, timeout == null ? 0 : (int) timeout.toMillis());
         this.onClosed = onClosed;
@@ -288,6 +288,6 @@ public final class NamedProducer<K, V> implements TransactionalProducer<K, V> {
 
     @Override
     public void close() {
-        close(core.options().closeTimeout());
+        close(core.settings().closeTimeout());
     }
 }

@@ -42,7 +42,6 @@ final class SilentBrokersTest {
         assertThat(probes).hasSize(2);
     }
 
-    /** Release 0.1.0 does not know the request. */
     @Test
     void shouldCountARejectedProbeAsAResponse() {
         failCall(ErrorReason.TIMED_OUT);

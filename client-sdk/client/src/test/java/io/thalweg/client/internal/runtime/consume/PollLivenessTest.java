@@ -6,7 +6,6 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.Assignor;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.GroupSettings;
-import io.thalweg.client.api.consumer.PollLimits;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
@@ -15,10 +14,13 @@ import org.junit.jupiter.api.Test;
 final class PollLivenessTest {
     private static final long SECOND = 1_000_000_000;
     private static final long HOUR = 3_600 * SECOND;
-    private static final GroupSettings GROUP =
-            new GroupSettings("billing", "", Duration.ofSeconds(10), Assignor.UNIFORM_STICKY, Duration.ZERO);
 
-    private final PollLiveness liveness = new PollLiveness(GROUP, PollLimits.DEFAULT);
+    private final PollLiveness liveness = withInterval(null);
+
+    private static PollLiveness withInterval(Duration maxPollInterval) {
+        return new PollLiveness(new GroupSettings(
+                "billing", "", Duration.ofSeconds(10), Assignor.UNIFORM_STICKY, Duration.ZERO, maxPollInterval, true));
+    }
 
     private static void onThreadThatEnds(Runnable work) throws InterruptedException {
         Thread thread = new Thread(work, "poller");
@@ -82,7 +84,7 @@ final class PollLivenessTest {
 
     @Test
     void shouldNotCountTheWaitForRecordsTowardTheInterval() {
-        var limited = new PollLiveness(GROUP, new PollLimits(Duration.ofSeconds(1), true));
+        var limited = withInterval(Duration.ofSeconds(1));
         limited.polled(0);
         limited.waiting();
         assertThat(limited.reasonToLeave(HOUR)).isNull();

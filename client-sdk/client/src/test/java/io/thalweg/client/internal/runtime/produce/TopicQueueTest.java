@@ -77,10 +77,15 @@ final class TopicQueueTest {
 
     private static ProducerSettings<?, ?> settings(Keyless keyless) {
         List<ProducerSettings<?, ?>> built = new ArrayList<>();
-        new ProducerBuilder<String, String>(Serdes.string(), Serdes.string(), Partitioner.murmur2(), settings -> {
-                    built.add(settings);
-                    return FakeProducer.of(Serdes.string(), Serdes.string());
-                })
+        new ProducerBuilder<String, String>(
+                        Serdes.string(),
+                        Serdes.string(),
+                        Partitioner.murmur2(),
+                        settings -> {
+                            built.add(settings);
+                            return FakeProducer.of(Serdes.string(), Serdes.string());
+                        },
+                        null)
                 .keyless(keyless)
                 .build();
         return built.get(0);
