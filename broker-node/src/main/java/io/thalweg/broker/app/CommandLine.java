@@ -32,12 +32,14 @@ record CommandLine(
 
     static final String USAGE = """
             Usage: thalweg server [--config FILE] [--set KEY=VALUE]... [--broker-id-from-hostname] [--dev] [--check]
+                                  [--upgrade]
 
               --config FILE               properties file, see docs/operations/configuration.md
               --set KEY=VALUE             overrides one key of the file and the environment; may be repeated
               --broker-id-from-hostname   broker.id is the number at the end of the host name, plus one
               --dev                       run one unsecured broker with a Kafka port and the console; needs no settings
               --check                     say what would go wrong with these settings on this host; start nothing
+              --upgrade                   all brokers of earlier releases are stopped: upgrade data below format 6
               --help                      print this
             After the loss of a majority of the voters, see thalweg server recover --help.
             """;
@@ -60,6 +62,7 @@ record CommandLine(
                 case "--config" -> config = Path.of(valueOf(argument, arguments, ++index));
                 case "--set" -> assignments.add(valueOf(argument, arguments, ++index));
                 case "--broker-id-from-hostname" -> idFromHostname = true;
+                case "--upgrade" -> assignments.add("upgrade=true");
                 case "--dev" -> dev = true;
                 case "--check" -> check = true;
                 case "--help", "-h" -> help = true;

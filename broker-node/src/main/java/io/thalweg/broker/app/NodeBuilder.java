@@ -143,7 +143,8 @@ final class NodeBuilder {
         NodeMembership membership = createMembership(listeners);
         PeerChannels peerChannels = createPeerChannels(listeners);
         PeerStreams peers = createPeerStreams(peerChannels);
-        SessionEvents events = new SessionEvents(view, state, storage, voter, leaseGrace, onFatal);
+        LevelGate gate = UpgradeStep.gate(settings.node(), storage.folder(), membership.proposer(), state);
+        SessionEvents events = new SessionEvents(view, state, storage, voter, leaseGrace, gate, onFatal);
 
         // The data plane.
         NodeGroups groups = new NodeGroups(view, clock, settings.node().offsetsRetention());

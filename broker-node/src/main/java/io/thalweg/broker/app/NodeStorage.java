@@ -8,7 +8,6 @@ import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.log.StorageUsage;
 import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.runtime.RuntimeSettings;
-import io.thalweg.broker.storage.folder.BootId;
 import io.thalweg.broker.storage.folder.DataFolder;
 import io.thalweg.broker.storage.folder.DataFolderException;
 import io.thalweg.broker.storage.folder.FreeSpace;
@@ -19,7 +18,6 @@ import io.thalweg.broker.storage.rocksdb.RocksDbLogStore;
 import io.thalweg.broker.storage.rocksdb.StorageSettings;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.Endpoint;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.VoterPeer;
@@ -51,7 +49,7 @@ final class NodeStorage {
     private static final long MEASURE_WAIT_MILLIS = 1_000;
     private static final long CLOSE_WAIT_SECONDS = 10;
 
-    /** Marks an entry of {@code metadata.voters} in the voter file. Releases up to 0.4.0 skip such a line. */
+    /** Marks an entry of {@code metadata.voters} in the voter file. */
     private static final String CONFIGURED = "configured: ";
 
     /** For tests: this system property makes garbage collection run every second, and copy tables without a reason. */
@@ -105,8 +103,7 @@ final class NodeStorage {
     static NodeStorage open(NodeSettings node, Supplier<UUID> ids, Consumer<Throwable> onFatal) throws StartRefusal {
         DataFolder folder;
         try {
-            folder = DataFolder.open(
-                    node.dataDirectory(), node.clusterId(), node.broker().value(), BootId.current(ids), ids);
+            folder = UpgradeStep.open(node, ids);
         } catch (DataFolderException e) {
             throw new StartRefusal(
                     "Cannot use the data directory " + node.dataDirectory() + " (" + e.reason() + ")",
@@ -125,7 +122,6 @@ final class NodeStorage {
                     : DirectWrites.disabled();
             StorageSettings settings =
                     StorageSettings.ofProcess(node.cpus(), Runtime.getRuntime().maxMemory());
-            folder.beforeOpeningStore();
             RocksDbLogStore rocks =
                     RocksDbLogStore.open(folder.logs(), settings, collection, direct, System::nanoTime, fault -> {
                         if (!fault.isDiskFull()) {
@@ -133,7 +129,6 @@ final class NodeStorage {
                         }
                         onFatal.accept(fault);
                     });
-            rocks.beforeEachWrite(folder::beforeStoreWrite);
             rocks.journalDamage().ifPresent(what -> {
                 LOG.warn(
                         "The journal in {} is damaged: {}. The store contains the writes that precede the damage",
@@ -143,6 +138,7 @@ final class NodeStorage {
             });
             SyncObservingStore store = new SyncObservingStore(rocks);
             NodeStorage storage = new NodeStorage(settings, folder, rocks, direct, store, store.recover());
+            rocks.useTableFamilies();
             boolean isNew = folder.previousEpoch() == 0 && storage.recovered.isEmpty();
             LOG.info("store open {}", isNew ? "in a new data directory" : "after a restart of kind " + storage.kind);
             storage.recovered.stream()
@@ -169,6 +165,7 @@ final class NodeStorage {
             case OTHER_CLUSTER -> "Correct cluster.id or data.dir.";
             case OTHER_BROKER -> "Correct broker.id or data.dir.";
             case NEWER_FORMAT -> "Start the version that wrote the directory, or a newer one.";
+            case UPGRADE_NEEDED -> UpgradeStep.REMEDY;
             case IDENTITY_LOST ->
                 "Restore node.json from a backup, or move the directory away and start with an empty one.";
             case NOT_WRITABLE -> "Make the directory writable for this user, and check that its disk is not full.";
@@ -348,9 +345,6 @@ final class NodeStorage {
     /** Marks the directory with the format of a finalized level. Writes to the disk only if the format changes. */
     void beforeUsingLevel(int featureLevel) {
         folder.beforeUsingLevel(featureLevel);
-        if (featureLevel >= FeatureLevel.TABLE_FAMILIES) {
-            rocks.useTableFamilies();
-        }
     }
 
     /** Syncs, closes the store and marks an orderly stop. */

@@ -43,7 +43,7 @@ import java.util.stream.Stream;
 final class RecoverCommand {
     static final String USAGE = """
             Usage: thalweg server recover [--config FILE] [--set KEY=VALUE]... [--broker-id-from-hostname]
-                                          [--dry-run] [--yes] [--reuse-offsets] [--rejoin]
+                                          [--dry-run] [--yes] [--reuse-offsets] [--rejoin] [--upgrade]
             Continues the cluster from this stopped voter after a majority of the voters is lost for good.
             Takes the broker's own settings, shows what may be lost, and asks. See docs/operations/voters.md.
               --dry-run   only show what may be lost
@@ -51,6 +51,7 @@ final class RecoverCommand {
               --reuse-offsets
                           leave no gap, so that new records can get the offsets of lost ones
               --rejoin    on any other broker that still has its data: let it join the recovered cluster
+              --upgrade   first upgrade a data directory below format 6, even in a dry run
             """;
 
     static final Set<String> FLAGS = Set.of("--dry-run", "--yes", "--reuse-offsets", "--rejoin");
@@ -115,8 +116,7 @@ final class RecoverCommand {
 
     private void recover(NodeStorage storage, StoppedVoter voter) throws StartRefusal, IOException {
         Map<PartitionUid, PartitionId> logs = SurvivorPlan.partitionsOf(storage.recovered());
-        StoredMetadata stored =
-                voter.read(self.value(), each -> each.id().equals(logs.getOrDefault(each.uid(), each.id())));
+        StoredMetadata stored = voter.read(each -> each.id().equals(logs.getOrDefault(each.uid(), each.id())));
         Voter address = VoterStart.ownVoter(settings);
         if (address == null || stored.image().broker(self) == null) {
             throw new StartRefusal(

@@ -28,6 +28,7 @@ final class SessionEvents implements MembershipListener {
     private final NodeStorage storage;
     private final MetadataNode voter;
     private final LeaseGrace grace;
+    private final LevelGate gate;
     private final Consumer<Throwable> onFatal;
     private final AtomicLong appliedIndex = new AtomicLong();
 
@@ -42,12 +43,14 @@ final class SessionEvents implements MembershipListener {
             NodeStorage storage,
             MetadataNode voter,
             LeaseGrace grace,
+            LevelGate gate,
             Consumer<Throwable> onFatal) {
         this.view = view;
         this.state = state;
         this.storage = storage;
         this.voter = voter;
         this.grace = grace;
+        this.gate = gate;
         this.onFatal = onFatal;
     }
 
@@ -65,6 +68,7 @@ final class SessionEvents implements MembershipListener {
     @Override
     public void onRegistered(BrokerEpoch epoch) {
         storage.onRegistered(epoch);
+        gate.onRegistered(epoch);
         ProducerIds ids = producerIds;
         if (ids != null) {
             ids.onRegistered(epoch);
@@ -79,7 +83,11 @@ final class SessionEvents implements MembershipListener {
     }
 
     @Override
-    public void onImage(ClusterImage image, ImageChanges changes) {
+    public void onImage(ClusterImage image, ImageChanges latest) {
+        ImageChanges changes = gate.pass(image, latest);
+        if (changes == null) {
+            return;
+        }
         // No component may see a level, and write its data, before the directory has its format.
         storage.beforeUsingLevel(image.counters().featureLevel());
         if (isAlone(image) != isAlone(view.image()) && !knownVoters.isUnknown()) {
@@ -123,6 +131,10 @@ final class SessionEvents implements MembershipListener {
 
     @Override
     public void onRefused(VoterRefusal cause) {
+        if (gate.hasRefused()) {
+            // The gate's refusal has the cause, and has removed the registration.
+            return;
+        }
         StartRefusal refusal = new StartRefusal(
                 "The cluster rejected this broker (" + cause.reason().name().replace("ERROR_REASON_", "") + ")",
                 String.valueOf(cause.getMessage()),

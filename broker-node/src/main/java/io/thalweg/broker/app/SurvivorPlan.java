@@ -9,7 +9,6 @@ import io.thalweg.broker.tier.TierStore;
 import io.thalweg.broker.tier.TierTakeover;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -173,10 +172,6 @@ public final class SurvivorPlan {
     }
 
     private void describeFeatureLevel(List<String> lines) {
-        if (image.counters().recoveryIndex() == 0) {
-            lines.add("- Below feature level " + FeatureLevel.LONE_SURVIVOR
-                    + ": writes to new or altered topics, and a first group, until a second broker is back.");
-        }
         if (image.counters().featureLevel() > base.counters().featureLevel()) {
             lines.add("- The rollback to an earlier release: the feature level rises to "
                     + image.counters().featureLevel() + ".");

@@ -85,7 +85,9 @@ final class VoterStart {
                 settings.node().broker().value(),
                 own,
                 new MetadataSettings.Storage(
-                        storage.storageId(), storage.previousEpoch().value() > 0),
+                        storage.storageId(),
+                        storage.previousEpoch().value() > 0,
+                        UpgradeStep.mayRaiseLevel(settings.node(), storage.folder())),
                 firstVoters(),
                 storage.metadata(),
                 raftPort == null ? null : new Endpoint(bind.host(), raftPort),

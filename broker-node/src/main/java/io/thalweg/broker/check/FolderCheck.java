@@ -86,6 +86,12 @@ public final class FolderCheck {
             boolean used =
                     DataFolder.inspect(folder, node.clusterId(), node.broker().value());
             inUse = DataFolder.isInUse(folder);
+            if (DataFolder.needsUpgrade(folder) && !node.upgrade()) {
+                return Finding.problem(
+                        FOLDER,
+                        folder + " has a format below 6",
+                        "It needs `thalweg server --upgrade`; see docs/operations/upgrade.md#older-data.");
+            }
             String state = used ? " contains the data of this broker" + (inUse ? ", which is running" : "") : " is new";
             String owner = Files.getOwner(folder).getName();
             return "root".equals(System.getProperty("user.name")) && !owner.equals("root")

@@ -14,6 +14,7 @@ import org.jspecify.annotations.Nullable;
  * @param rack where it stands; empty when not said
  * @param cpus the number of CPUs for which its thread pools are sized
  * @param dataDirectory its only folder
+ * @param upgrade whether the data of earlier releases may be upgraded
  * @param eraseAfter how long deleted records may stay in that folder; null for no limit
  * @param tierDeletionDelay how long deleted records stay in the bucket
  * @param directWrites whether the journal may bypass the page cache
@@ -26,6 +27,7 @@ public record NodeSettings(
         String rack,
         int cpus,
         Path dataDirectory,
+        boolean upgrade,
         @Nullable Duration eraseAfter,
         Duration tierDeletionDelay,
         TierLimits tierLimits,

@@ -15,6 +15,7 @@ public final class SettingCatalogue {
     static final String BROKER_RACK = "broker.rack";
     static final String BROKER_RACK_FILE = "broker.rack.file";
     static final String DATA_DIR = "data.dir";
+    static final String UPGRADE = "upgrade";
     static final String METADATA_VOTERS = "metadata.voters";
     static final String MOVED_FROM = "metadata.moved.from";
     static final String ELECTION_TIMEOUT = "metadata.election.timeout";
@@ -70,6 +71,11 @@ public final class SettingCatalogue {
             CpuSetting.CPUS,
             new Setting(
                     DATA_DIR, null, "a path", "The directory for records and metadata; created if it does not exist."),
+            new Setting(
+                    UPGRADE,
+                    "false",
+                    "true or false",
+                    "States that all brokers of earlier releases are stopped, and upgrades a data directory below format 6, as --upgrade does. It has no effect on current data."),
             new Setting(
                     METADATA_VOTERS,
                     null,

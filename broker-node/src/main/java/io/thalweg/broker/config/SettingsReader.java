@@ -36,6 +36,7 @@ final class SettingsReader {
                 RackSetting.read(values),
                 CpuSetting.read(values),
                 folder(SettingCatalogue.DATA_DIR),
+                values.choice(SettingCatalogue.UPGRADE, new Boolean[] {true, false}),
                 durationOrNever(SettingCatalogue.ERASE_AFTER),
                 duration(SettingCatalogue.TIER_DELETION_DELAY, Duration.ZERO, Duration.ofDays(7)),
                 new TierLimits(

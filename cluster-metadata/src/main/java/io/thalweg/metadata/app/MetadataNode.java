@@ -74,6 +74,7 @@ public final class MetadataNode implements AutoCloseable {
                 settings.timing().supervision(),
                 settings.timing().electionMin(),
                 SERVED_TIMEOUT,
+                settings.storage().upgrading(),
                 voter::isStarved,
                 () -> TimeUnit.NANOSECONDS.toMillis(System.nanoTime()),
                 System::currentTimeMillis);

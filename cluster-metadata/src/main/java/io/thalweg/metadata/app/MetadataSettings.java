@@ -43,8 +43,9 @@ public record MetadataSettings(
      *
      * @param id its own
      * @param served whether a broker was registered with it before this process began, so that the cluster had formed
+     * @param upgrading whether this broker, as the metadata leader, raises the level of an old cluster
      */
-    public record Storage(UUID id, boolean served) {}
+    public record Storage(UUID id, boolean served, boolean upgrading) {}
 
     /**
      * @param session a broker not heard for this long is fenced; at least four heartbeats
@@ -52,7 +53,7 @@ public record MetadataSettings(
      * @param electionMin a voter without a leader waits at least this long before it stands; at most, half as long
      *     again
      * @param proposal a proposal's outcome is unknown after this long
-     * @param fixedSession whether the session timeout applies at every feature level
+     * @param fixedSession whether the operator chose the session timeout
      * @param probation how long a demoted broker must be healthy; zero turns automatic demotion off
      * @param voterReplacement how long a voter may be down before another broker replaces it; null for never
      */

@@ -18,8 +18,12 @@ public final class StoppedVoter {
         this.files = new OfflineVoter(clusterId, directory);
     }
 
-    public StoredMetadata read(int self, Predicate<Partition> plausible) throws IOException {
-        return files.read(self, plausible);
+    public void repairSnapshots(int self) throws IOException {
+        files.repairSnapshots(self);
+    }
+
+    public StoredMetadata read(Predicate<Partition> plausible) throws IOException {
+        return files.read(plausible);
     }
 
     public void restartFrom(ClusterImage image, Voter self) throws IOException {

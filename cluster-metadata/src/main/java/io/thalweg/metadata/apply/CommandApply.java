@@ -159,6 +159,11 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply raiseFeatureLevel(Command.RaiseFeatureLevel command) {
+            return FinaliseFeaturesHandler.handle(edit, command);
+        }
+
+        @Override
         public CommandReply reportSecurity(Command.ReportSecurity command) {
             return ReportSecurityHandler.handle(edit, command);
         }

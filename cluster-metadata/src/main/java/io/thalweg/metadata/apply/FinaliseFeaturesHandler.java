@@ -35,6 +35,11 @@ final class FinaliseFeaturesHandler {
         return CommandReply.done();
     }
 
+    static CommandReply handle(ImageEdit edit, Command.RaiseFeatureLevel command) {
+        edit.counters(edit.counters().withFeatureLevel(Math.max(edit.counters().featureLevel(), command.level())));
+        return CommandReply.done();
+    }
+
     /** The rejection of a command that belongs to a level which the cluster does not use yet. */
     static CommandReply notFinalised(int level) {
         return notFinalised("this", level);

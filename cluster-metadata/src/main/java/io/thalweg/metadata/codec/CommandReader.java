@@ -48,6 +48,8 @@ final class CommandReader {
                         ModelReader.identity(message.getStopBroker().getBroker()));
             case FINALISE_FEATURES ->
                 new Command.FinaliseFeatures(message.getFinaliseFeatures().getLevel());
+            case RAISE_FEATURE_LEVEL ->
+                new Command.RaiseFeatureLevel(message.getRaiseFeatureLevel().getLevel());
             case REPORT_SECURITY -> reportSecurity(message.getReportSecurity());
             case CHANGE_ACCESS -> AccessReader.command(message.getChangeAccess());
             case CHANGE_TIER -> TierCodec.change(message.getChangeTier()).command();

@@ -273,6 +273,14 @@ final class CommandWriter implements CommandHandler<io.thalweg.proto.v1.Command>
     }
 
     @Override
+    public io.thalweg.proto.v1.Command raiseFeatureLevel(Command.RaiseFeatureLevel command) {
+        return message()
+                .setRaiseFeatureLevel(
+                        io.thalweg.proto.v1.RaiseFeatureLevel.newBuilder().setLevel(command.level()))
+                .build();
+    }
+
+    @Override
     public io.thalweg.proto.v1.Command removeBroker(Command.RemoveBroker command) {
         return message()
                 .setRemoveBroker(

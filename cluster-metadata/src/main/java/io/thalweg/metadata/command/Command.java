@@ -338,6 +338,14 @@ public sealed interface Command {
         }
     }
 
+    /** Raises the feature level whatever the brokers support. The metadata leader decides it, in an upgrade step. */
+    record RaiseFeatureLevel(int level) implements Command {
+        @Override
+        public <R> R dispatch(CommandHandler<R> handler) {
+            return handler.raiseFeatureLevel(this);
+        }
+    }
+
     /** How a broker is secured that registered before {@link FeatureLevel#ACCESS}. Sent by the broker itself. */
     record ReportSecurity(BrokerIdentity broker, BrokerSecurity security) implements Command {
         @Override

@@ -50,6 +50,8 @@ public interface CommandHandler<R> {
 
     R finaliseFeatures(Command.FinaliseFeatures command);
 
+    R raiseFeatureLevel(Command.RaiseFeatureLevel command);
+
     R reportSecurity(Command.ReportSecurity command);
 
     R changeAccess(Command.ChangeAccess command);

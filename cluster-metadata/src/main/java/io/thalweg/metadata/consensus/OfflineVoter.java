@@ -45,15 +45,22 @@ public final class OfflineVoter {
     }
 
     /**
-     * Applies the whole log to the newest snapshot. Changes nothing. Without Raft data, the image is empty.
+     * Runs the {@link SnapshotAudit} of the upgrade step. Repeatable.
      *
      * @param self the id of the broker that owns the directory
+     */
+    public void repairSnapshots(int self) throws IOException {
+        new SnapshotAudit(clusterId, self, directory.resolve(clusterId.toString())).repair();
+    }
+
+    /**
+     * Applies the whole log to the newest snapshot. Changes nothing. Without Raft data, the image is empty.
+     *
      * @param plausible tests each new partition; the replay ends before a command that fails this test
      */
-    public StoredMetadata read(int self, Predicate<Partition> plausible) throws IOException {
+    public StoredMetadata read(Predicate<Partition> plausible) throws IOException {
         Path group = (isBetweenRenames() ? staged : directory).resolve(clusterId.toString());
-        SnapshotAudit.Finding finding = new SnapshotAudit(clusterId, self, group).examine();
-        SnapshotFolder.Loaded snapshot = finding == null ? SnapshotFolder.newest(group.resolve("sm")) : finding.right();
+        SnapshotFolder.Loaded snapshot = SnapshotFolder.newest(group.resolve("sm"));
         ClusterImage image = snapshot == null ? ClusterImage.empty(clusterId) : snapshot.image();
         long next = snapshot == null ? 0 : snapshot.position().getIndex() + 1;
         List<VoterPeer> voters = appliedVoters(group.resolve("current").resolve("raft-meta.conf"));

@@ -175,7 +175,6 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         RaftFolderCheck.requireIntact(
                 settings.groupDirectory().resolve("current"),
                 settings.groupDirectory().resolve("sm"));
-        new SnapshotAudit(settings.clusterId(), settings.self(), settings.groupDirectory()).repair();
         Elections elections = new Elections(votes, settings.timing(), slack, nanoTime);
         RaftServer server = build(content, elections);
         try {

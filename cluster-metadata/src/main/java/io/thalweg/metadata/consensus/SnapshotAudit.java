@@ -19,7 +19,7 @@ import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * Undoes what a start of release 0.4.0 does to a Raft directory at feature level 5, before Ratis opens the directory.
+ * Undoes what a start of release 0.4.0 does to a Raft directory at feature level 5. Part of the upgrade step.
  *
  * <p>That release starts its voter before the cluster rejects it. It sets intact snapshots aside as damaged, skips the
  * commands that it cannot decode, and writes a snapshot of the resulting image when it stops. The log stays intact, so

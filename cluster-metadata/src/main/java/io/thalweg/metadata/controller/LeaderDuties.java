@@ -167,6 +167,7 @@ public final class LeaderDuties {
         List<Broker> over = image.brokers().stream()
                 .filter(Broker::active)
                 .filter(broker -> dead.contains(broker.identity())
+                        || UpgradeDuty.isLeftBehind(image, broker)
                         || nowMillis >= Math.max(deadlineMillis(broker.identity()), extensions.endMillis(broker.id())))
                 .toList();
         if (!over.isEmpty()) {
@@ -200,6 +201,7 @@ public final class LeaderDuties {
             boolean waits = broker != null
                     && broker.identity().equals(session.broker())
                     && broker.state() == BrokerState.FENCED
+                    && !UpgradeDuty.isLeftBehind(image, broker)
                     && !dead.contains(session.broker());
             boolean lives = session.connected() && nowMillis - session.heardMillis() < sessionMillis;
             if (waits && lives && session.imageIndex() >= session.neededIndex()) {

@@ -50,6 +50,10 @@ public final class SessionTable {
         raftResponses.put(broker, atMillis);
     }
 
+    boolean voterRespondedAfter(BrokerId broker, long millis) {
+        return raftResponses.getOrDefault(broker, Long.MIN_VALUE) > millis;
+    }
+
     /** Returns the time of the last heartbeat, or of a later Raft response, which shows that the broker still runs. */
     long runningMillis(BrokerId broker, long heardMillis) {
         long responded = raftResponses.getOrDefault(broker, heardMillis);

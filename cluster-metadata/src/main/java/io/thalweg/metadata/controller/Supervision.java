@@ -2,7 +2,6 @@ package io.thalweg.metadata.controller;
 
 import io.thalweg.codec.retry.Backoff;
 import io.thalweg.metadata.model.Degradation;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Starvation;
 
 /**
@@ -17,10 +16,10 @@ import io.thalweg.metadata.model.Starvation;
 public record Supervision(
         long sessionMillis, boolean fixedSession, long heartbeatMillis, long tickMillis, long probationMillis) {
 
-    /** The default session timeout below {@link FeatureLevel#DEMOTION}. */
+    /** The longest default session timeout, and the least time that a broker gets to find a new metadata leader. */
     public static final long LONG_SESSION_MILLIS = 6_000;
 
-    /** Less than {@link LeadershipProof#VALID_MILLIS}, so that older brokers have no gaps between their leases. */
+    /** Less than {@link LeadershipProof#VALID_MILLIS}, so that the proof has no gaps. */
     private static final long MAX_TICK_MILLIS = 800;
 
     private static final long MAX_PROBATION_MILLIS = 30 * 60_000;
@@ -29,12 +28,6 @@ public record Supervision(
     public static Supervision of(long sessionMillis, boolean fixedSession, long heartbeatMillis, long probationMillis) {
         long tickMillis = Math.min(MAX_TICK_MILLIS, sessionMillis / 5);
         return new Supervision(sessionMillis, fixedSession, heartbeatMillis, tickMillis, probationMillis);
-    }
-
-    /** Returns the settings in effect at a feature level. Level 0 is a new cluster. */
-    public Supervision atLevel(int level) {
-        boolean older = level > 0 && level < FeatureLevel.DEMOTION;
-        return older && !fixedSession ? of(LONG_SESSION_MILLIS, false, heartbeatMillis, probationMillis) : this;
     }
 
     /** Returns the session timeout while the broker or the metadata leader is starved. */

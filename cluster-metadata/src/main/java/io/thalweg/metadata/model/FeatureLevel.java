@@ -163,8 +163,11 @@ public final class FeatureLevel {
     /** The topic setting {@code key.index}, the directory {@code keys}, and the calls that use them. */
     public static final int KEY_INDEX = 6;
 
+    /** The lowest level at which a broker serves. {@code thalweg server --upgrade} raises a cluster to it. */
+    public static final int OLDEST_SERVED = 6;
+
     /** The highest level that this software supports. A new cluster starts at it. */
-    public static final int SUPPORTED = 6;
+    public static final int SUPPORTED = 7;
 
     private FeatureLevel() {}
 }

@@ -85,8 +85,8 @@ public final class QuorumRecovery {
                 old.timeMillis(),
                 old.nextProducerId() + survivor.steps() * SKIPPED_PRODUCER_IDS,
                 skip(Math.max(old.nextPartitionUid(), survivor.highestUid()), SKIPPED_UIDS),
-                Math.max(old.featureLevel(), FeatureLevel.QUORUM_RECOVERY),
-                old.featureLevel() >= FeatureLevel.LONE_SURVIVOR ? edit.index() : 0,
+                Math.max(old.featureLevel(), FeatureLevel.OLDEST_SERVED),
+                edit.index(),
                 old.foundingLevel()));
     }
 

@@ -232,14 +232,9 @@ public final class LeaderLoop implements AutoCloseable {
             current = null;
             term = null;
         }
-        if (term != null && term.hasOutdatedTimeout()) {
-            // Brokers learn the session timeout when they open a session.
-            term.end(StatusMapper.reopened());
-            term = null;
-        }
         if (term == null && now.leading()) {
             LOG.info("This voter is the metadata leader in term {}", now.term());
-            long since = current == null ? predecessor.silentSince(nowMillis) : nowMillis;
+            long since = predecessor.silentSince(nowMillis);
             var start = new TermStart(
                     settings.self(),
                     predecessor.takeBroker(),

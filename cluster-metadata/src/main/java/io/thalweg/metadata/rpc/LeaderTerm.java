@@ -15,6 +15,7 @@ import io.thalweg.metadata.controller.ProbePlan;
 import io.thalweg.metadata.controller.RecoveryDuty;
 import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.controller.TermStart;
+import io.thalweg.metadata.controller.UpgradeDuty;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerEpoch;
@@ -98,14 +99,8 @@ final class LeaderTerm {
         this.thread = thread;
         this.probe = probe;
         this.listener = listener;
-        this.supervision = settings.supervision().atLevel(image().counters().featureLevel());
+        this.supervision = settings.supervision();
         this.duties = new LeaderDuties(supervision, start);
-    }
-
-    /** Whether a new feature level has changed the session timeout. */
-    boolean hasOutdatedTimeout() {
-        return !supervision.equals(
-                settings.supervision().atLevel(image().counters().featureLevel()));
     }
 
     /** Whether another voter should lead, because most brokers of the voters cannot reach this one. */
@@ -143,6 +138,7 @@ final class LeaderTerm {
         if (registration instanceof Command.RegisterBroker register) {
             Broker known = image().broker(register.registration().id());
             if (known != null
+                    && !UpgradeDuty.isLeftBehind(image(), known)
                     && known.incarnation().equals(register.registration().incarnation())) {
                 welcome(stream, request, known.identity());
                 return;
@@ -303,6 +299,10 @@ final class LeaderTerm {
         duties.setStarved(settings.starved().getAsBoolean());
         duties.setConfirmedDigest(quorum.confirmedDigest());
         duties.due(image, now, settings.wallMillis().getAsLong()).forEach(command -> propose(command, now));
+        Command raise = settings.upgrading() ? UpgradeDuty.due(image, duties.sessions(), now) : null;
+        if (raise != null) {
+            propose(raise, now);
+        }
         recover(image, now);
         probes.due(duties.unheard(image), now()).forEach(this::probe);
         letGo();

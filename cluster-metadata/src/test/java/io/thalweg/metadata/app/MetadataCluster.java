@@ -128,7 +128,7 @@ final class MetadataCluster implements AutoCloseable {
                 clusterId,
                 id,
                 voter,
-                new MetadataSettings.Storage(storageId, served),
+                new MetadataSettings.Storage(storageId, served, false),
                 settingsOf(id),
                 directory.resolve(folder + "-" + id).resolve("raft"),
                 new Endpoint("127.0.0.1", voter.raftPort()),

@@ -122,14 +122,17 @@ final class SnapshotAuditTest {
     }
 
     private Set<String> offlineGroups() throws IOException {
-        return new OfflineVoter(voters.clusterId, voters.raftDirectory(1))
-                .read(1, partition -> true)
-                .image()
-                .groupSettings()
-                .keySet();
+        return audited().read(partition -> true).image().groupSettings().keySet();
+    }
+
+    private OfflineVoter audited() throws IOException {
+        var voter = new OfflineVoter(voters.clusterId, voters.raftDirectory(1));
+        voter.repairSnapshots(1);
+        return voter;
     }
 
     private Set<String> groupsAfterStart() throws IOException {
+        audited();
         voters.start(1);
         voters.apply(new Command.Barrier());
         return voters.voter(1).applied().image().groupSettings().keySet();

@@ -31,7 +31,7 @@ public final class LeaderFixture {
     BrokerIdentity register(int id) {
         apply(new Command.RegisterBroker(new BrokerRegistration(
                 new BrokerId(id),
-                new UUID(1, id),
+                new UUID(image.index(), id),
                 new UUID(2, id),
                 new TreeMap<>(Map.of("peer", new Endpoint("localhost", 7401))),
                 "",

@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Degradation.Cause;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Vitals;
 import java.util.ArrayList;
 import java.util.List;
@@ -33,10 +34,10 @@ final class SupervisionTest {
     private Consumer<Command> log = cluster::apply;
     private long now;
 
-    private LeaderDuties lead(Supervision settings, int level, int brokers) {
-        cluster.featureLevel = level;
+    private LeaderDuties lead(Supervision settings, int brokers) {
+        cluster.featureLevel = FeatureLevel.SUPPORTED;
         IntStream.rangeClosed(1, brokers).forEach(cluster::activated);
-        return new LeaderDuties(settings.atLevel(level), new TermStart(1, 2, 0, 0, cluster.image.index()));
+        return new LeaderDuties(settings, new TermStart(1, 2, 0, 0, cluster.image.index()));
     }
 
     /** @param disk the delay that a broker reports, or {@link #SILENT} */
@@ -86,7 +87,7 @@ final class SupervisionTest {
     @Test
     @Slow
     void shouldDoubleTheProbationUpToALimitAndForgetOldRelapses() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
 
         for (long seconds : new long[] {30, 60, 120, 240, 480, 960, 1_800, 30}) {
             pass(duties, 500, id -> id == 3 ? 1_500 : 2);
@@ -104,7 +105,7 @@ final class SupervisionTest {
         Random random = new Random(1);
 
         pass(
-                lead(DEFAULTS, 4, 3),
+                lead(DEFAULTS, 3),
                 3_600_000,
                 id -> random.nextInt(5) < 2 ? SILENT : (long) (900 * Math.pow(random.nextDouble(), 20)));
 
@@ -113,7 +114,7 @@ final class SupervisionTest {
 
     @Test
     void shouldNotDemoteItselfWhenAllBrokersPause() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         for (int round = 0; round < 60; round++) {
             pause(duties, 1 + round % 3);
         }
@@ -123,7 +124,7 @@ final class SupervisionTest {
 
     @Test
     void shouldDemoteItselfWhenItAlonePauses() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         for (int round = 0; round < 20; round++) {
             pause(duties, 1);
         }
@@ -148,7 +149,7 @@ final class SupervisionTest {
     @CsvSource({"true, 0", "false, 2"})
     void shouldStopDemotingIfEveryLeaderRespondsLate(boolean reportsStarvation, int demotions) {
         starved = reportsStarvation ? Set.of(1, 2, 3) : Set.of();
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         int leader = 1;
 
         while (now < 500_000) {
@@ -171,7 +172,7 @@ final class SupervisionTest {
 
     @Test
     void shouldCountADemotionThatIsNotYetCommitted() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         List<Command> uncommitted = new ArrayList<>();
         log = uncommitted::add;
 
@@ -184,7 +185,7 @@ final class SupervisionTest {
 
     @Test
     void shouldReplaceABrokerOnProbationByOneThatFallsSilent() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         pass(duties, 500, id -> id == 3 ? 1_500 : 2);
         pass(duties, 10_000, id -> 2);
 
@@ -196,7 +197,7 @@ final class SupervisionTest {
     @ParameterizedTest
     @CsvSource({"false, false, 10000", "true, false, 10000", "false, true, 2000", "true, true, 2000"})
     void shouldExtendOnlyTheDefaultTimeoutForStarvation(boolean ofLeader, boolean fixed, long timeoutMillis) {
-        LeaderDuties duties = lead(Supervision.of(2_000, fixed, 200, 30_000), 4, 3);
+        LeaderDuties duties = lead(Supervision.of(2_000, fixed, 200, 30_000), 3);
         starved = Set.of(ofLeader ? 1 : 3);
         duties.setStarved(ofLeader);
         pass(duties, 1_000, id -> 2);
@@ -211,7 +212,7 @@ final class SupervisionTest {
     @ParameterizedTest
     @CsvSource({"2, 0", "3, 1000"})
     void shouldWaitLongerForABrokerThatRespondsToRaft(int late, long sessionAgeMillis) {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         pass(duties, sessionAgeMillis, id -> 2);
 
         for (int step = 0; step < 11; step++) {
@@ -226,7 +227,7 @@ final class SupervisionTest {
 
     @Test
     void shouldFenceASilentBrokerAlthoughItsStarvedLeaderKeepsPausing() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         duties.setStarved(true);
 
         for (int pause = 0; pause < 4; pause++) {
@@ -240,7 +241,7 @@ final class SupervisionTest {
     @ParameterizedTest
     @CsvSource({"false, 1500, 2", "true, 1500, 7", "false, 100, 11", "true, 100, 51"})
     void shouldFenceASilentBrokerHoweverOftenItsLeaderPauses(boolean starvedLeader, long runMillis, int pauses) {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         duties.setStarved(starvedLeader);
         pass(duties, 1_000, id -> 2);
 
@@ -257,7 +258,7 @@ final class SupervisionTest {
 
     @Test
     void shouldNotCountItsPauseTowardTheLongTimeout() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         duties.setStarved(true);
         pass(duties, 1_000, id -> 2);
         pass(duties, 3_000, id -> id == 3 ? SILENT : 2);
@@ -270,7 +271,7 @@ final class SupervisionTest {
 
     @Test
     void shouldDemoteASlowBrokerWhileAnotherStaysDown() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 4);
+        LeaderDuties duties = lead(DEFAULTS, 4);
         pass(duties, 70_000, id -> id == 4 ? SILENT : 2);
         assertThat(degraded()).containsExactly(4);
 
@@ -282,7 +283,7 @@ final class SupervisionTest {
     @ParameterizedTest
     @CsvSource({"2000, true", "50, false"})
     void shouldDemoteItselfIfItAloneIsStarvedAndDelaysItsPeers(long delayMillis, boolean demoted) {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         duties.setStarved(true);
         starved = Set.of(1);
         linkMillis = Map.of(1, delayMillis);
@@ -297,7 +298,7 @@ final class SupervisionTest {
 
     @Test
     void shouldNotEndAProbationDuringAPause() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         pass(duties, 500, id -> id == 3 ? 1_500 : 2);
         pass(duties, 29_500, id -> 2);
 
@@ -308,7 +309,7 @@ final class SupervisionTest {
 
     @Test
     void shouldRankAHungDiskBehindADiskThatBecomesSlowLater() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 5);
+        LeaderDuties duties = lead(DEFAULTS, 5);
 
         pass(duties, 5_000, id -> id == 5 ? 1_500 : id == 4 ? 300 : 2);
 
@@ -319,7 +320,7 @@ final class SupervisionTest {
 
     @Test
     void shouldNoticeThatMostVotersCannotReachIt() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         List<BrokerId> voters = cluster.image.brokers().stream().map(Broker::id).toList();
 
         pass(duties, 10_000, id -> id == 3 ? SILENT : 2);
@@ -331,14 +332,14 @@ final class SupervisionTest {
 
     @Test
     void shouldDemoteNobodyIfAMajorityIsSlow() {
-        pass(lead(DEFAULTS, 4, 3), 60_000, id -> id == 1 ? 2 : 1_500);
+        pass(lead(DEFAULTS, 3), 60_000, id -> id == 1 ? 2 : 1_500);
 
         assertNeverDemoted();
     }
 
     @Test
     void shouldMarkEachOfTwoStalledBrokersOnceInALargeCluster() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 30);
+        LeaderDuties duties = lead(DEFAULTS, 30);
         pass(duties, 500, id -> id > 28 ? 1_500 : 2);
         List<Broker> marked = List.of(broker(29), broker(30));
 
@@ -347,10 +348,9 @@ final class SupervisionTest {
         assertThat(cluster.image.brokers()).filteredOn(Broker::degraded).containsExactlyElementsOf(marked);
     }
 
-    @ParameterizedTest
-    @CsvSource({"3, 2000, false", "4, 6000, true"})
-    void shouldTolerateLongerPausesBelowTheLevelOrWithAnExplicitTimeout(int level, long sessionMillis, boolean fixed) {
-        LeaderDuties duties = lead(Supervision.of(sessionMillis, fixed, 200, 30_000), level, 3);
+    @Test
+    void shouldTolerateLongerPausesWithAnExplicitTimeout() {
+        LeaderDuties duties = lead(Supervision.of(6_000, true, 200, 30_000), 3);
 
         for (int pause = 0; pause < 5; pause++) {
             pass(duties, 1_000, id -> 2);
@@ -364,7 +364,7 @@ final class SupervisionTest {
 
     @Test
     void shouldFenceItsPredecessorSoonerThanABrokerThatMayStillBeSearching() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 5);
+        LeaderDuties duties = lead(DEFAULTS, 5);
 
         pass(duties, 2_100, id -> id == 2 || id == 3 ? SILENT : 2);
 
@@ -375,7 +375,7 @@ final class SupervisionTest {
 
     @Test
     void shouldDemoteItsFencedPredecessorOnceAMajorityHasFoundIt() {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
         pass(duties, 2_500, id -> id == 1 ? 2 : SILENT);
         assertThat(broker(2).active()).isFalse();
         assertThat(broker(2).degraded()).isFalse();
@@ -391,7 +391,7 @@ final class SupervisionTest {
     @CsvSource({"2500, 0", "2500, 500", "7000, 2000"})
     void shouldNotDemoteItsPredecessorIfBothPeersReturnTogetherOrWereFenced(
             long outageMillis, long predecessorDelayMillis) {
-        LeaderDuties duties = lead(DEFAULTS, 4, 3);
+        LeaderDuties duties = lead(DEFAULTS, 3);
 
         pass(duties, outageMillis, id -> id == 1 ? 2 : SILENT);
         pass(duties, predecessorDelayMillis, id -> id == 2 ? SILENT : 2);

@@ -35,7 +35,7 @@ final class LeaderLoopTest {
     void shouldSleepOnAFollowerUntilItIsWoken() throws Exception {
         Duration hour = Duration.ofHours(1);
         var settings = new LeaderSettings(
-                CLUSTER, 1, Supervision.of(2_000, false, 200, 0), hour, hour, () -> false, () -> 0, () -> 0);
+                CLUSTER, 1, Supervision.of(2_000, false, 200, 0), hour, hour, false, () -> false, () -> 0, () -> 0);
 
         try (var loop = new LeaderLoop(
                 settings,
@@ -75,7 +75,15 @@ final class LeaderLoopTest {
         var now = new AtomicLong();
         Duration second = Duration.ofSeconds(1);
         var settings = new LeaderSettings(
-                CLUSTER, 1, Supervision.of(2_000, false, 200, 0), second, second, () -> false, now::get, now::get);
+                CLUSTER,
+                1,
+                Supervision.of(2_000, false, 200, 0),
+                second,
+                second,
+                false,
+                () -> false,
+                now::get,
+                now::get);
 
         try (var loop = new LeaderLoop(
                 settings,

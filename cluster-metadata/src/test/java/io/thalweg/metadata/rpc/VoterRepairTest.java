@@ -74,6 +74,7 @@ final class VoterRepairTest implements MetadataQuorum, VoterGroup {
                     Supervision.of(2_000, false, 200, 0),
                     Duration.ofSeconds(1),
                     Duration.ofSeconds(1),
+                    false,
                     () -> false,
                     () -> nowMillis,
                     () -> nowMillis),

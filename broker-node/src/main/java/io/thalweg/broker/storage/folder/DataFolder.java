@@ -15,6 +15,7 @@ import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.nio.file.StandardOpenOption;
 import java.util.List;
+import java.util.Objects;
 import java.util.UUID;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -27,9 +28,8 @@ import org.slf4j.LoggerFactory;
  * {@link #recordDamage} if its journal was damaged, register with {@link #lastShutdown} and
  * {@link #previousEpoch}, then {@link #registered}. Thread-safe.
  *
- * <p>Opening leaves the {@linkplain DirectoryFormats format} unchanged. Only {@link #beforeOpeningStore},
- * {@link #beforeStoreWrite}, {@link #registered} and {@link #beforeUsingLevel} raise it, and they return once it is
- * durable.
+ * <p>Only {@link #openOrUpgrade} and {@link #beforeUsingLevel} raise the {@linkplain DirectoryFormats format}, and they
+ * return once it is durable.
  */
 public final class DataFolder implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(DataFolder.class);
@@ -70,7 +70,31 @@ public final class DataFolder implements AutoCloseable {
         return open(folder, clusterId, brokerId, bootId, newStorageId, DirectoryFormats.SUPPORTED);
     }
 
+    /** As {@link #open}, but gives an old directory the base format, and marks it as {@link #isUpgrading}. */
+    public static DataFolder openOrUpgrade(
+            Path folder, UUID clusterId, int brokerId, String bootId, Supplier<UUID> newStorageId) {
+        return lockAndOpen(folder, clusterId, brokerId, bootId, newStorageId, DirectoryFormats.SUPPORTED);
+    }
+
     static DataFolder open(
+            Path folder,
+            UUID clusterId,
+            int brokerId,
+            String bootId,
+            Supplier<UUID> newStorageId,
+            DirectoryFormats formats) {
+        if (needsUpgrade(folder)) {
+            // Before the lock is taken, so that nothing is created.
+            FolderIdentity old = Objects.requireNonNull(identityIn(folder, clusterId, brokerId, formats));
+            throw new DataFolderException(
+                    DataFolderException.Reason.UPGRADE_NEEDED,
+                    "the data directory " + folder + " has format " + old.format() + ", from before feature level "
+                            + DirectoryFormats.BASE + " was finalized. Nothing was changed.");
+        }
+        return lockAndOpen(folder, clusterId, brokerId, bootId, newStorageId, formats);
+    }
+
+    private static DataFolder lockAndOpen(
             Path folder,
             UUID clusterId,
             int brokerId,
@@ -84,6 +108,8 @@ public final class DataFolder implements AutoCloseable {
             FolderIdentity identity = identityIn(folder, clusterId, brokerId, formats);
             if (identity == null) {
                 identity = new FolderIdentity(DirectoryFormats.BASE, clusterId, brokerId, newStorageId.get());
+            } else if (identity.format() < DirectoryFormats.BASE) {
+                identity = identity.withFormat(DirectoryFormats.BASE, true);
             }
             storeIdentity(folder, identity);
             return new DataFolder(folder, lockFile, identity, bootId, formats);
@@ -126,43 +152,38 @@ public final class DataFolder implements AutoCloseable {
         }
     }
 
-    /** Marks a directory that its release could no longer use after this version has opened the store. */
-    public void beforeOpeningStore() {
-        if (identity.format() < DirectoryFormats.RUN_TABLES) {
-            raiseFormat(DirectoryFormats.BASE);
-        }
+    /** Whether only {@link #openOrUpgrade} accepts the directory. Writes nothing. */
+    public static boolean needsUpgrade(Path folder) {
+        FolderIdentity found = storedIdentity(folder);
+        return found != null && found.format() < DirectoryFormats.BASE;
     }
 
-    /** Marks a directory whose release cannot read the rows that this version writes. */
-    public void beforeStoreWrite() {
-        raiseFormat(DirectoryFormats.BASE);
+    /** Whether the upgrade step has begun, in this process or an earlier one, and has not reached its level. */
+    public boolean isUpgrading() {
+        return identity.upgrading();
     }
 
-    /** Makes releases below a finalized feature level reject the directory. Blocks only if the mark changes. */
+    /**
+     * Makes releases below a finalized feature level reject the directory, and ends the upgrade step. Blocks only if
+     * the mark changes.
+     */
     public void beforeUsingLevel(int featureLevel) {
-        mark(formats.at(featureLevel), featureLevel == DirectoryFormats.GUARDED_LEVEL);
-    }
-
-    private void raiseFormat(int format) {
-        mark(format, false);
-    }
-
-    private void mark(int format, boolean guarded) {
-        if (!isMarked(format, guarded)) {
-            storeMark(format, guarded);
+        int format = Math.min(featureLevel, formats.newest());
+        if (!isMarked(format)) {
+            storeMark(format);
         }
     }
 
-    private boolean isMarked(int format, boolean guarded) {
+    private boolean isMarked(int format) {
         FolderIdentity current = identity;
-        return current.format() > format || (current.format() == format && (current.guarded() || !guarded));
+        return current.format() > format || (current.format() == format && !current.upgrading());
     }
 
-    private synchronized void storeMark(int format, boolean guarded) {
-        if (isMarked(format, guarded)) {
+    private synchronized void storeMark(int format) {
+        if (isMarked(format)) {
             return;
         }
-        FolderIdentity raised = identity.withFormat(format, guarded);
+        FolderIdentity raised = identity.withFormat(format, false);
         try {
             storeIdentity(folder, raised);
         } catch (IOException e) {
@@ -254,8 +275,6 @@ public final class DataFolder implements AutoCloseable {
 
     /** The restart was reported and this broker epoch given. */
     public synchronized void registered(long brokerEpoch) {
-        // The cluster may now finalize a level while this broker is down.
-        raiseFormat(DirectoryFormats.BASE);
         store(new RestartMarker(true, bootId, identity.storageId(), brokerEpoch, ShutdownKind.CLEAN));
         try {
             DurableFiles.delete(folder.resolve("io-error"));
@@ -316,7 +335,7 @@ public final class DataFolder implements AutoCloseable {
 
     /** Readers prefer node.json, so replacing it commits the change. */
     private static void storeIdentity(Path folder, FolderIdentity identity) throws IOException {
-        storeIfChanged(folder.resolve("node.copy.json"), identity.withFormat(identity.format(), false));
+        storeIfChanged(folder.resolve("node.copy.json"), identity);
         storeIfChanged(folder.resolve("node.json"), identity);
     }
 

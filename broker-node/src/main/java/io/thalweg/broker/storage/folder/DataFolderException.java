@@ -8,6 +8,7 @@ public final class DataFolderException extends RuntimeException {
         OTHER_CLUSTER,
         OTHER_BROKER,
         NEWER_FORMAT,
+        UPGRADE_NEEDED,
         IDENTITY_LOST,
         NOT_WRITABLE
     }

@@ -123,23 +123,20 @@ class DataFolderTest {
     }
 
     @ParameterizedTest
-    @ValueSource(ints = {1, 2, 3, 4})
+    @ValueSource(ints = {1, 2, 3, 4, 5})
     void shouldTakeOverAFolderOfAnEarlierFormatAndKeepItFromOlderBuilds(int format) throws Exception {
         open("boot-1").close();
         String before = new FolderIdentity(format, CLUSTER, 3, STORAGE).toJson();
         Files.writeString(path.resolve("node.json"), before);
         Files.writeString(path.resolve("node.copy.json"), before);
 
-        try (DataFolder folder = DataFolder.open(path, CLUSTER, 3, "boot-1", UUID::randomUUID)) {
+        assertRefused(3, CLUSTER, DataFolderException.Reason.UPGRADE_NEEDED, "has format " + format);
+        assertThat(path.resolve("node.json")).hasContent(before);
+        try (DataFolder folder = DataFolder.openOrUpgrade(path, CLUSTER, 3, "boot-1", UUID::randomUUID)) {
             assertThat(folder.storageId()).isEqualTo(STORAGE);
-            folder.beforeUsingLevel(3);
-            assertThat(path.resolve("node.json")).hasContent(before);
-            folder.beforeOpeningStore();
-            assertThat(path.resolve("node.json")).content().contains("\"format\": " + (format == 4 ? 4 : 5));
-            folder.beforeStoreWrite();
         }
 
-        assertThat(path.resolve("node.json")).content().contains("\"format\": 5");
+        assertThat(path.resolve("node.json")).content().contains("\"format\": 6");
         assertThat(path.resolve("node.json")).hasSameTextualContentAs(path.resolve("node.copy.json"));
     }
 

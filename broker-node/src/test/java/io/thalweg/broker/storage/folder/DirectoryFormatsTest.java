@@ -14,6 +14,7 @@ import java.util.UUID;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** This version, and a later one that adds two levels with a format each, use the same directory. */
@@ -36,10 +37,8 @@ final class DirectoryFormatsTest {
             open(DirectoryFormats.SUPPORTED).closeCleanly();
         }
         try (DataFolder folder = open(LATER)) {
-            folder.beforeOpeningStore();
             folder.registered(1);
             folder.beforeUsingLevel(LEVEL);
-            folder.beforeStoreWrite();
         }
 
         assertFormat(FORMAT);
@@ -55,7 +54,6 @@ final class DirectoryFormatsTest {
         }
         try (DataFolder folder = open(LATER)) {
             folder.beforeUsingLevel(LEVEL);
-            folder.beforeStoreWrite();
             assertThat(folder.storageId()).isEqualTo(STORAGE);
         }
 
@@ -83,7 +81,7 @@ final class DirectoryFormatsTest {
     @Test
     void shouldIntroduceAFormatOnlyWithAnUnreleasedLevel() throws IOException {
         List<String[]> releases = Files.readAllLines(Path.of("../deploy/compatibility/releases.txt")).stream()
-                .dropWhile(line -> !line.startsWith("0.4.0 "))
+                .dropWhile(line -> !line.startsWith("0.6.0 "))
                 .map(line -> line.split(" "))
                 .toList();
 
@@ -91,68 +89,74 @@ final class DirectoryFormatsTest {
                 .isNotEmpty()
                 .allSatisfy(release -> assertThat(Integer.parseInt(release[2]))
                         .as("format of %s", release[0])
-                        .isEqualTo(DirectoryFormats.SUPPORTED.at(Integer.parseInt(release[3])))
+                        .isEqualTo(Integer.parseInt(release[3]))
                         .isGreaterThanOrEqualTo(DirectoryFormats.BASE));
-        assertThat(DirectoryFormats.SUPPORTED.at(LEVEL)).isEqualTo(FORMAT);
-        assertThat(DirectoryFormats.SUPPORTED.newestLevel()).isEqualTo(LEVEL);
+        assertThat(FORMAT).isEqualTo(LEVEL);
+        assertThat(DirectoryFormats.BASE).isEqualTo(FeatureLevel.OLDEST_SERVED);
     }
 
     @Test
-    void shouldGuardLevel5AgainstTheOlderReleaseOfItsFormat() throws IOException {
-        try (DataFolder folder = open(LATER)) {
-            folder.beforeUsingLevel(4);
-            assertThat(fields("node.json")).containsEntry("broker", "1");
-            folder.beforeUsingLevel(5);
-            folder.recordGeneration(9);
-            folder.beforeStoreWrite();
-        }
-        open(LATER).close();
+    void shouldStartAtFormat6SoThatAnEmptyBrokerCanRollBack() throws IOException {
+        open(DirectoryFormats.SUPPORTED).close();
 
-        // 0.4.0 reads the broker from node.json. 0.5.0 fails to parse its generation, and reads the copy.
-        assertThat(fields("node.json")).containsEntry("format", "5").containsEntry("broker", "0");
-        assertThat(fields("node.json").get("generation")).startsWith("feature level 5");
-        assertThat(fields("node.copy.json")).containsEntry("broker", "1").containsEntry("generation", "9");
-    }
-
-    @Test
-    void shouldReplaceTheGuardWithFormat6() throws IOException {
-        try (DataFolder folder = open(DirectoryFormats.SUPPORTED)) {
-            folder.beforeUsingLevel(5);
-            folder.beforeUsingLevel(6);
-            folder.beforeUsingLevel(5);
-        }
-
-        assertThat(fields("node.json")).containsEntry("format", "6").containsEntry("broker", "1");
-        assertThatThrownBy(() -> open(new DirectoryFormats(5))).hasMessageContaining("has format 6");
+        assertFormat(6);
     }
 
     @ParameterizedTest
     @ValueSource(strings = {"node.json", "node.copy.json"})
-    void shouldRestoreAGuardedIdentityFromEitherFile(String lost) throws IOException {
-        try (DataFolder folder = open(LATER)) {
-            folder.recordGeneration(9);
-            folder.beforeUsingLevel(5);
-        }
-        String content = Files.readString(directory.resolve(lost));
-        Files.delete(directory.resolve(lost));
+    void shouldUpgradeTheIdentityOfLevel5FromEitherFile(String kept) throws IOException {
+        String fields = kept.equals("node.json")
+                ? "\"broker\": 0, \"generation\": \"feature level 5\", \"actualBroker\": 1, \"actualGeneration\": 9"
+                : "\"broker\": 1, \"generation\": 9";
+        Files.writeString(
+                directory.resolve(kept),
+                "{\"format\": 5, \"cluster\": \"%s\", \"storage\": \"%s\", %s}"
+                        .formatted(new UUID(1, 1), STORAGE, fields));
 
-        try (DataFolder folder = open(LATER)) {
-            folder.beforeUsingLevel(5);
+        try (DataFolder folder = upgrade()) {
             assertThat(folder.generation()).isEqualTo(9);
         }
 
-        assertThat(directory.resolve(lost)).hasContent(content);
+        assertFormat(6);
+        assertThat(fields("node.json")).containsEntry("broker", "1").containsEntry("generation", "9");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"node.copy.json.new, false", "node.json.new, false", "restart.json.new, true"})
+    void shouldEitherNeedTheFlagOrContinueAfterAnInterruptedUpgrade(String unwritable, boolean continues)
+            throws IOException {
+        OldDirectory.create(directory, new UUID(1, 1), 4);
+        Path obstacle = Files.createDirectory(directory.resolve(unwritable));
+        assertThatThrownBy(this::upgrade).isInstanceOf(DataFolderException.class);
+        Files.deleteIfExists(obstacle);
+
+        assertThat(DataFolder.needsUpgrade(directory)).isEqualTo(!continues);
+        try (DataFolder folder = continues ? open(DirectoryFormats.SUPPORTED) : upgrade()) {
+            assertThat(folder.isUpgrading()).isTrue();
+        }
+        assertFormat(6);
     }
 
     @Test
-    void shouldMarkAnOlderDirectoryBeforeALevelCanBeFinalizedWithoutItsBroker() throws IOException {
-        OldDirectory.create(directory, new UUID(1, 1), DirectoryFormats.RUN_TABLES);
-
+    void shouldRememberAnUpgradeUntilItsLevelIsReached() throws IOException {
+        OldDirectory.create(directory, new UUID(1, 1), 2);
+        try (DataFolder folder = upgrade()) {
+            folder.beforeUsingLevel(5);
+            folder.recordGeneration(9);
+        }
         try (DataFolder folder = open(DirectoryFormats.SUPPORTED)) {
-            folder.registered(1);
+            assertThat(folder.isUpgrading()).isTrue();
+            folder.beforeUsingLevel(6);
         }
 
-        assertFormat(DirectoryFormats.BASE);
+        try (DataFolder folder = upgrade()) {
+            assertThat(folder.isUpgrading()).isFalse();
+        }
+        assertFormat(6);
+    }
+
+    private DataFolder upgrade() {
+        return DataFolder.openOrUpgrade(directory, new UUID(1, 1), 1, "boot", () -> STORAGE);
     }
 
     private Map<String, String> fields(String file) throws IOException {
@@ -167,7 +171,6 @@ final class DirectoryFormatsTest {
         FolderIdentity identity = FolderIdentity.ofJson(Files.readString(directory.resolve("node.json")));
         assertThat(identity).isNotNull();
         assertThat(identity.format()).isEqualTo(format);
-        assertThat(directory.resolve("node.copy.json"))
-                .hasContent(identity.withFormat(format, false).toJson());
+        assertThat(directory.resolve("node.copy.json")).hasContent(identity.toJson());
     }
 }

@@ -14,6 +14,18 @@ public record OldDirectory(Path path) {
         return new OldDirectory(path);
     }
 
+    /** Gives an existing directory of any broker the identity of that format. */
+    public static OldDirectory lower(Path path, int format) throws IOException {
+        FolderIdentity identity =
+                Objects.requireNonNull(FolderIdentity.ofJson(Files.readString(path.resolve("node.json"))));
+        Files.writeString(
+                path.resolve("node.json"), identity.withFormat(format, false).toJson());
+        Files.writeString(
+                path.resolve("node.copy.json"),
+                identity.withFormat(format, false).toJson());
+        return new OldDirectory(path);
+    }
+
     public int format() throws IOException {
         return Objects.requireNonNull(FolderIdentity.ofJson(Files.readString(path.resolve("node.json"))))
                 .format();
