@@ -2,7 +2,6 @@ package io.thalweg.broker.config;
 
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.harness.ReleasedList;
-import io.thalweg.metadata.controller.Supervision;
 import io.thalweg.metadata.model.TopicConfig;
 import java.io.IOException;
 import java.util.ArrayList;
@@ -19,7 +18,7 @@ final class ReleasedSettingsTest {
         ReleasedList.assertKept(
                 "settings",
                 SettingCatalogue.ALL.stream()
-                        .flatMap(setting -> setting.names().stream().map(name -> line(name, releasedDefault(setting))))
+                        .flatMap(setting -> setting.names().stream().map(name -> line(name, setting.defaultValue())))
                         .toList());
     }
 
@@ -40,13 +39,6 @@ final class ReleasedSettingsTest {
         ShareSettingCatalogue.effective(Map.of()).forEach((key, value) -> lines.add(line("kafka " + key, value)));
 
         ReleasedList.assertKept("queue-settings", lines);
-    }
-
-    /** Returns the default below feature level 4; the command line's ClusterFeaturesTest checks the later one. */
-    private static @Nullable String releasedDefault(Setting setting) {
-        return setting.names().contains("session.timeout")
-                ? Supervision.LONG_SESSION_MILLIS / 1_000 + "s"
-                : setting.defaultValue();
     }
 
     private static String line(String key, @Nullable String defaultValue) {
