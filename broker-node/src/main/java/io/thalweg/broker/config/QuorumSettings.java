@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param voters all voters, at least one
  * @param sessionTimeout silence after which a broker is fenced
- * @param explicitSessionTimeout whether the operator has set it; otherwise it depends on the feature level
+ * @param explicitSessionTimeout whether the operator has set it
  * @param electionTimeout silence after which a voter stands for election
  * @param movedFrom a former peer address of the voters, which confirms their move; null if there is none
  */

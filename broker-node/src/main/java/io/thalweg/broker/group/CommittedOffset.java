@@ -12,9 +12,6 @@ import java.util.Objects;
 public record CommittedOffset(long offset, long leaderEpoch, String metadata, boolean fromKafka) {
     public static final int MAX_METADATA_CHARS = 4_096;
 
-    /** Committing this removes the stored offset. */
-    public static final CommittedOffset REMOVAL = new CommittedOffset(Long.MIN_VALUE, -1, "", true);
-
     /** @throws IllegalArgumentException if a native offset is negative or the metadata too long */
     public CommittedOffset {
         Objects.requireNonNull(metadata);

@@ -221,12 +221,8 @@ final class ConsumerGroup {
     }
 
     private void store(PartitionId partition, CommittedOffset offset, DecisionBuilder decision) {
-        if (offset.equals(CommittedOffset.REMOVAL)) {
-            forgetOffset(partition, decision);
-        } else {
-            writableOffsets().put(partition, offset);
-            decision.put(id, partition, offset, nextUid.getAsInt());
-        }
+        writableOffsets().put(partition, offset);
+        decision.put(id, partition, offset, nextUid.getAsInt());
     }
 
     void forgetOffset(PartitionId partition, DecisionBuilder decision) {

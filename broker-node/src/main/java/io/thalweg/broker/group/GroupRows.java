@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 final class GroupRows {
     private static final int VERSION = 1;
 
-    /** A member whose fields follow its roles. Members have roles only from feature level 5. */
+    /** A member whose fields follow its roles. */
     private static final int VERSION_WITH_ROLES = 2;
 
     private GroupRows() {}
@@ -88,7 +88,7 @@ final class GroupRows {
         }));
     }
 
-    /** @param nextUid as {@link TopicExpansion#nextUid}; earlier releases stop reading before it */
+    /** @param nextUid as {@link TopicExpansion#nextUid} */
     static byte[] encode(CommittedOffset offset, int nextUid) {
         return RowFields.bytes(VERSION, out -> {
             out.writeLong(offset.offset());

@@ -26,7 +26,7 @@ import org.jspecify.annotations.Nullable;
  * {@code DescribeVoter} always passes. Thread-safe.
  *
  * <p>The header is {@code CLUSTERID/GENERATION}, or {@code CLUSTERID/new} until a new directory has had a session.
- * Releases up to 0.4.0 neither send nor check it, so the caller of a metadata method also checks the response.
+ * The caller of a metadata method also checks the response.
  */
 public final class GenerationFence implements ClientInterceptor, ServerInterceptor {
     private static final Metadata.Key<String> HEADER =

@@ -42,10 +42,6 @@ final class UnfinishedMessages extends ServerStreamTracer.Factory implements Ser
         this.closer = closer;
     }
 
-    long held() {
-        return held.get();
-    }
-
     @Override
     public ServerStreamTracer newServerStreamTracer(String fullMethodName, Metadata headers) {
         Arrival arrival = new Arrival();

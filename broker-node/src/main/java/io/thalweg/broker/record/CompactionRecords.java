@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The control batches with which a leader compacts and trims its log. See docs/design/compaction.md.
  *
- * <p>Numbers are big-endian, and times are milliseconds since 1970. The three control batches require feature level 2.
+ * <p>Numbers are big-endian, and times are milliseconds since 1970.
  * Their values follow a version byte:
  *
  * <ul>

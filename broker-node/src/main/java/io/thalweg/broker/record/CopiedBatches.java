@@ -70,7 +70,7 @@ public final class CopiedBatches {
 
     /**
      * As {@link #gap(long, long, BatchSeed, long)}, for up to 2^30 offsets. A gap that exceeds the record count of a
-     * batch is a sparse batch of Kafka records. Storing one requires feature level 6.
+     * batch is a sparse batch of Kafka records.
      */
     public static RecordBatch wideGap(long from, long to, BatchSeed seed, long appendTimeMillis) {
         if (to - from <= BatchValidator.MAX_RECORDS) {

@@ -53,12 +53,6 @@ public final class KafkaBatchBuilder {
         return builder;
     }
 
-    /** Compresses the records as Kafka's clients do; {@link Codec#NONE} by default. */
-    public KafkaBatchBuilder codec(Codec wanted) {
-        codec = wanted;
-        return this;
-    }
-
     /** Sets the leader's fields; both are 0 by default. */
     public KafkaBatchBuilder stamp(long epoch, long appendedMillis) {
         leaderEpoch = epoch;

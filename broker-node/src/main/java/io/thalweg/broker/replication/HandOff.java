@@ -6,7 +6,6 @@ import io.thalweg.broker.replication.action.ProposalOutcome;
 import io.thalweg.broker.replication.action.ProposedHandOff;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
-import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Holder;
 import java.util.ArrayDeque;
 import java.util.Deque;
@@ -142,10 +141,6 @@ final class HandOff {
             next = waiting.poll();
         }
         target = null;
-    }
-
-    boolean targets(BrokerId broker) {
-        return target != null && target.holder.broker().equals(broker);
     }
 
     private void submit(Target current) {

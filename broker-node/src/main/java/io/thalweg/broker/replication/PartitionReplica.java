@@ -23,7 +23,6 @@ import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.List;
-import java.util.OptionalLong;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -50,24 +49,6 @@ public final class PartitionReplica {
     private static final long IDLE_MILLIS = 500;
 
     private final ReplicaContext context;
-
-    /**
-     * @param recovered the log as the store recovered it; all of it counts as durable
-     * @param history looks up older chain hashes; called inside the replica's calls
-     */
-    public PartitionReplica(
-            ReplicaIdentity identity, RecoveredLog recovered, LogHistory history, ReplicationSettings settings) {
-        this(
-                identity,
-                new Logs(
-                        recovered,
-                        history,
-                        null,
-                        offset -> OptionalLong.empty(),
-                        ProducerStore.none(),
-                        ProducerStore.none()),
-                settings);
-    }
 
     public PartitionReplica(ReplicaIdentity identity, Logs logs, ReplicationSettings settings) {
         this.context = new ReplicaContext(identity, logs, settings);

@@ -34,18 +34,6 @@ public record RuntimePorts(
         LoopClock clock,
         Map<String, CommittedApplierFactory> appliers,
         TransactionCoordinators coordinators) {
-    /** For a runtime that refuses transactional batches. */
-    public RuntimePorts(
-            LogStore store,
-            LogQuarantine quarantine,
-            MetadataLink metadata,
-            PeerLinks peers,
-            DiskSpace disk,
-            RuntimeListener listener,
-            LoopClock clock,
-            Map<String, CommittedApplierFactory> appliers) {
-        this(store, quarantine, metadata, peers, disk, listener, clock, appliers, TransactionCoordinators.NONE);
-    }
 
     public RuntimePorts {
         appliers = Map.copyOf(appliers);

@@ -99,7 +99,7 @@ public final class CatalogWriter {
             intermediate.removeFirst();
         }
         writtenKeys = put(image, listed, nowMillis);
-        // Release 0.4.0 recognizes a copy of the cluster only by the commit that a catalog records.
+        // Without a heartbeat, only the commit that a catalog records tells a copy of the cluster from the original.
         unconfirmedIndex = unchanged ? Long.MAX_VALUE : image.index();
         written = image;
     }

@@ -18,9 +18,4 @@ public record SegmentSizes(int blockBytes, int segmentBytes, int pageEntries) {
                     "blocks of " + blockBytes + " bytes, segments of " + segmentBytes + ", pages of " + pageEntries);
         }
     }
-
-    /** The default sizes with another segment size. */
-    public static SegmentSizes of(int segmentBytes) {
-        return new SegmentSizes(Math.min(DEFAULT.blockBytes, segmentBytes), segmentBytes, DEFAULT.pageEntries);
-    }
 }

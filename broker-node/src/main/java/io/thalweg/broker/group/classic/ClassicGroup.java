@@ -77,10 +77,6 @@ final class ClassicGroup {
         return members.size() == 0 ? EMPTY : state;
     }
 
-    int generation() {
-        return generation;
-    }
-
     String protocolType() {
         return protocolType;
     }

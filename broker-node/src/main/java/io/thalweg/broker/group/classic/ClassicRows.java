@@ -18,7 +18,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Classic groups in the coordinator's table, written like the other rows there. docs/design/groups.md has the layout;
- * a stored version is read for ever. Brokers of feature level 1 cannot read these kinds.
+ * a stored version is read for ever.
  */
 final class ClassicRows {
     private static final int VERSION = 1;
@@ -34,7 +34,7 @@ final class ClassicRows {
     /**
      * The row of a group itself. {@code protocol} and {@code leader} are empty while it has none.
      *
-     * @param nextUid as {@code GroupShard.nextUid}; 0 from earlier releases, which stop reading before it
+     * @param nextUid as {@code GroupShard.nextUid}; 0 in the rows of earlier releases
      */
     record Head(ClassicState state, int generation, String protocolType, String protocol, String leader, int nextUid) {}
 

@@ -99,7 +99,7 @@ record BatchBody(Format format, ProduceRequest request) {
         return -1;
     }
 
-    /** Releases up to 0.5.0 ignore the headers, so a valid object with {@code records} overrides them. */
+    /** A valid object with {@code records} overrides the headers. */
     private static @Nullable ProduceRequest recordsOfAnyType(RecordsTarget target, ByteString body, long nowMillis) {
         try {
             return firstCharacter(body) == '{' ? RecordRoutes.batch(target, body, nowMillis) : null;

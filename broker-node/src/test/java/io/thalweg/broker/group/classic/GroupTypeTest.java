@@ -142,15 +142,6 @@ final class GroupTypeTest {
     }
 
     @Test
-    void shouldStoreNoRowForARemoval() {
-        commit(new CommittedOffset(7, -1, "", true));
-        commit(CommittedOffset.REMOVAL);
-        coordinator.failOver();
-
-        assertThat(coordinator.shard().shard().describe(GROUP)).isNull();
-    }
-
-    @Test
     void shouldRefuseMembersAndOffsetsOfEveryProtocolForTheNameOfAShareGroup() {
         GroupShard shard = coordinator.shard().shard();
         shard.onCatalog(List.of(ORDERS));

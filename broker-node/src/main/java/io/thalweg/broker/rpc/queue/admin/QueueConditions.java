@@ -114,7 +114,7 @@ public final class QueueConditions {
             risks.add(loss("compaction (cleanup.policy)"));
         } else if (figures.backlog() > 0 && maxAgeMillis(after) < maxAgeMillis(before)) {
             risks.addAll(limitRisks(
-                    "retention.ms", maxAgeMillis(after), neededMillis(before, figures), safeMillis(settings, figures)));
+                    "retention.ms", maxAgeMillis(after), neededMillis(figures), safeMillis(settings, figures)));
         }
         return risks;
     }
@@ -139,24 +139,15 @@ public final class QueueConditions {
     }
 
     /** With a shorter retention, a known record expires before a worker has had a minute to finish it. */
-    private static long neededMillis(Topic before, ShareFigures figures) {
+    private static long neededMillis(ShareFigures figures) {
         long millis = Math.max(figures.oldestDueAgeMillis(), figures.diagnosis().minRetentionMillis());
-        // A leader of 0.4.0 reports only the delay, and the whole retention if the delay is unknown.
-        long delayMillis = figures.diagnosis().longestDelayMillis();
-        if (delayMillis < Math.min(maxAgeMillis(before), Schedule.MAX_REPORTED_MILLIS)) {
-            millis = Math.max(millis, delayMillis);
-        }
         return Math.min(millis, Schedule.MAX_REPORTED_MILLIS) + GRACE_MILLIS;
     }
 
     /** A retention that needs no warning. The due time of an unread record is unknown, as is the end of retries. */
     private static long safeMillis(ShareSettings settings, ShareFigures figures) {
         boolean unread = figures.backlog() > figures.scheduled() + figures.inFlight();
-        // A leader of an older release reports no delay.
-        boolean unknownDelay = figures.scheduled() > 0 && figures.diagnosis().longestDelayMillis() == 0;
-        if (unknownDelay
-                || (settings.scheduled() && unread)
-                || figures.diagnosis().attempts() > 0) {
+        if ((settings.scheduled() && unread) || figures.diagnosis().attempts() > 0) {
             return Long.MAX_VALUE;
         }
         // The cast saturates, because a producer may send any timestamp.
