@@ -24,7 +24,8 @@ final class ComposeFilesTest {
     void shouldAdvertiseAReachableKafkaAddressInEachNetwork(String file, boolean registry) throws Exception {
         JsonNode project = new StrictYaml()
                 .tree(Files.readString(Path.of("../compose", file))
-                        .replaceAll("\\$\\{WITH_SCHEMA_REGISTRY:\\+(.*?)}", registry ? "$1" : ""));
+                        .replaceAll("\\$\\{WITH_SCHEMA_REGISTRY:\\+(.*?)}", registry ? "$1" : "")
+                        .replace("${THALWEG_UPGRADE:-false}", "false"));
 
         for (var service : project.get("services").properties()) {
             Map<String, String> environment = new HashMap<>();

@@ -40,6 +40,18 @@ final class HelmChartTest {
     }
 
     @Test
+    void shouldUpgradeOlderDataAsTheComponentDoes() throws Exception {
+        Path overlay = new Overlays(folder).write("upgrade", """
+                resources: [../../base]
+                components: [../../components/upgrade]
+                """);
+        List<JsonNode> chart = render("thalweg", "--set=settings.upgrade=true");
+
+        assertThat(comparable(chart)).containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(overlay)));
+        assertThat(new RenderedOverlay(folder, chart).settings(1).node().upgrade()).isTrue();
+    }
+
+    @Test
     void shouldRenderOneBrokerAsItsOverlay() throws Exception {
         assertThat(render("thalweg", "-f", CHART + "/values-one-broker.yaml"))
                 .containsExactlyInAnyOrderElementsOf(
