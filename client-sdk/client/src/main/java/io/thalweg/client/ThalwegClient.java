@@ -366,7 +366,6 @@ public final class ThalwegClient implements AutoCloseable {
             } catch (InterruptedException e) {
                 Thread.currentThread().interrupt();
             }
-            Undeployment.clearRecordCaches();
         }
     }
 
