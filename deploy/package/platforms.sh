@@ -13,8 +13,6 @@ base=$1 layout=$(realpath -m "$2")
 cd "$(dirname "${BASH_SOURCE[0]}")/../.."
 # shellcheck source=oci.sh
 . deploy/package/oci.sh
-# shellcheck source=../../.ci/suites.sh
-. .ci/suites.sh
 target=$PWD/deploy/package/target
 
 [[ $base =~ @sha256:[0-9a-f]{64}$ ]] || fail "the base '$base' is not pinned; append @sha256: and the digest of its index"
@@ -26,7 +24,6 @@ plain_http=false
 work=$(mktemp -d "$target/platforms.XXXXXX")
 trap 'rm -rf "$work"' EXIT
 mkdir -p "$work/layout" "${layout%/*}"
-link_repository "$work/repository"
 
 # Jib cannot set the owner of a directory. Adds a layer to the image of the layout, and prints the new descriptor.
 add_data_directory() { # LAYOUT
@@ -44,7 +41,8 @@ manifests=()
 for architecture in "${architectures[@]}"; do
   "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 deploy/package/StripNatives.java \
     "$target/linux-lib" "$work/$architecture" "glibc-$architecture"
-  mvn -B -ntp -nsu -q -pl deploy/package -am jib:buildTar "-Dmaven.repo.local=$work/repository" "-Dlinux.lib=$work/$architecture" \
+  # Without -am: the module needs the others only for its tests, and Maven finds their jars only in a build that makes them.
+  mvn -B -ntp -nsu -q -pl deploy/package jib:buildTar "-Dlinux.lib=$work/$architecture" \
     "-Dimage.base=$base" "-Djib.from.platforms=linux/$architecture" "-Djib.allowInsecureRegistries=$plain_http" \
     -Djib.container.format=OCI "-Djib.outputPaths.tar=$work/image.tar" -Djib.disableUpdateChecks=true \
     "-Djib.baseImageCache=$work/cache" "-Djib.applicationCache=$work/cache" >&2
