@@ -1,7 +1,7 @@
 // What the access page knows about its user and the cluster.
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import { call, Failure } from "../core/api";
+import { call } from "../core/api";
 import type { WhoAmIResponse } from "../protos";
 
 export type Caller = WhoAmIResponse & { singleSignOn: boolean };
@@ -17,12 +17,9 @@ export function useCaller(): Caller {
 export async function describeCaller(signal: AbortSignal): Promise<Caller> {
   const [identity, login] = await Promise.all([
     call("AccessService/WhoAmI", {}, signal),
-    call("AuthService/DescribeLogin", {}, signal).catch((thrown) => {
-      // A broker that predates single sign-on does not know the call.
-      if (Failure.of(thrown).reason !== "INVALID_REQUEST") throw thrown;
-    }),
+    call("AuthService/DescribeLogin", {}, signal),
   ]);
-  return { ...identity, singleSignOn: !!login?.issuer };
+  return { ...identity, singleSignOn: !!login.issuer };
 }
 
 /** The broker's rule for creating tokens and setting passwords. */

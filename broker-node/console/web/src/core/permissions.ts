@@ -42,8 +42,7 @@ export async function permitted(questions: PermissionQuestion[]): Promise<boolea
     const asking =
       pending.get(id) ??
       call("AccessService/WhoAmI", { questions: part })
-        // An older broker does not answer, and then nothing is hidden.
-        .then((response) => part.map((_, index) => response.permitted[index] ?? true))
+        .then((response) => response.permitted)
         .finally(() => pending.delete(id));
     pending.set(id, asking);
     answers.push(...(await asking));

@@ -34,7 +34,6 @@ function SettingsLink({
 
 const chip = (brokerId: number) => <b class="chip">{brokerId}</b>;
 
-/** A broker before 0.3.0 does not report on its store. */
 const storeColumn = (title: string, field: keyof StoreStatistics): Column<Broker> => ({
   title,
   kind: "number minor",

@@ -1,5 +1,5 @@
 // Is the work getting done? Each user sees the queues, topics and groups that they may describe.
-import { call, Failure } from "../core/api";
+import { call } from "../core/api";
 import { onGroup, onTopic, permitted } from "../core/permissions";
 import { type Polled, usePoll } from "../core/poll";
 import { link } from "../core/route";
@@ -56,21 +56,15 @@ async function sampleLag(signal: AbortSignal, last?: LagHistory) {
   return withLagSample(groups, incomplete, last);
 }
 
-/** A cluster below the feature level of queues has none. */
-const queuesOrNone = (signal: AbortSignal) =>
-  listQueues(signal).catch((thrown) => {
-    if (Failure.of(thrown).reason !== "FEATURE_LEVEL_UNSUPPORTED") throw thrown;
-    return [];
-  });
-
 function tile<T>(title: string, section: string, { data, failure }: Polled<T>, judge: (data: T) => Finding): Tile {
   if (failure) return { title, section, tone: "plain", summary: "Unknown", note: failure.message };
   return { title, section, ...(data ? judge(data) : { tone: "plain", summary: "Checking" }) };
 }
 
 export function useWorkload(): Tile[] {
+  const queues = usePoll((signal) => listQueues(signal), 5000);
   return [
-    tile("Queues", "queues", usePoll(queuesOrNone, 5000), queueFinding),
+    tile("Queues", "queues", queues, queueFinding),
     tile("Dead letters", "dead-letters", usePoll(pendingLetters, 30_000), letterFinding),
     tile("Consumer lag", "groups", usePoll(sampleLag, LAG_SAMPLE_MILLIS), lagFinding),
   ];

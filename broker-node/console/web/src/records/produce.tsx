@@ -33,7 +33,7 @@ async function latestOf(subject: string, signal: AbortSignal) {
   try {
     return (await call("SchemaService/GetSchema", { subject, version: -1 }, signal)).version ?? null;
   } catch (thrown) {
-    if (["SCHEMA_NOT_FOUND", "FEATURE_LEVEL_UNSUPPORTED"].includes(Failure.of(thrown).reason)) return null;
+    if (Failure.of(thrown).reason === "SCHEMA_NOT_FOUND") return null;
     throw thrown;
   }
 }

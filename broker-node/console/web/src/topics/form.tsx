@@ -1,6 +1,6 @@
 // The fields for a topic's settings. An empty value means the default.
 import { useState } from "preact/hooks";
-import { call, Failure } from "../core/api";
+import { call } from "../core/api";
 import { setting, withUnit } from "../core/format";
 import { usePoll } from "../core/poll";
 import { useSession } from "../core/session";
@@ -20,14 +20,8 @@ export function useDefaults(): Record<string, string> {
 }
 
 async function clusterDefaults(signal: AbortSignal): Promise<Record<string, string>> {
-  try {
-    const { configured, stored } = await call("AdminService/DescribeTopicDefaults", {}, signal);
-    return { ...configured, ...stored };
-  } catch (thrown) {
-    // A broker that predates these defaults does not know the call.
-    if (Failure.of(thrown).reason === "INVALID_REQUEST") return {};
-    throw thrown;
-  }
+  const { configured, stored } = await call("AdminService/DescribeTopicDefaults", {}, signal);
+  return { ...configured, ...stored };
 }
 
 type Settings = Record<string, string>;

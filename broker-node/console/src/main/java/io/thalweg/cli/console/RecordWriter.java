@@ -100,8 +100,7 @@ final class RecordWriter {
         try {
             return registry.get(subject, SchemaVersion.LATEST).join();
         } catch (CompletionException e) {
-            ErrorReason reason = ThalwegException.from(e).reason();
-            boolean absent = reason == ErrorReason.SCHEMA_NOT_FOUND || reason == ErrorReason.FEATURE_LEVEL_UNSUPPORTED;
+            boolean absent = ThalwegException.from(e).reason() == ErrorReason.SCHEMA_NOT_FOUND;
             if (absent && encoding == Encoding.ENCODING_UNSPECIFIED) {
                 return null;
             }

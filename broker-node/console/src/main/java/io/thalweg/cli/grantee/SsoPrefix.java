@@ -2,7 +2,6 @@ package io.thalweg.cli.grantee;
 
 import com.google.protobuf.InvalidProtocolBufferException;
 import io.thalweg.client.ThalwegClient;
-import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.AclEntry;
@@ -93,12 +92,7 @@ public final class SsoPrefix {
                     .join();
             return DescribeLoginResponse.parseFrom(response);
         } catch (InvalidProtocolBufferException | CompletionException e) {
-            ThalwegException failure = ThalwegException.from(e);
-            // A broker that predates single sign-on does not know the call.
-            if (failure.reason() == ErrorReason.INVALID_REQUEST) {
-                return DescribeLoginResponse.getDefaultInstance();
-            }
-            throw failure;
+            throw ThalwegException.from(e);
         }
     }
 }

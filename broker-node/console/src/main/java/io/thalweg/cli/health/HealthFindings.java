@@ -120,10 +120,6 @@ public record HealthFindings(ClusterHealth health, List<String> problems, List<S
     /** What is no problem now, but worth knowing. */
     public static List<String> notes(ClusterHealth health) {
         List<String> notes = new ArrayList<>();
-        if (!health.brokersAsked()) {
-            notes.add("the broker that responded runs an older version, which does not check disks or stalled"
-                    + " partitions; specify a newer broker with --bootstrap");
-        }
         ClusterDescription cluster = health.cluster();
         if (cluster.recoveredPartitions() > 0) {
             notes.add(cluster.recoveredPartitions() + " partitions were recovered and may have lost records: "

@@ -1,7 +1,5 @@
 package io.thalweg.cli.health;
 
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.queue.QueueStatus;
 import io.thalweg.client.api.admin.queue.QueueSummary;
@@ -10,7 +8,6 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletionException;
 import java.util.concurrent.TimeUnit;
-import java.util.concurrent.TimeoutException;
 
 /** The warnings of the health check about queues. They are not problems, so they do not stop a rolling restart. */
 public final class QueueHealth {
@@ -27,10 +24,7 @@ public final class QueueHealth {
                     .orTimeout(TIMEOUT_SECONDS, TimeUnit.SECONDS)
                     .join());
         } catch (CompletionException e) {
-            if (e.getCause() instanceof TimeoutException
-                    || ThalwegException.from(e).reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-                notes.add("the queues could not be checked; `thalweg queue list` shows the cause");
-            }
+            notes.add("the queues could not be checked; `thalweg queue list` shows the cause");
             return List.of();
         }
     }

@@ -8,10 +8,7 @@ import io.thalweg.client.api.admin.VoterDescription;
 import java.util.ArrayList;
 import java.util.List;
 
-/**
- * What is wrong with the voters of the metadata. Works with a broker of any release: it rests on what each tells of its
- * voters.
- */
+/** What is wrong with the voters of the metadata. */
 public final class VoterHealth {
     private VoterHealth() {}
 
@@ -25,9 +22,7 @@ public final class VoterHealth {
                 problems.add("broker " + voter.broker()
                         + " is running but not voting: its disk hangs, it lost its Raft directory, or the other"
                         + " voters cannot reach it at " + voter.raft()
-                        + "; check its log. After losing its directory, a broker of version 0.2.0 or earlier needs"
-                        + " `thalweg cluster voters replace " + voter.broker()
-                        + "`; later versions rejoin automatically");
+                        + "; check its log. After losing its directory, a broker rejoins automatically");
             }
         }
         int all = quorum.voters().size();

@@ -299,7 +299,7 @@ public final class SchemaLookup {
         }
         if (reason == ErrorReason.FORBIDDEN || reason == ErrorReason.SCHEMA_INVALID) {
             note(reason.name(), "data that may have a schema is printed undecoded: " + failure.getMessage());
-        } else if (reason == ErrorReason.FEATURE_LEVEL_UNSUPPORTED || localRevision() == 0) {
+        } else if (localRevision() == 0) {
             emptyAndUnavailable = true;
         } else {
             throw failure;

@@ -29,7 +29,7 @@ public final class IneffectiveEntries {
         this.access = access;
     }
 
-    /** Empty if the cluster cannot tell, because the broker is older or the caller is not a super user. */
+    /** Empty if the cluster cannot tell, because the caller is not a super user. */
     public Optional<Map<AclEntry, Ineffective>> amongAcls(Collection<? extends AclEntry> acls) {
         return ask(acls, () -> access.findIneffectiveAcls(acls));
     }
@@ -79,7 +79,7 @@ public final class IneffectiveEntries {
         } catch (CompletionException e) {
             ThalwegException failure = ThalwegException.from(e);
             return switch (failure.reason()) {
-                case FEATURE_LEVEL_UNSUPPORTED, FORBIDDEN, UNAUTHENTICATED -> Optional.empty();
+                case FORBIDDEN, UNAUTHENTICATED -> Optional.empty();
                 default -> throw failure;
             };
         }

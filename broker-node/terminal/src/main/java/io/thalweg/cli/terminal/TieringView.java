@@ -18,7 +18,7 @@ public final class TieringView {
 
     private TieringView() {}
 
-    /** Empty if the broker runs an older release or does not respond; the caller's main request reports an outage. */
+    /** Empty if the broker does not respond; the caller's main request reports an outage. */
     public static Optional<TieringState> find(Admin admin) {
         return admin.describeTiering()
                 .orTimeout(FIND_SECONDS, TimeUnit.SECONDS)

@@ -19,7 +19,6 @@ import org.jspecify.annotations.Nullable;
 
 /** How a cluster is secured, as the commands print it. */
 final class AccessView {
-    private static final int FEATURE_LEVEL = 2;
 
     private AccessView() {}
 
@@ -136,10 +135,6 @@ final class AccessView {
     /** What stands in the way of {@code enforce}, and what the observed refusals lack; each with its remedy. */
     static List<String> warnings(AccessStatus status) {
         List<String> warnings = new ArrayList<>();
-        if (status.featureLevel() < FEATURE_LEVEL) {
-            warnings.add("users and ACLs require a newer feature level: upgrade all brokers, then run"
-                    + " `thalweg cluster features --finalise " + FEATURE_LEVEL + "`");
-        }
         for (BrokerSecurity broker : status.brokers()) {
             if (broker.tlsMode() != BrokerSecurity.TlsMode.REQUIRED) {
                 warnings.add("broker " + broker.brokerId() + " does not require TLS, which enforce mode needs: "

@@ -64,7 +64,6 @@ final class GranteeOptions {
                 : access.listRules(user).thenApply(List::copyOf);
     }
 
-    /** Filters here, because a broker of an earlier release would ignore the filter. */
     static CompletableFuture<List<AclEntry>> ofRoles(AccessAdmin access, List<String> roles) {
         return access.listAcls()
                 .thenApply(all -> all.stream()

@@ -4,7 +4,6 @@ import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationReader;
 import io.thalweg.cli.apply.file.Problems;
 import io.thalweg.cli.copy.GroupSettings;
-import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.cli.option.ClusterOptions;
@@ -14,10 +13,8 @@ import io.thalweg.cli.terminal.Progress;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.access.Identity;
-import io.thalweg.client.api.access.rule.RoleRule;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.metadata.model.TopicDefaults;
-import java.io.BufferedInputStream;
 import java.io.IOException;
 import java.io.InputStream;
 import java.nio.file.Files;
@@ -116,8 +113,7 @@ public final class ApplyCommand implements Callable<Integer> {
         Path file = Path.of(path);
         Path directory = Objects.requireNonNullElse(file.toAbsolutePath().getParent(), file);
         try (InputStream in = path.equals(STANDARD_INPUT) ? terminal.in() : Files.newInputStream(file)) {
-            // In Java 17, FileInputStream.readNBytes seeks, which fails on a pipe.
-            return DeclarationReader.read(new BufferedInputStream(in), directory, environment, problems);
+            return DeclarationReader.read(in, directory, environment, problems);
         } catch (IOException e) {
             throw FileFailure.reading(file, e);
         }
@@ -181,11 +177,9 @@ public final class ApplyCommand implements Callable<Integer> {
         if (lines.isEmpty() && Collections.disjoint(prune, Set.of(Prune.USERS, Prune.ACLS, Prune.QUOTAS))) {
             return;
         }
-        Identity caller = ExistingAccess.identify(client);
-        if (caller != null) {
-            IneffectiveDeclarations.check(client.access(), file, plan, problems);
-        }
-        if (caller == null || !caller.superUser()) {
+        Identity caller = Workers.await(client.access().whoAmI());
+        IneffectiveDeclarations.check(client.access(), file, plan, problems);
+        if (!caller.superUser()) {
             ExistingAccess.readUnsecured(client, caller)
                     .filter(existing -> file.users().isEmpty() && file.acls().isEmpty())
                     .ifPresentOrElse(
@@ -196,23 +190,12 @@ public final class ApplyCommand implements Callable<Integer> {
                                     ExistingAccess.obstacle(caller)));
             return;
         }
-        requireRoleSupport(client, file, problems);
         boolean comparesPasswords = caller.credential() != Identity.CredentialKind.API_TOKEN
                 && file.users().stream().anyMatch(user -> user.password() != null);
         var passwords = new StoredPasswords(comparesPasswords ? client.copying().exportAccess() : ExportedAccess.NONE);
         ExistingAccess existing = ExistingAccess.read(client.access(), caller);
         new AccessChanges(existing, passwords::has, prune, plan, problems).plan(file);
         new PrefixWarnings(SsoPrefix.of(client), plan).check(file, existing);
-    }
-
-    private static void requireRoleSupport(ThalwegClient client, Declaration file, Problems problems) {
-        file.acls().stream()
-                .filter(acl -> acl.rule() instanceof RoleRule)
-                .findFirst()
-                .filter(acl -> !TargetAccess.supportsRoles(client))
-                .ifPresent(acl -> problems.rejected(
-                        acl.line(),
-                        "roles require feature level " + RoleRule.FEATURE_LEVEL + "; see `thalweg cluster features`"));
     }
 
     private void showAndApply(ThalwegClient client, Plan plan) {

@@ -61,7 +61,7 @@ record DefaultChanges(Admin admin, boolean pruneSettings, Plan plan, Problems pr
             String message = String.valueOf(e.getMessage());
             switch (e.reason()) {
                 case INVALID_CONFIG -> problems.invalid(line, message);
-                case FEATURE_LEVEL_UNSUPPORTED, FORBIDDEN -> problems.rejected(line, message);
+                case FORBIDDEN -> problems.rejected(line, message);
                 default -> throw e;
             }
             return false;

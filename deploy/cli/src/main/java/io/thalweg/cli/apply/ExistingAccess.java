@@ -11,25 +11,13 @@ import io.thalweg.client.api.access.UserDescription;
 import io.thalweg.client.api.access.rule.AclEntry;
 import java.util.List;
 import java.util.Optional;
-import org.jspecify.annotations.Nullable;
 
 /** The users, ACLs and quotas of a cluster, and the super user who read them. */
 record ExistingAccess(Identity caller, List<UserDescription> users, List<AclEntry> rules, List<Quota> quotas) {
-    private static final int MIN_FEATURE_LEVEL = 2;
-
-    /** Returns the caller's identity, or null if the cluster's feature level has no users. */
-    static @Nullable Identity identify(ThalwegClient client) {
-        return Workers.await(client.admin().describeFeatures()).finalised() < MIN_FEATURE_LEVEL
-                ? null
-                : Workers.await(client.access().whoAmI());
-    }
 
     /** Explains why a caller who is not a super user has no access. */
-    static String obstacle(@Nullable Identity caller) {
+    static String obstacle(Identity caller) {
         String requirement = "users, ACLs and quotas require ";
-        if (caller == null) {
-            return requirement + "feature level " + MIN_FEATURE_LEVEL + "; see `thalweg cluster features`";
-        }
         if (caller.credential() == Identity.CredentialKind.NONE) {
             return requirement + "a super user, but the connection is anonymous;"
                     + " use a cluster with TLS, and a credential such as --token-file";
@@ -46,8 +34,8 @@ record ExistingAccess(Identity caller, List<UserDescription> users, List<AclEntr
     }
 
     /** For a caller who is not a super user. Empty unless the cluster is open, and has no users or ACLs. */
-    static Optional<ExistingAccess> readUnsecured(ThalwegClient client, @Nullable Identity caller) {
-        if (caller == null || caller.mode() != AccessMode.OPEN) {
+    static Optional<ExistingAccess> readUnsecured(ThalwegClient client, Identity caller) {
+        if (caller.mode() != AccessMode.OPEN) {
             return Optional.empty();
         }
         return TargetAccess.quotasIfPermitted(client)

@@ -6,14 +6,11 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
-import io.thalweg.client.api.admin.BrokerDescription;
-import io.thalweg.client.api.admin.BrokerState;
 import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.reassignment.PartitionMove;
 import io.thalweg.client.api.admin.reassignment.ReassignmentDescription;
 import java.util.HashMap;
-import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeSet;
@@ -61,20 +58,5 @@ final class ExistingTopics {
                         partition.replicas().size()))
                 .min()
                 .orElse(1);
-    }
-
-    /** Whether enough brokers are registered for so many replicas, but one is down. False if that is not visible. */
-    boolean awaitsBroker(int replicas) {
-        try {
-            List<BrokerDescription> brokers =
-                    Workers.await(admin.describeCluster()).brokers();
-            return replicas <= brokers.size()
-                    && brokers.stream().anyMatch(broker -> broker.state() == BrokerState.FENCED);
-        } catch (ThalwegException e) {
-            if (e.reason() != ErrorReason.FORBIDDEN) {
-                throw e;
-            }
-            return false;
-        }
     }
 }

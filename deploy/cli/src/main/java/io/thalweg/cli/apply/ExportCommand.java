@@ -96,8 +96,8 @@ public final class ExportCommand implements Callable<Integer> {
         GroupSettings.read(client.admin())
                 .byGroup()
                 .forEach((name, config) -> groups.add(new Declaration.Group(0, name, config)));
-        Identity caller = ExistingAccess.identify(client);
-        if (caller != null && caller.superUser()) {
+        Identity caller = Workers.await(client.access().whoAmI());
+        if (caller.superUser()) {
             return withAccess(topics, queues, groups, reported(client, ExistingAccess.read(client.access(), caller)));
         }
         ExistingAccess unsecured = ExistingAccess.readUnsecured(client, caller).orElse(null);
@@ -108,7 +108,7 @@ public final class ExportCommand implements Callable<Integer> {
                 + (groups.isEmpty() ? "" : " and group settings") + (hasSchemas ? " and schemas" : "")
                 + " are exported: "
                 + ExistingAccess.obstacle(caller));
-        boolean complete = caller == null || caller.mode() != AccessMode.ENFORCE;
+        boolean complete = caller.mode() != AccessMode.ENFORCE;
         if (!complete) {
             terminal.note("topics that you may not describe are missing, so the file has no end marker for --prune");
         }
@@ -162,7 +162,7 @@ public final class ExportCommand implements Callable<Integer> {
                 List.of());
     }
 
-    /** Omits an empty list of queues or groups, which earlier releases could not read. */
+    /** Omits an empty list of queues or groups. With an empty list of groups, {@code --prune} would reset them all. */
     private static Set<String> sections(
             List<Declaration.Queue> queues, List<Declaration.Group> groups, String... others) {
         Set<String> sections = new HashSet<>(List.of(others));

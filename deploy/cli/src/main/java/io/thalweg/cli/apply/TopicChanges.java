@@ -4,8 +4,6 @@ import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
 import io.thalweg.cli.apply.file.Problems;
 import io.thalweg.cli.copy.Workers;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
@@ -33,7 +31,6 @@ import org.jspecify.annotations.Nullable;
 
 /** Plans the creation or alteration of a file's topics. The cluster validates each change in a dry run. */
 final class TopicChanges {
-    private static final int DEFAULT_REPLICAS = 3;
     private static final Map<String, String> DEFAULTS = Map.copyOf(TopicConfig.DEFAULT.everySetting());
     private static final String RESTORING = Long.toString(TierSource.RESTORING_RETENTION_MILLIS);
 
@@ -86,9 +83,6 @@ final class TopicChanges {
         if (created == null) {
             return;
         }
-        if (spec.replicas() == 0 && created.replicas() < DEFAULT_REPLICAS) {
-            deferIfBrokerIsDown(topic, created.replicas() + 1);
-        }
         // Creation would lower the value, and every later run would fail to raise it.
         String minInsync =
                 spec.config().getOrDefault(TopicConfig.MIN_INSYNC_REPLICAS, "1").strip();
@@ -101,7 +95,7 @@ final class TopicChanges {
         List<String> details =
                 new ArrayList<>(List.of("partitions=" + created.partitions(), "replicas=" + created.replicas()));
         new TreeMap<>(spec.config()).forEach((key, value) -> details.add(key + "=" + value));
-        // A broker that fails after the dry run must not lower the default replication factor.
+        // The topic gets what the plan shows, even if the defaults change after the dry run.
         NewTopic planned = spec.partitions(created.partitions()).replicas(created.replicas());
         plan.add(new Change.Request(
                 Step.CREATE_TOPIC,
@@ -278,8 +272,10 @@ final class TopicChanges {
             try {
                 return Workers.await(request.apply(remaining));
             } catch (ThalwegException e) {
-                if (e.reason() == ErrorReason.NOT_ENOUGH_BROKERS) {
-                    deferIfBrokerIsDown(topic, topic.spec().replicas());
+                if (e.reason() == ErrorReason.NOT_ENOUGH_BROKERS
+                        && "0".equals(e.details().get("active"))) {
+                    // No broker can lead a partition now. The file is not at fault, and Deferral handles it.
+                    throw e;
                 }
                 String key = e.details().getOrDefault("key", "");
                 report(topic.lineOf(e.reason() == ErrorReason.NOT_ENOUGH_BROKERS ? "replicas" : key), e);
@@ -290,22 +286,11 @@ final class TopicChanges {
         }
     }
 
-    /** Below feature level 4, a broker that is down gets no replicas, and lowers the default replication factor. */
-    private void deferIfBrokerIsDown(Declaration.Topic topic, int replicas) {
-        if (existing.awaitsBroker(replicas)) {
-            throw new CommandFailure(
-                    ExitCode.REFUSED,
-                    ErrorReason.NOT_ENOUGH_BROKERS.name(),
-                    "topic '" + topic.name() + "' needs a replica on a broker that is not active",
-                    "start that broker, or finalize the feature level with `thalweg cluster features`");
-        }
-    }
-
     private void report(int line, ThalwegException error) {
         String message = String.valueOf(error.getMessage());
         switch (error.reason()) {
             case INVALID_CONFIG, INVALID_NAME, INVALID_REQUEST -> problems.invalid(line, message);
-            case NOT_ENOUGH_BROKERS, FEATURE_LEVEL_UNSUPPORTED, FORBIDDEN -> problems.rejected(line, message);
+            case NOT_ENOUGH_BROKERS, FORBIDDEN -> problems.rejected(line, message);
             default -> throw error;
         }
     }

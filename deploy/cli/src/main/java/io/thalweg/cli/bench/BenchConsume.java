@@ -46,21 +46,14 @@ final class BenchConsume implements Callable<Integer> {
             description = "number of records to read (default: all that exist when the command starts)")
     private @Nullable Long records;
 
-    @Option(
-            names = "--record-size",
-            paramLabel = "B",
-            hidden = true,
-            description = "ignored; record sizes are measured")
-    private int recordSize;
-
     BenchConsume(Terminal terminal) {
         this.terminal = terminal;
     }
 
     @Override
     public Integer call() {
-        if (recordSize < 0 || records != null && records < 1) {
-            throw new IllegalArgumentException("--records and --record-size must be positive");
+        if (records != null && records < 1) {
+            throw new IllegalArgumentException("--records must be positive");
         }
         try (ThalwegClient client = cluster.connect("bench-consume")) {
             Map<TopicPartition, Long> ends = TopicEnds.of(client, cluster, topic);

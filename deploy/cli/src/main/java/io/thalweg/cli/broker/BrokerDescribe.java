@@ -50,7 +50,7 @@ final class BrokerDescribe implements Callable<Integer> {
         return 0;
     }
 
-    /** A broker that is down or of version 0.1.0 has no statistics, but can still be described. */
+    /** A broker that is down has no statistics, but can still be described. */
     private Optional<BrokerStatistics> statistics(Admin admin) {
         try {
             return cluster.await(admin.describeStatistics()).brokers().stream()

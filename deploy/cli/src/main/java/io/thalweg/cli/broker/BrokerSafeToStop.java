@@ -3,12 +3,9 @@ package io.thalweg.cli.broker;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.DurationConverter;
 import io.thalweg.cli.option.OutputOptions;
-import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.StopCheck;
 import java.time.Duration;
@@ -81,7 +78,7 @@ final class BrokerSafeToStop implements Callable<Integer> {
         long start = System.nanoTime();
         List<String> shown = List.of();
         while (true) {
-            StopCheck check = check(admin);
+            StopCheck check = cluster.await(admin.checkStop(id));
             if (check.reasons().isEmpty()
                     || isPermanent(check)
                     || Duration.ofNanos(System.nanoTime() - start).compareTo(maxWait) >= 0) {
@@ -92,21 +89,6 @@ final class BrokerSafeToStop implements Callable<Integer> {
                 terminal.note("waiting: " + String.join("; ", shown));
             }
             LockSupport.parkNanos(PAUSE.toNanos());
-        }
-    }
-
-    private StopCheck check(Admin admin) {
-        try {
-            return cluster.await(admin.checkStop(id));
-        } catch (ThalwegException e) {
-            if (e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-                throw e;
-            }
-            throw new CommandFailure(
-                    ExitCode.REFUSED,
-                    e.reason().name(),
-                    String.valueOf(e.getMessage()),
-                    "specify a newer broker with --bootstrap, or use `thalweg cluster health`");
         }
     }
 

@@ -35,7 +35,7 @@ final class QueueNames {
         try {
             cluster.await(admin.queues().describeStored(group));
             return true;
-        } catch (ThalwegException absentOrUnsupported) {
+        } catch (ThalwegException absentOrForbidden) {
             return false;
         }
     }

@@ -16,7 +16,7 @@ public final class PaceOptions {
             names = "--parallel",
             paramLabel = "N",
             description = "maximum number of concurrent partition moves"
-                    + " (default: up to 250 from each broker, as disk space allows; 10 below feature level 6)")
+                    + " (default: up to 250 from each broker, as disk space allows)")
     private @Nullable Integer parallel;
 
     @Option(

@@ -136,7 +136,7 @@ final class PartitionRecover implements Callable<Integer> {
                     + ", so none gets the offset of a lost record (--reuse-offsets leaves no gap)\n";
         }
         return "offsets are reused: new records can get the offsets of lost ones"
-                + (chosen ? "\n" : " (there is no gap below feature level 6, in a standby, or in an internal topic)\n");
+                + (chosen ? "\n" : " (there is no gap in a standby or in an internal topic)\n");
     }
 
     static String text(String topic, RecoveryOutcome plan) {

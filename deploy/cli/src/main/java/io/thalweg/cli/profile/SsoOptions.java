@@ -84,12 +84,6 @@ final class SsoOptions {
                     .askWithoutCredential("thalweg.v1.AuthService/DescribeLogin", new byte[0])));
         } catch (InvalidProtocolBufferException e) {
             throw ThalwegException.from(e);
-        } catch (ThalwegException e) {
-            // An older broker does not know the call, or requires a credential for every call.
-            if (e.reason() == ErrorReason.INVALID_REQUEST || e.reason() == ErrorReason.UNAUTHENTICATED) {
-                return DescribeLoginResponse.getDefaultInstance();
-            }
-            throw e;
         }
     }
 

@@ -1,5 +1,7 @@
 package io.thalweg.cli.queue;
 
+import io.thalweg.broker.share.ShareException;
+import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Json;
@@ -10,6 +12,7 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
+import java.util.Collections;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
@@ -83,14 +86,12 @@ final class QueueAlter implements Callable<Integer> {
         return 0;
     }
 
-    /** Prepares the topic only when the broker asks for it, so that an invalid setting leaves the topic unchanged. */
+    /** Prepares the topic only after a rejection that no invalid setting explains. */
     private Map<String, String> alter(Admin admin, Map<String, String> settings, @Nullable String topic) {
         try {
             return cluster.await(admin.queues().alter(name, settings, Set.copyOf(reset)));
         } catch (ThalwegException e) {
-            if (topic == null
-                    || e.reason() != ErrorReason.INVALID_CONFIG
-                    || !String.valueOf(e.getMessage()).contains(QueueAdmin.ACCEPTS_DEAD_LETTERS + "=true")) {
+            if (topic == null || e.reason() != ErrorReason.INVALID_CONFIG || !isValid(settings)) {
                 throw e;
             }
             prepare(admin, topic);
@@ -98,6 +99,16 @@ final class QueueAlter implements Callable<Integer> {
         }
     }
 
+    private boolean isValid(Map<String, String> settings) {
+        try {
+            ShareSettingCatalogue.changed(Map.of(), ShareSettingCatalogue.normalize(settings), Set.copyOf(reset));
+            return Collections.disjoint(settings.keySet(), reset);
+        } catch (ShareException invalid) {
+            return false;
+        }
+    }
+
+    /** A compacted topic cannot take dead letters, and stays as it is. */
     private void prepare(Admin admin, String topic) {
         Map<String, String> present;
         try {
@@ -116,7 +127,8 @@ final class QueueAlter implements Callable<Integer> {
             note("created the dead-letter topic " + topic);
             return;
         }
-        if (!Boolean.parseBoolean(present.get(QueueAdmin.ACCEPTS_DEAD_LETTERS))) {
+        if (!Boolean.parseBoolean(present.get(QueueAdmin.ACCEPTS_DEAD_LETTERS))
+                && !present.getOrDefault("cleanup.policy", "").contains("compact")) {
             cluster.await(admin.alterTopic(TopicAlteration.of(topic).config(QueueAdmin.ACCEPTS_DEAD_LETTERS, "true")));
             note("set " + QueueAdmin.ACCEPTS_DEAD_LETTERS + "=true in topic " + topic);
         }

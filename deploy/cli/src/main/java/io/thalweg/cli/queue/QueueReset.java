@@ -7,15 +7,12 @@ import io.thalweg.cli.option.PositionConverter;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Terminal;
-import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
 import picocli.CommandLine.Option;
@@ -78,7 +75,10 @@ final class QueueReset implements Callable<Integer> {
                         "name its topics with --topic");
             }
             if (yes) {
-                cluster.await(apply(queues, plan));
+                cluster.await(
+                        to instanceof Position.AtTime at
+                                ? queues.applyResetToTime(plan, at.time(), force)
+                                : queues.applyReset(plan, force));
             }
             output.print(terminal, () -> ResetView.json(plan, yes), () -> ResetView.table(plan));
             if (!yes && !output.json()) {
@@ -86,19 +86,5 @@ final class QueueReset implements Callable<Integer> {
             }
         }
         return 0;
-    }
-
-    private CompletableFuture<Void> apply(QueueAdmin queues, OffsetPlan plan) {
-        if (!(to instanceof Position.AtTime at)) {
-            return queues.applyReset(plan, force);
-        }
-        return queues.applyResetToTime(plan, at.time(), force).exceptionallyCompose(problem -> {
-            if (ThalwegException.from(problem).reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-                return CompletableFuture.failedFuture(problem);
-            }
-            String warning = "the queue was reset by offset and may repeat older jobs; to skip these jobs,"
-                    + " finalize feature level 4 and repeat the reset";
-            return queues.applyReset(plan, force).thenRun(() -> terminal.note(warning));
-        });
     }
 }

@@ -8,12 +8,8 @@ import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.access.Quota;
-import io.thalweg.client.api.admin.FeatureLevels;
 import java.util.List;
 import java.util.concurrent.Callable;
-import java.util.concurrent.CompletableFuture;
-import java.util.function.Consumer;
-import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 import picocli.CommandLine.Command;
 import picocli.CommandLine.Mixin;
@@ -21,8 +17,6 @@ import picocli.CommandLine.Mixin;
 /** {@code thalweg quota list}. */
 @Command(name = "list", description = "List quotas. Limits apply per broker.")
 final class QuotaList implements Callable<Integer> {
-    private static final int ANONYMOUS_DEFAULT_LEVEL = 4;
-
     private final Terminal terminal;
 
     @Mixin
@@ -41,27 +35,8 @@ final class QuotaList implements Callable<Integer> {
             List<Quota> quotas = cluster.await(client.access().listQuotas());
             output.print(terminal, () -> quotas.stream().map(QuotaList::json).toList(), () -> table(quotas));
             new IneffectiveEntries(client.access()).report(List.of(), quotas, terminal::note);
-            noteExemption(quotas, client.admin()::describeFeatures, terminal::note);
         }
         return 0;
-    }
-
-    /** Notes that a default rate does not apply to anonymous clients yet. Never fails the command. */
-    static void noteExemption(
-            List<Quota> quotas, Supplier<CompletableFuture<FeatureLevels>> levels, Consumer<String> notes) {
-        boolean hasDefaultRate = quotas.stream()
-                .filter(quota -> quota.user().equals("*") && quota.clientId().isEmpty())
-                .anyMatch(quota -> quota.produceBytesPerSecond() > 0 || quota.fetchBytesPerSecond() > 0);
-        if (hasDefaultRate
-                && levels.get()
-                        .thenApply(known -> known.finalised() < ANONYMOUS_DEFAULT_LEVEL)
-                        .exceptionally(unknown -> false)
-                        .join()) {
-            notes.accept("the rates of '*' apply to clients without a login only from feature level "
-                    + ANONYMOUS_DEFAULT_LEVEL
-                    + " on, in an open cluster without users or ACLs; to choose their rates, use"
-                    + " `thalweg quota set ANONYMOUS`");
-        }
     }
 
     static Object json(Quota quota) {

@@ -68,7 +68,6 @@ final class QuotaSet implements Callable<Integer> {
                     .orElse(alone);
             cluster.await(client.access().setQuota(quota));
             output.print(terminal, () -> QuotaList.json(quota), () -> QuotaList.table(List.of(quota)));
-            QuotaList.noteExemption(List.of(quota), client.admin()::describeFeatures, terminal::note);
         }
         return 0;
     }

@@ -29,8 +29,8 @@ final class ClusterViewTest {
                 "c-id", metadataLeader, 99, List.of(two, one), offline, under, first(offline), 0, List.of());
     }
 
-    private static ClusterHealth metadataOnly(BrokerState second, int metadataLeader, int offline, int under) {
-        return new ClusterHealth(cluster(second, metadataLeader, offline, under), List.of(), false);
+    private static ClusterHealth health(BrokerState second, int metadataLeader, int offline, int under) {
+        return new ClusterHealth(cluster(second, metadataLeader, offline, under), List.of(), true);
     }
 
     private static List<TopicPartition> first(int offline) {
@@ -98,7 +98,7 @@ final class ClusterViewTest {
 
     @Test
     void shouldFindNothingWrongWithABrokerThatDrains() {
-        assertThat(HealthFindings.problems(metadataOnly(BrokerState.DRAINING, 1, 0, 0)))
+        assertThat(HealthFindings.problems(health(BrokerState.DRAINING, 1, 0, 0)))
                 .isEmpty();
     }
 
@@ -116,7 +116,7 @@ final class ClusterViewTest {
 
         assertThat(VoterHealth.problems(quorum, cluster(BrokerState.ACTIVE, 1, 0, 0)))
                 .hasSize(2)
-                .satisfies(problems -> assertThat(problems.get(0)).contains("thalweg cluster voters replace 2"))
+                .satisfies(problems -> assertThat(problems.get(0)).startsWith("broker 2 is running but not voting"))
                 .satisfies(problems -> assertThat(problems.get(1)).startsWith("only 2 of 3 voters are live"));
         assertThat(VoterHealth.problems(quorum, cluster(BrokerState.FENCED, 1, 0, 0)))
                 .hasSize(1);
@@ -128,13 +128,6 @@ final class ClusterViewTest {
 
         assertThat(HealthFindings.problems(full)).containsExactly("broker 1 is full");
         assertThat(HealthFindings.notes(full)).isEmpty();
-    }
-
-    @Test
-    void shouldSayWhatAnOlderBrokerDidNotLookAt() {
-        assertThat(HealthFindings.notes(metadataOnly(BrokerState.ACTIVE, 1, 0, 0)))
-                .singleElement()
-                .satisfies(note -> assertThat(note).startsWith("the broker that responded runs an older version"));
     }
 
     @Test
@@ -166,7 +159,7 @@ final class ClusterViewTest {
 
     @Test
     void shouldNameEverythingThatIsWrong() {
-        assertThat(HealthFindings.problems(metadataOnly(BrokerState.FENCED, 0, 2, 6)))
+        assertThat(HealthFindings.problems(health(BrokerState.FENCED, 0, 2, 6)))
                 .containsExactly(
                         "no metadata leader: a majority of the voters must be running",
                         "broker 2 is not responding (127.0.0.1:7500): start it, or check its log",

@@ -61,7 +61,7 @@ final class ReplicaViewTest {
         assertThat(PartitionRecover.text("orders", outcome))
                 .endsWith("with broker 2 as leader:\n  Records that only broker 1 has will be lost.\n");
         assertThat(PartitionRecover.offsets(77, false)).contains("are skipped", "77");
-        assertThat(PartitionRecover.offsets(0, false)).contains("are reused", "feature level 6");
+        assertThat(PartitionRecover.offsets(0, false)).contains("are reused", "in a standby");
         assertThat(Json.text(PartitionRecover.json("orders", new RecoveryOutcome.WithGap(outcome, 77), true)))
                 .endsWith(",\"offsets\":\"skipped\"}")
                 .startsWith("{\"topic\":\"orders\",\"partition\":0,\"recovered\":true,\"leader\":2,"

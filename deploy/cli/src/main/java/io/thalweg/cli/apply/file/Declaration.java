@@ -51,7 +51,7 @@ public record Declaration(
     public static final String QUOTAS = "quotas";
     public static final String SCHEMAS = "schemas";
 
-    /** Omits an empty list, which earlier releases could not read. */
+    /** Omits an empty list. */
     public Declaration withSchemas(List<Schema> entries) {
         Set<String> extended = new HashSet<>(sections);
         if (!entries.isEmpty()) {
@@ -61,7 +61,7 @@ public record Declaration(
                 topics, queues, users, acls, quotas, extended, terminated, groups, entries, topicDefaults);
     }
 
-    /** Omits an empty section, which earlier releases could not read. */
+    /** Omits an empty section, with which {@code --prune} would remove another cluster's defaults. */
     public Declaration withTopicDefaults(TopicDefaults values) {
         Set<String> extended = new HashSet<>(sections);
         if (!values.values().isEmpty()) {

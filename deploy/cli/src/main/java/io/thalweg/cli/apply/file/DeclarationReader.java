@@ -125,7 +125,7 @@ public final class DeclarationReader {
                 if (defaults.values().containsKey(name)) {
                     settings.invalid(key, name + " and its alias are both set; remove one of them");
                 } else if (!values.isEmpty()) {
-                    defaults = defaults.changed(Map.of(name, portable(name, String.join(",", values))), List.of());
+                    defaults = defaults.changed(Map.of(name, accepted(name, String.join(",", values))), List.of());
                 }
             } catch (IllegalArgumentException e) {
                 settings.invalid(key, String.valueOf(e.getMessage()));
@@ -162,7 +162,7 @@ public final class DeclarationReader {
                 List<String> values = settings.texts(key);
                 if (!values.isEmpty()) {
                     String setting = SchemaValidation.canonicalName(key);
-                    if (config.put(setting, portable(key, String.join(",", values))) != null) {
+                    if (config.put(setting, accepted(key, String.join(",", values))) != null) {
                         settings.invalid(key, setting + " and its alias are both set; remove one of them");
                     }
                     lines.put(setting, settings.line(key));
@@ -178,8 +178,8 @@ public final class DeclarationReader {
         topics.add(new Declaration.Topic(entry.line(), spec, lines));
     }
 
-    /** Returns a spelling of the value that brokers of every release accept. */
-    private static String portable(String key, String value) {
+    /** Returns a spelling of the value that brokers accept. */
+    private static String accepted(String key, String value) {
         return switch (key) {
             case TopicConfig.CLEANUP_POLICY, TopicConfig.DURABILITY -> value.toLowerCase(Locale.ROOT);
             // Kafka's users write the largest long for "unlimited".
