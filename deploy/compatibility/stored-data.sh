@@ -43,7 +43,7 @@ check_sample_data() { # DUMP
 as_user() { # USER COMMAND...
   local credential=(--user ann --password-file "$work/ann.password")
   [ "$1" = ann ] || credential=(--token-file "$work/$1.token")
-  profile=none new "${@:2}" --tls-authorities "$cluster/security/ca.crt" "${credential[@]}"
+  profile=none new "${@:2}" --tls-ca "$cluster/security/ca.crt" "${credential[@]}"
 }
 
 forbidden() { # USER COMMAND...

@@ -17,7 +17,6 @@ final class EarlyOptions {
             "--output",
             "--profile",
             "--tls-ca",
-            "--tls-authorities",
             "--tls-certificate",
             "--tls-key",
             "--token-file",

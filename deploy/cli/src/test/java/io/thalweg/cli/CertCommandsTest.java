@@ -25,7 +25,7 @@ final class CertCommandsTest {
     void shouldMakeBrokersThatKnowEachOther() throws IOException {
         shell.ok("cert create broker b2 --dir ~ --host b2.example");
 
-        CommandRun check = shell.ok("cert check ~/b1.crt --key ~/b1.key --authorities ~/ca.crt --peer ~/b2.crt"
+        CommandRun check = shell.ok("cert check ~/b1.crt --key ~/b1.key --ca ~/ca.crt --peer ~/b2.crt"
                 + " --host b1.example,192.0.2.1,[::1]");
 
         assertThat(check.lines()).endsWith("valid");

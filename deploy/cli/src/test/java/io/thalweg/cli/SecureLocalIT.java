@@ -50,7 +50,7 @@ final class SecureLocalIT {
                 .allMatch(warning -> warning.asString().contains("short of CPU time"));
         shell.ok("access status -o json", "\"tlsMode\":\"required\"");
         shell.run("topic list --profile none -b " + bootstrap).ended(4, "TLS_FAILED", "--tls-ca");
-        shell.run("topic list --profile none --tls-authorities ~/c/security/ca.crt -b " + bootstrap)
+        shell.run("topic list --profile none --tls-ca ~/c/security/ca.crt -b " + bootstrap)
                 .ended(4, "UNAUTHENTICATED", "--token-file");
         assertThat(shell.mode("c/security")).isEqualTo("rwx------");
     }

@@ -47,7 +47,7 @@ final class CertCheck implements Callable<Integer> {
     private @Nullable Path key;
 
     @Option(
-            names = {"--ca", "--authorities"},
+            names = "--ca",
             paramLabel = "FILE",
             description = "check that a CA in this PEM file signed the certificate")
     private @Nullable Path authorities;

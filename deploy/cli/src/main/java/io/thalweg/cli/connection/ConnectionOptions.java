@@ -28,7 +28,7 @@ public final class ConnectionOptions {
     private boolean tls;
 
     @Option(
-            names = {"--tls-ca", "--tls-authorities"},
+            names = "--tls-ca",
             paramLabel = "FILE",
             description = "use TLS and trust only the CAs in this PEM file (default: THALWEG_CA_FILE)")
     private @Nullable String authorities;

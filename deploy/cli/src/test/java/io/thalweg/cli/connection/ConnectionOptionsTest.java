@@ -100,12 +100,11 @@ final class ConnectionOptionsTest {
         assertThatThrownBy(this::resolve).hasMessage("profile prdo does not exist");
     }
 
-    @ParameterizedTest
-    @ValueSource(strings = {"--tls-ca", "--tls-authorities"})
-    void shouldTakeTheCaUnderBothNamesAndExpandTheHomeDirectory(String option) {
+    @Test
+    void shouldExpandTheHomeDirectory() {
         variables.put("THALWEG_TOKEN_FILE", "~/token");
 
-        assertThat(resolve(option + "=~/ca.crt"))
+        assertThat(resolve("--tls-ca=~/ca.crt"))
                 .containsEntry("tls.authorities", variables.get("HOME") + "/ca.crt")
                 .containsEntry("token.file", variables.get("HOME") + "/token");
     }
