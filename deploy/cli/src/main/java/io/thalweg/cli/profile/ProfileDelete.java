@@ -1,7 +1,9 @@
 package io.thalweg.cli.profile;
 
 import io.thalweg.cli.connection.Invocation;
+import io.thalweg.cli.connection.ProfileStore;
 import io.thalweg.cli.option.OutputOptions;
+import io.thalweg.cli.sso.SavedLogin;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
 import java.util.concurrent.Callable;
@@ -32,7 +34,9 @@ final class ProfileDelete implements Callable<Integer> {
 
     @Override
     public Integer call() {
-        Invocation.of(command).profiles().delete(name);
+        ProfileStore profiles = Invocation.of(command).profiles();
+        new SavedLogin(profiles.named(name).loginToken()).revoke(terminal::note);
+        profiles.delete(name);
         output.print(
                 terminal, () -> Json.object("name", name, "deleted", true), () -> "profile " + name + " deleted\n");
         return 0;
