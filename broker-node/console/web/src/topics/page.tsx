@@ -171,8 +171,7 @@ const TIER_SETTINGS = [
 
 function Settings({ topic }: { topic: Topic }) {
   const { topicDefaults } = useSession();
-  // Absent in the response of a broker before 0.6.0.
-  const inherited = topic.defaults ?? {};
+  const inherited = topic.defaults;
   const columns: Column<[string, string]>[] = [
     { title: "Setting", kind: "mono", value: ([name]) => name },
     { title: "Value", cell: ([name, value]) => setting(name, value) },
