@@ -7,16 +7,14 @@ import io.thalweg.broker.net.ClientConnections;
 import io.thalweg.broker.net.ConnectionBound;
 import io.thalweg.broker.net.EventLoops;
 import io.thalweg.broker.net.ReconnectPace;
-import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.fetch.ResponseBudget;
 import io.thalweg.broker.security.quota.ClientActivity;
 import io.thalweg.broker.security.quota.ClientEvent;
 import io.thalweg.broker.security.quota.ClientIdentity;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.util.function.LongSupplier;
 
 /** Builds the limits that protect the client ports from careless clients, and reports the clients that reach them. */
-record ConnectionLimits(ImageView view, ClientActivity activity, int reconnectsPerSecond, LongSupplier nanos) {
+record ConnectionLimits(ClientActivity activity, int reconnectsPerSecond, LongSupplier nanos) {
 
     /** For all gRPC ports together. Unsent responses can be on the heap as well as in direct memory. */
     ClientConnections grpcConnections(EventLoops loops, MetricsRegistry metrics) {
@@ -30,14 +28,10 @@ record ConnectionLimits(ImageView view, ClientActivity activity, int reconnectsP
 
     /** For one port. */
     ConnectionBound bound(int maxConnections) {
-        ConnectionBound bound = new ConnectionBound(maxConnections, this::isEnabled, this::report);
+        ConnectionBound bound = new ConnectionBound(maxConnections, true, this::report);
         ReconnectPace pace = new ReconnectPace(reconnectsPerSecond, nanos, this::report);
-        pace.watch(bound, this::isEnabled);
+        pace.watch(bound);
         return bound;
-    }
-
-    private boolean isEnabled() {
-        return view.image().counters().featureLevel() >= FeatureLevel.CLIENT_LIMITS;
     }
 
     private void report(String address) {

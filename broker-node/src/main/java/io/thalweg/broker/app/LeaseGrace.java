@@ -53,7 +53,6 @@ final class LeaseGrace {
         return expectsRenewal ? LeaseState.GRACE : LeaseState.NONE;
     }
 
-    /** Below the feature level of demotions there are no pings, so a broker with peers must assume isolation. */
     private boolean isIsolated(ClusterImage image, long nowNanos) {
         return nowNanos - peerResponseNanos >= ISOLATION_NANOS
                 && image.brokers().stream()

@@ -201,8 +201,7 @@ final class Listeners {
     ClientPort openClientPort(ClientServices services, NodeSecurity security, LongSupplier nanos) throws StartRefusal {
         ClientPort client = new ClientPort(clients.loops(), services, security, nanos);
         assembly.add("client port", client, () -> client.close(Duration.ZERO));
-        var limits = new ConnectionLimits(
-                services.view(), security.authorization().activity(), settings.reconnectsPerSecond(), nanos);
+        var limits = new ConnectionLimits(security.authorization().activity(), settings.reconnectsPerSecond(), nanos);
         ClientConnections connections = limits.grpcConnections(clients.loops(), metrics);
         TlsAcceptor acceptor = tls.clientPort(threads);
         for (ListenerSettings listener : settings.forGrpcClients()) {

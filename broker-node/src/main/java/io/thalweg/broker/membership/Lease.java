@@ -17,19 +17,7 @@ public record Lease(long fromNanos, long fromWallMillis, long lengthMillis) {
     /** No lease. */
     public static final Lease NONE = new Lease(0, 0, 0);
 
-    /** As {@code LeadershipProof.VALID_MILLIS} of the metadata leader. */
-    private static final long PROOF_VALID_MILLIS = 1_000;
-
     private static final long MOST_BACKWARD_STEP_MILLIS = 500;
-
-    /**
-     * Returns the lease from a metadata leader of 0.3.0 or older, which states no length. That leader grants it up to a
-     * second after it was last known to lead, and the next one waits a whole session from then on before it fences a
-     * broker. A tenth of the time allows for clock drift.
-     */
-    static Lease since(long fromNanos, long fromWallMillis, long sessionTimeoutMillis) {
-        return new Lease(fromNanos, fromWallMillis, Math.max(0, sessionTimeoutMillis - PROOF_VALID_MILLIS) * 9 / 10);
-    }
 
     /** Returns the part of this lease that a leader with that session timeout honors. It keeps its grace period. */
     Lease limitedTo(long sessionTimeoutMillis) {

@@ -385,8 +385,6 @@ public final class MetadataSession implements AutoCloseable {
                 heartbeat();
             } else if (heartbeat != null && answer.getLeaseMillis() > 0 && !closed) {
                 lease = new Lease(heartbeat.nanos(), heartbeat.wallMillis(), answer.getLeaseMillis());
-            } else if (heartbeat != null && answer.getLease() && !closed) {
-                lease = Lease.since(heartbeat.nanos(), heartbeat.wallMillis(), sessionTimeoutMillis);
             }
         }
 

@@ -21,7 +21,7 @@ import org.slf4j.LoggerFactory;
  * Tracks this broker's vote, and restores it after the loss of its Raft directory.
  *
  * <p>The broker sends the request of {@code thalweg cluster voters replace ID} for itself, so the metadata leader
- * applies the same checks, and may be of any release. The request is sent only if:
+ * applies the same checks. The request is sent only if:
  *
  * <ul>
  *   <li>the broker is registered and active, which a second process with the same broker id is not;

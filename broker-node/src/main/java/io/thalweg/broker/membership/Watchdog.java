@@ -4,7 +4,6 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Vitals;
 import java.util.HashMap;
 import java.util.List;
@@ -91,10 +90,7 @@ public final class Watchdog {
         long backlogMillis = backlog.read(pause) - MAX_WRITES_PER_TASK * diskMillis;
         cpu.sample(probes.cpuWaitMillis(), backlogMillis, elapsed);
         backlog.startAfter(TICK_MILLIS, probes::networkThreads);
-        vitals = new Vitals(
-                diskMillis,
-                image.counters().featureLevel() < FeatureLevel.DEMOTION ? Map.of() : probeLinks(image, pause),
-                cpu.isStarved());
+        vitals = new Vitals(diskMillis, probeLinks(image, pause), cpu.isStarved());
     }
 
     private long storeStallMillis(long pauseMillis) {

@@ -18,7 +18,6 @@ import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
@@ -39,7 +38,7 @@ public final class ConnectionBound extends ChannelInboundHandlerAdapter {
     private final Map<SocketAddress, Channel> connections = new ConcurrentHashMap<>();
 
     private final List<Consumer<Channel>> watchers = new CopyOnWriteArrayList<>();
-    private final BooleanSupplier displaces;
+    private final boolean displaces;
     private final Consumer<String> onMonopoly;
 
     /** The newest connection of each address is last. */
@@ -48,7 +47,7 @@ public final class ConnectionBound extends ChannelInboundHandlerAdapter {
 
     /** @param most how many connections there may be at once */
     public ConnectionBound(int most) {
-        this(most, () -> false, address -> {});
+        this(most, false, address -> {});
     }
 
     /**
@@ -56,7 +55,7 @@ public final class ConnectionBound extends ChannelInboundHandlerAdapter {
      *     another address
      * @param onMonopoly receives that address for each connection that arrives at the limit
      */
-    public ConnectionBound(int most, BooleanSupplier displaces, Consumer<String> onMonopoly) {
+    public ConnectionBound(int most, boolean displaces, Consumer<String> onMonopoly) {
         this.most = most;
         this.displaces = displaces;
         this.onMonopoly = onMonopoly;
@@ -168,7 +167,7 @@ public final class ConnectionBound extends ChannelInboundHandlerAdapter {
         }
         String owner = CallerAddress.of(newest.remoteAddress());
         onMonopoly.accept(owner);
-        if (owner.equals(address) || !displaces.getAsBoolean()) {
+        if (owner.equals(address) || !displaces) {
             return false;
         }
         forget(owner, newest);

@@ -12,7 +12,6 @@ import java.util.HashMap;
 import java.util.Map;
 import java.util.Queue;
 import java.util.concurrent.TimeUnit;
-import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
 
@@ -59,12 +58,10 @@ public final class ReconnectPace {
         this.nextTurnNanos = halvedNanos - TimeUnit.SECONDS.toNanos(BURST_SECONDS);
     }
 
-    /** Applies the limit to the connections that a port accepts while it is {@code enabled}. */
-    public void watch(ConnectionBound port, BooleanSupplier enabled) {
+    /** Applies the limit to the connections that a port accepts. */
+    public void watch(ConnectionBound port) {
         port.onRegistered(connection -> {
-            if (enabled.getAsBoolean()) {
-                watch(connection);
-            }
+            watch(connection);
         });
     }
 

@@ -7,26 +7,13 @@ import org.junit.jupiter.api.Test;
 
 class LeaseTest {
 
-    private static final long SESSION_MILLIS = 6_000;
-
-    private final Lease lease = Lease.since(millis(1_000), 50_000, SESSION_MILLIS);
+    private final Lease lease = new Lease(millis(1_000), 50_000, 4_500);
 
     @Test
     void shouldHoldFromTheSendingOfTheHeartbeatUntilWellBeforeTheSessionEnds() {
         assertThat(lease.holds(millis(1_000), 50_000)).isTrue();
         assertThat(lease.holds(millis(5_400), 54_400)).isTrue();
         assertThat(lease.holds(millis(5_500), 54_500)).isFalse();
-    }
-
-    @Test
-    void shouldEndBeforeTheNextMetadataLeaderFencesWhoWasGrantedItByADeposedOne() {
-        long proof = 1_000;
-        for (long session : new long[] {2_000, 3_000, 6_000, 60_000}) {
-            Lease granted = Lease.since(millis(proof), proof, session);
-
-            assertThat(granted.holds(millis(session * 19 / 20), session * 19 / 20))
-                    .isFalse();
-        }
     }
 
     @Test

@@ -55,7 +55,7 @@ final class WatchdogTest implements Watchdog.Probes {
                 BrokerEpoch.NONE,
                 0,
                 List.of(),
-                FeatureLevel.DEMOTION);
+                FeatureLevel.SUPPORTED);
         image = CommandApply.apply(image, new Command.RegisterBroker(registration), image.index() + 1)
                 .image();
         var identity = new BrokerIdentity(registration.id(), new BrokerEpoch(image.index()));

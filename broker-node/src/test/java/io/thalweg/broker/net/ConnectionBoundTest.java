@@ -78,7 +78,7 @@ final class ConnectionBoundTest {
     @ValueSource(booleans = {false, true})
     void shouldGiveTheNewestPlaceOfALeakingAddressToAnother(boolean enabled) {
         List<String> reported = new ArrayList<>();
-        var port = new EmbeddedChannel(new ConnectionBound(3, () -> enabled, reported::add));
+        var port = new EmbeddedChannel(new ConnectionBound(3, enabled, reported::add));
         var connections = Stream.of("leak", "leak", "leak", "leak", "other", "other")
                 .map(ChannelFrom::new)
                 .toList();

@@ -22,8 +22,8 @@ import org.slf4j.LoggerFactory;
  * Runs an {@link ImageCheck} regularly on its own thread, and acts on the result.
  *
  * <ul>
- *   <li>A confirmed digest is passed on. A leader logs only such digests, because voters up to 0.5.0 halt at a logged
- *       digest that differs from theirs.
+ *   <li>A confirmed digest is passed on. A leader logs only such digests, because a voter stands back at a logged
+ *       digest that differs from its own.
  *   <li>An outvoted voter abandons its Raft directory and halts. After a restart, it rejoins with the leader's image.
  *   <li>Without a majority, {@link ImageStanding} decides. A voter that halts then keeps its directory.
  * </ul>

@@ -8,7 +8,6 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Degradation.Cause;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Vitals;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -77,9 +76,6 @@ final class DemotionDuty {
      * @param starved whether this leader is starved
      */
     void due(ClusterImage image, List<Broker> timedOut, boolean starved, long nowMillis, List<Command> due) {
-        if (image.counters().featureLevel() < FeatureLevel.DEMOTION) {
-            return;
-        }
         outliers.setStarved(starved);
         histories.keySet().removeIf(id -> image.broker(id) == null);
         Map<BrokerId, Outliers.Finding> findings =

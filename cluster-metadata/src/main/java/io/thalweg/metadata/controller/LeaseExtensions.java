@@ -4,7 +4,6 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Starvation;
 import io.thalweg.metadata.quorum.AppliedLog;
 import java.util.HashMap;
@@ -62,14 +61,9 @@ public final class LeaseExtensions {
         if (tick != null) {
             return tick.extendedLeases();
         }
-        ClusterImage image = log.image();
-        return areEnabled(image, settings)
-                ? image.brokers().stream().map(Broker::id).toList()
-                : List.of();
-    }
-
-    private static boolean areEnabled(ClusterImage image, Supervision settings) {
-        return !settings.fixedSession() && image.counters().featureLevel() >= FeatureLevel.EXTENDED_LEASES;
+        return settings.fixedSession()
+                ? List.of()
+                : log.image().brokers().stream().map(Broker::id).toList();
     }
 
     /**
@@ -92,7 +86,7 @@ public final class LeaseExtensions {
         Map<BrokerId, Listing> next = new HashMap<>();
         for (Broker broker : image.brokers()) {
             BrokerId id = broker.id();
-            boolean needed = areEnabled(image, settings) && (starved.contains(id) || nowMillis < slowUntilMillis);
+            boolean needed = !settings.fixedSession() && (starved.contains(id) || nowMillis < slowUntilMillis);
             if (needed || endMillis(id) > nowMillis + settings.sessionMillis()) {
                 Listing last = listings.get(id);
                 long timeoutMillis = needed && starved.contains(id) ? MILLIS : settings.sessionMillis();

@@ -13,12 +13,14 @@ public final class Leases {
 
     private final long sessionMillis;
     private final LeaseExtensions extensions;
-    private final LeadershipProof proof = new LeadershipProof();
     private final Map<BrokerId, Revocation> revocations = new HashMap<>();
     /** The image that a deposed broker must have applied. */
     private final Map<BrokerId, Long> neededIndexes = new HashMap<>();
     /** The image that all brokers must have applied, because an earlier leader may have deposed them. */
     private long firstIndex = Long.MAX_VALUE;
+
+    /** When the newest committed command was due. This voter still led then, so the proof is never too young. */
+    private long provenMillis = Long.MIN_VALUE;
 
     private long lastNumber;
 
@@ -26,10 +28,9 @@ public final class Leases {
      * The response to a heartbeat.
      *
      * @param millis the length of the lease; 0 for no renewal
-     * @param fixed whether a broker of 0.3.0 or older may take a lease of its own fixed length
      * @param revocation if not 0, the broker must give up its lease, and send this number back
      */
-    public record Grant(long millis, boolean fixed, long revocation) {}
+    public record Grant(long millis, long revocation) {}
 
     private static final class Revocation {
         private final long number;
@@ -53,15 +54,15 @@ public final class Leases {
         Revocation revocation = revocations.get(broker);
         if (revocation != null) {
             revocation.confirmed |= obeyed == revocation.number;
-            return new Grant(0, false, revocation.number);
+            return new Grant(0, revocation.number);
         }
         if (imageIndex < neededIndexes.getOrDefault(broker, firstIndex)) {
-            return new Grant(0, false, 0);
+            return new Grant(0, 0);
         }
         // The next leader waits a session timeout after the last proof. A tenth of it allows for clock drift.
-        long ageMillis = proof.ageMillis(nowMillis);
+        long ageMillis = nowMillis - provenMillis;
         long millis = Math.max(sessionMillis - ageMillis, extensions.grant(broker, ageMillis, nowMillis)) * 9 / 10;
-        return new Grant(millis, proof.holds(nowMillis), 0);
+        return new Grant(millis, 0);
     }
 
     /**
@@ -69,7 +70,7 @@ public final class Leases {
      * earlier has been applied or never will be, even if its outcome is unknown.
      */
     void committed(long dueMillis, long index) {
-        proof.committed(dueMillis);
+        provenMillis = Math.max(provenMillis, dueMillis);
         firstIndex = Math.min(firstIndex, index);
         revocations.entrySet().removeIf(entry -> {
             boolean settled = entry.getValue().lastDueMillis < dueMillis;
@@ -82,7 +83,7 @@ public final class Leases {
 
     /** Whether commits are so late that a normal lease has less than half of its length. */
     boolean areShort(long nowMillis) {
-        return firstIndex != Long.MAX_VALUE && proof.ageMillis(nowMillis) > sessionMillis / 2;
+        return firstIndex != Long.MAX_VALUE && nowMillis - provenMillis > sessionMillis / 2;
     }
 
     /** Withholds the lease of a broker that is to be deposed, and returns whether its last lease has ended. */

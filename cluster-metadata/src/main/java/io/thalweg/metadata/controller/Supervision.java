@@ -19,7 +19,6 @@ public record Supervision(
     /** The longest default session timeout, and the least time that a broker gets to find a new metadata leader. */
     public static final long LONG_SESSION_MILLIS = 6_000;
 
-    /** Less than {@link LeadershipProof#VALID_MILLIS}, so that the proof has no gaps. */
     private static final long MAX_TICK_MILLIS = 800;
 
     private static final long MAX_PROBATION_MILLIS = 30 * 60_000;

@@ -5,7 +5,6 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.Degradation;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.VoterPeer;
 import io.thalweg.metadata.quorum.VoterChange;
 import io.thalweg.metadata.quorum.VoterPosition;
@@ -132,11 +131,6 @@ public final class VoterReplacement {
             report(
                     lost,
                     "no healthy broker can take the vote without concentrating the votes in a rack. Start the voter, or add a broker");
-        } else if (image.counters().featureLevel() < FeatureLevel.VOTER_REPLACEMENT) {
-            report(
-                    lost,
-                    "that requires feature level " + FeatureLevel.VOTER_REPLACEMENT
-                            + ". Run `thalweg cluster voters replace`");
         } else if (!mayBeUnlisted && !isListed(spares.get(0))) {
             report(
                     lost,

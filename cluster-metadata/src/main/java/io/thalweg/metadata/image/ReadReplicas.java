@@ -2,7 +2,6 @@ package io.thalweg.metadata.image;
 
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import java.util.ArrayList;
@@ -41,8 +40,7 @@ public final class ReadReplicas {
     public static boolean isEligible(ClusterImage image, Partition partition, BrokerId follower) {
         Holder holder = partition.holder(follower);
         Broker broker = image.broker(follower);
-        return image.counters().featureLevel() >= FeatureLevel.FOLLOWER_READS
-                && partition.leader() != null
+        return partition.leader() != null
                 && !partition.ledBy(follower)
                 && holder != null
                 && image.electable(holder)

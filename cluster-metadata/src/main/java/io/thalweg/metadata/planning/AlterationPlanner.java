@@ -84,12 +84,11 @@ public final class AlterationPlanner {
 
     /** Applies the command to the image at hand, which refuses whatever the state machine would refuse. */
     private AlterationPlan checked(List<List<BrokerId>> added) {
-        StorableSettings storable = StorableSettings.of(image, request.config(), request.reset());
         Command.AlterTopic command = new Command.AlterTopic(
                 topic.id(),
                 topic.version(),
-                storable.config(),
-                storable.reset(),
+                request.config(),
+                request.reset(),
                 topic.partitions().size(),
                 added);
         Applied applied = CommandApply.apply(image, command, image.index() + 1);
@@ -100,7 +99,8 @@ public final class AlterationPlanner {
         if (after == null) {
             throw new IllegalStateException("an accepted change left no topic " + topic.id());
         }
-        List<String> warnings = new ArrayList<>(storable.warnings());
+        List<String> warnings = new ArrayList<>(
+                IneffectiveSettings.warnings(image, request.config().keySet()));
         warnings.addAll(TopicRisks.ofChange(image, topic, after));
         warnings.addAll(TopicRisks.ofPlacement(image, after.config(), added));
         // With a unit a number can be too long to be read back from a snapshot. The state machine must go on taking it,

@@ -5,7 +5,6 @@ import io.thalweg.metadata.command.ReplicaMove;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
@@ -58,8 +57,7 @@ public final class CoordinatorGrowth {
      */
     public static @Nullable Command adjustMinimum(ClusterImage image, int voters) {
         Topic topic = image.topic(TopicPlanner.COORDINATOR_TOPIC);
-        if (topic == null || image.counters().featureLevel() < FeatureLevel.QUORUM_RECOVERY) {
-
+        if (topic == null) {
             return null;
         }
         boolean raised = topic.config().minInsyncReplicas() > 1;

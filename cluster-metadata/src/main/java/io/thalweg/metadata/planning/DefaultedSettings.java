@@ -1,7 +1,6 @@
 package io.thalweg.metadata.planning;
 
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
@@ -38,11 +37,7 @@ public final class DefaultedSettings {
      * @param configured those in the broker's configuration
      */
     public static TopicDefaults ofCluster(ClusterImage image, TopicDefaults configured) {
-        return isSupported(image) ? image.topicDefaults().over(configured) : TopicDefaults.NONE;
-    }
-
-    public static boolean isSupported(ClusterImage image) {
-        return image.counters().featureLevel() >= FeatureLevel.TOPIC_DEFAULTS;
+        return image.topicDefaults().over(configured);
     }
 
     /** Returns the warnings about defaults that are probably a mistake. Throws if they contradict each other. */
@@ -61,10 +56,6 @@ public final class DefaultedSettings {
         TopicDefaults cluster = ofCluster(image, configured);
         for (String name : TopicDefaults.NAMES) {
             settings.resolve(name, TopicDefaults.NONE, cluster.valueOf(name), !config.containsKey(name));
-        }
-        if (!isSupported(image) && !configured.values().isEmpty()) {
-            settings.warnings.add("The topic defaults in the broker's configuration apply only from feature level "
-                    + FeatureLevel.TOPIC_DEFAULTS + "; see `thalweg cluster features`.");
         }
         return settings;
     }

@@ -1,7 +1,6 @@
 package io.thalweg.metadata.planning;
 
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import java.util.Collection;
 import java.util.HashMap;
@@ -14,7 +13,7 @@ import org.jspecify.annotations.Nullable;
  * <p>The batches of a broker's partitions lie between each other on its disk. A source that copies a few partitions
  * reads one batch at a time, and a source that copies many from their beginning scans its files. Each source therefore
  * starts a large group, and the next one only when that has almost finished: a partition that joined a running group
- * would read alone. Below {@link FeatureLevel#MOVE_GROUPS}, the whole cluster copies only {@link #FEW} partitions.
+ * would read alone.
  */
 public final class MoveGroups {
 
@@ -27,8 +26,6 @@ public final class MoveGroups {
     private static final int MAX_SOURCES = 4;
 
     private final Map<@Nullable BrokerId, Source> sources = new HashMap<>();
-    private final int maxCopying;
-    private int copying;
     private int startingSources;
 
     private static final class Source {
@@ -43,18 +40,14 @@ public final class MoveGroups {
     }
 
     /** @param running the partitions with reassignments that count against the limits */
-    public MoveGroups(int featureLevel, Collection<Partition> running) {
-        maxCopying = featureLevel >= FeatureLevel.MOVE_GROUPS ? Integer.MAX_VALUE : FEW;
+    public MoveGroups(Collection<Partition> running) {
         running.stream()
                 .filter(partition -> !Rereplication.copyTargets(partition).isEmpty())
-                .forEach(this::count);
+                .forEach(partition -> sourceOf(partition).add(partition));
     }
 
     /** Whether a move of the partition may start. Partitions with fewer holders share their source with few others. */
     public boolean hasRoom(Partition partition) {
-        if (copying >= maxCopying) {
-            return false;
-        }
         Source source = sourceOf(partition);
         if (!source.starting) {
             return source.copying < FEW && startingSources < MAX_SOURCES;
@@ -67,12 +60,7 @@ public final class MoveGroups {
         Source source = sourceOf(partition);
         startingSources += source.starting ? 0 : 1;
         source.starting = true;
-        count(partition);
-    }
-
-    private void count(Partition partition) {
-        sourceOf(partition).add(partition);
-        copying++;
+        source.add(partition);
     }
 
     private Source sourceOf(Partition partition) {

@@ -4,7 +4,6 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Drain;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import java.util.ArrayList;
 import java.util.Collection;
@@ -49,16 +48,14 @@ public final class Placement {
     }
 
     private final ClusterImage image;
-    private final boolean full;
 
     /** Sorted by tier. */
     private final List<Broker> usable = new ArrayList<>();
 
     public Placement(ClusterImage image, long seed) {
         this.image = image;
-        this.full = image.counters().featureLevel() >= FeatureLevel.FULL_PLACEMENT;
         for (Broker broker : image.brokers()) {
-            if (full ? broker.drain() != Drain.DECOMMISSION : mayLead(broker)) {
+            if (broker.drain() != Drain.DECOMMISSION) {
                 usable.add(broker);
             }
         }
@@ -83,7 +80,7 @@ public final class Placement {
     /** Describes {@link #brokers} for an error message. */
     String shortage() {
         return "only " + brokers() + " brokers are "
-                + (full && brokers() > 0 ? "registered and not being decommissioned" : "active and not draining");
+                + (brokers() > 0 ? "registered and not being decommissioned" : "active and not draining");
     }
 
     /** Different racks of the brokers that are used for this replication factor; no rack counts as one. */

@@ -3,7 +3,6 @@ package io.thalweg.metadata.planning;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Reassignment;
@@ -51,9 +50,7 @@ public final class Rereplication {
 
     /** Records which brokers are down and which rebuilds have ended. */
     public void observe(ClusterImage image, long nowMillis) {
-        if (image.counters().featureLevel() >= FeatureLevel.FULL_PLACEMENT) {
-            outages.observe(image, nowMillis);
-        }
+        outages.observe(image, nowMillis);
         if (outages.lost().isEmpty()) {
             pending.clear();
         }
@@ -74,12 +71,10 @@ public final class Rereplication {
             pending.clear();
             return List.of();
         }
-        MoveGroups groups = new MoveGroups(
-                image.counters().featureLevel(),
-                outages.rebuilds().keySet().stream()
-                        .map(image::partition)
-                        .filter(Objects::nonNull)
-                        .toList());
+        MoveGroups groups = new MoveGroups(outages.rebuilds().keySet().stream()
+                .map(image::partition)
+                .filter(Objects::nonNull)
+                .toList());
         List<PlannedMove> moves = take(image, lost, groups);
         if (moves.isEmpty() && nowMillis >= nextPlanMillis) {
             nextPlanMillis = nowMillis + REPLAN_MILLIS;

@@ -17,9 +17,6 @@ public final class SkippedOffsets {
 
     /** Why no partition of this cluster gets a gap; null if they do. */
     public static @Nullable String obstacle(ClusterImage image) {
-        if (image.counters().featureLevel() < FeatureLevel.WIDE_GAPS) {
-            return "a gap requires feature level " + FeatureLevel.WIDE_GAPS;
-        }
         boolean standby = image.topic(TopicNames.MIRROR_FENCE) == null
                 && image.topics().stream().anyMatch(topic -> TopicNames.stagedFor(topic.name()) != null);
         return standby ? "this is a standby, which keeps the offsets of its source until it is promoted" : null;

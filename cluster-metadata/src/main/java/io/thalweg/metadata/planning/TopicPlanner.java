@@ -53,15 +53,15 @@ public final class TopicPlanner {
      * @param seed decides between brokers that are equally good
      */
     public static TopicPlan plan(ClusterImage image, TopicRequest request, TopicId id, long seed) {
-        StorableSettings storable = StorableSettings.of(image, request.config(), Set.of());
         TopicPlanner planner = new TopicPlanner(image, id, seed);
-        planner.warnings.addAll(storable.warnings());
+        planner.warnings.addAll(
+                IneffectiveSettings.warnings(image, request.config().keySet()));
         return planner.plan(
                 new TopicRequest(
                         request.name(),
                         request.partitions(),
                         request.replicas(),
-                        storable.config(),
+                        request.config(),
                         request.placement()),
                 false);
     }

@@ -26,8 +26,8 @@ public final class ImageStanding {
 
     /**
      * @param check any result but {@link DigestVote#OUTVOTED}
-     * @param againstLeader whether a logged digest differs from this voter's, and no majority has rejected it. Voters
-     *     up to 0.5.0 give no digests, so this is the only sign of a wrong image among them
+     * @param againstLeader whether a logged digest differs from this voter's, and no majority has rejected it. It is
+     *     the only sign of a wrong image while the other voters' peer ports are unreachable
      */
     public Action after(ImageCheck check, boolean againstLeader) {
         long index = check.own().imageIndex();

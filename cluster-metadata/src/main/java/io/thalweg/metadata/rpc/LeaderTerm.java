@@ -225,7 +225,6 @@ final class LeaderTerm {
                 duties.leases().renew(broker.id(), heartbeat.getImageIndex(), heartbeat.getRevocation(), now());
         BeatAnswer.Builder answer = BeatAnswer.newBuilder()
                 .setSentNanos(heartbeat.getSentNanos())
-                .setLease(grant.fixed())
                 .setLeaseMillis(grant.millis())
                 .setRevocation(grant.revocation())
                 .setStarved(!supervision.fixedSession() && isOwnBrokerStarved())

@@ -107,11 +107,10 @@ public final class VoterClient implements AutoCloseable {
         return there.whenComplete((answer, problem) -> channel.shutdownNow());
     }
 
-    /** An older broker that came to vote later does not say its name. */
     private boolean votesAs(String peerId, DescribeVoterResponse answer) {
         return answer.getClusterId().equals(clusterId.toString())
                 && answer.getFormatted()
-                && (!answer.hasPeer() || answer.getPeer().getPeerId().equals(peerId));
+                && answer.getPeer().getPeerId().equals(peerId);
     }
 
     private static VoterDescription described(DescribeVoterResponse answer) {

@@ -45,7 +45,7 @@ final class MetadataCluster implements AutoCloseable {
     final UUID clusterId = new UUID(7, 7);
     final ConcurrentLinkedQueue<String> fatal = new ConcurrentLinkedQueue<>();
 
-    /** Whether voters fail to describe themselves, so that they get as few digests as from older releases. */
+    /** Whether voters fail to describe themselves, so that they get no digests from each other. */
     volatile boolean withholdDigests;
 
     private final Path directory;

@@ -214,7 +214,7 @@ final class SessionProbe implements AutoCloseable {
 
     boolean leased() {
         BeatAnswer last = answer;
-        return last != null && last.getLease();
+        return last != null && last.getLeaseMillis() > 0;
     }
 
     /** Waits for the end of the stream and gives its reason. */

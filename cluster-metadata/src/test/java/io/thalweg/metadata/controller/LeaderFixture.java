@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Endpoint;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.RestartKind;
 import io.thalweg.metadata.model.TopicId;
 import java.util.List;
@@ -20,7 +21,7 @@ import java.util.UUID;
 public final class LeaderFixture {
 
     public ClusterImage image = ClusterImage.empty(new UUID(7, 7));
-    int featureLevel = 1;
+    int featureLevel = FeatureLevel.SUPPORTED;
 
     public Applied apply(Command command) {
         Applied applied = CommandApply.apply(image, command, image.index() + 1);

@@ -7,7 +7,6 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.StorageSequences;
 import io.thalweg.metadata.model.Vitals;
 import io.thalweg.metadata.quorum.AppliedEntry;
@@ -32,7 +31,7 @@ final class LeaseSimulationTest {
     @ParameterizedTest
     @CsvSource({"3000, 0, true", "0, 2500, true", "3000, 2500, true", "3000, 0, false"})
     void shouldKeepTheLeasesOfHealthyBrokers(long commitMillis, long responseMillis, boolean starved) {
-        World world = new World(FeatureLevel.EXTENDED_LEASES, DEFAULTS);
+        World world = new World(DEFAULTS);
         world.commitMillis = commitMillis;
         world.nodes.forEach(node -> {
             node.responseMillis = responseMillis;
@@ -46,10 +45,9 @@ final class LeaseSimulationTest {
         }
     }
 
-    @ParameterizedTest
-    @CsvSource({"5, false", "6, true"})
-    void shouldExtendNoLeaseBelowTheLevelOrWithAnExplicitTimeout(int level, boolean fixed) {
-        World world = new World(level, Supervision.of(2_000, fixed, 200, 0));
+    @Test
+    void shouldExtendNoLeaseWithAnExplicitTimeout() {
+        World world = new World(Supervision.of(2_000, true, 200, 0));
         world.nodes.forEach(node -> node.starved = true);
 
         world.pass(5_000);
@@ -60,7 +58,7 @@ final class LeaseSimulationTest {
 
     @Test
     void shouldDelayTheFencingOfNoOtherBrokerAndEndWithTheStarvation() {
-        World world = new World(FeatureLevel.EXTENDED_LEASES, DEFAULTS);
+        World world = new World(DEFAULTS);
         world.nodes.get(0).starved = true;
         world.pass(2_000);
         world.failOver(0, false);
@@ -78,7 +76,7 @@ final class LeaseSimulationTest {
 
     @Test
     void shouldExtendNoLeaseOnATickThatTheNextLeaderMayLack() {
-        World world = new World(FeatureLevel.EXTENDED_LEASES, DEFAULTS);
+        World world = new World(DEFAULTS);
         Node node = world.nodes.get(2);
         world.pass(1_000);
         world.commitMillis = 1_000;
@@ -107,7 +105,7 @@ final class LeaseSimulationTest {
         int fenced = 0;
         int extended = 0;
         for (int seed = 1; seed <= 60; seed++) {
-            World world = new World(FeatureLevel.EXTENDED_LEASES, DEFAULTS);
+            World world = new World(DEFAULTS);
             world.name = "seed " + seed;
             Random random = new Random(seed);
             while (world.now < 200_000) {
@@ -169,9 +167,8 @@ final class LeaseSimulationTest {
         private int fenced;
         private int extended;
 
-        World(int level, Supervision settings) {
+        World(Supervision settings) {
             this.settings = settings;
-            cluster.featureLevel = level;
             for (int id = 1; id <= 3; id++) {
                 nodes.add(new Node(cluster.activated(id)));
             }

@@ -7,17 +7,25 @@ import org.junit.jupiter.api.Test;
 
 final class LeasesTest {
     private static final BrokerId BROKER = new BrokerId(1);
-    private static final Leases.Grant NONE = new Leases.Grant(0, false, 0);
+    private static final Leases.Grant NONE = new Leases.Grant(0, 0);
 
     private final Leases leases =
             new Leases(2_000, new LeaseExtensions(Supervision.of(2_000, false, 200, 0), new TermStart(1, 0, 0, 0, 0)));
 
     @Test
+    void shouldNotBeShortenedByTheCommitOfAnOlderCommand() {
+        leases.committed(500, 7);
+        leases.committed(100, 8);
+
+        assertThat(leases.renew(BROKER, 8, 0, 500).millis()).isEqualTo(1_800);
+    }
+
+    @Test
     void shouldEndALeaseBeforeTheNextLeaderMayFence() {
         leases.committed(100, 7);
 
-        assertThat(leases.renew(BROKER, 7, 0, 100)).isEqualTo(new Leases.Grant(1_800, true, 0));
-        assertThat(leases.renew(BROKER, 7, 0, 1_600)).isEqualTo(new Leases.Grant(450, false, 0));
+        assertThat(leases.renew(BROKER, 7, 0, 100)).isEqualTo(new Leases.Grant(1_800, 0));
+        assertThat(leases.renew(BROKER, 7, 0, 1_600)).isEqualTo(new Leases.Grant(450, 0));
         assertThat(leases.renew(BROKER, 7, 0, 2_100)).isEqualTo(NONE);
     }
 
@@ -36,7 +44,7 @@ final class LeasesTest {
         leases.revoke(BROKER, 10);
 
         leases.committed(10, 8);
-        assertThat(leases.renew(BROKER, 8, 0, 20)).isEqualTo(new Leases.Grant(0, false, 1));
+        assertThat(leases.renew(BROKER, 8, 0, 20)).isEqualTo(new Leases.Grant(0, 1));
 
         leases.committed(11, 10);
         assertThat(leases.renew(BROKER, 9, 1, 20)).isEqualTo(NONE);

@@ -8,7 +8,6 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Degradation;
 import io.thalweg.metadata.model.Degradation.Cause;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Vitals;
 import java.util.ArrayList;
 import java.util.List;
@@ -35,7 +34,6 @@ final class SupervisionTest {
     private long now;
 
     private LeaderDuties lead(Supervision settings, int brokers) {
-        cluster.featureLevel = FeatureLevel.SUPPORTED;
         IntStream.rangeClosed(1, brokers).forEach(cluster::activated);
         return new LeaderDuties(settings, new TermStart(1, 2, 0, 0, cluster.image.index()));
     }

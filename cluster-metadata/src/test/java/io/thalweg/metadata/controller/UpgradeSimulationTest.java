@@ -77,6 +77,7 @@ final class UpgradeSimulationTest {
     @Test
     void shouldWaitForAFencedOldVoterThatHasNoSessionYet() {
         var cluster = new LeaderFixture();
+        cluster.featureLevel = 5;
         var sessions = new SessionTable();
         sessions.voterResponded(cluster.register(1).id(), 0);
 

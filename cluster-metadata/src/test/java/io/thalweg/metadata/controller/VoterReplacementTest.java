@@ -40,7 +40,7 @@ final class VoterReplacementTest {
 
     @Test
     void shouldNotRestartTheDelayWithEachLeader() {
-        World world = new World("aaaa", 3, FeatureLevel.VOTER_REPLACEMENT);
+        World world = new World("aaaa", 3);
         world.setDown(3, true);
 
         for (int term = 0; term < 3; term++) {
@@ -53,14 +53,9 @@ final class VoterReplacementTest {
     }
 
     @ParameterizedTest
-    @CsvSource({
-        "aaa, 3, 6, no healthy broker",
-        "abca, 3, 6, in a rack",
-        "aaaa, 3, 5, feature level 6",
-        "aaaaa, 4, 6, voters remove 3"
-    })
-    void shouldExplainOnceWhyItKeepsAVoter(String racks, int voters, int level, String reason) {
-        World world = new World(racks, voters, level);
+    @CsvSource({"aaa, 3, no healthy broker", "abca, 3, in a rack", "aaaaa, 4, voters remove 3"})
+    void shouldExplainOnceWhyItKeepsAVoter(String racks, int voters, String reason) {
+        World world = new World(racks, voters);
         world.setDown(3, true);
 
         world.pass(3 * AFTER_MILLIS);
@@ -71,7 +66,7 @@ final class VoterReplacementTest {
 
     @Test
     void shouldKeepAMajorityOfListedVoters() {
-        World world = new World("aaaaa", 3, FeatureLevel.VOTER_REPLACEMENT);
+        World world = new World("aaaaa", 3);
         world.setDown(3, true);
         world.pass(2 * AFTER_MILLIS);
         world.setDown(2, true);
@@ -87,7 +82,7 @@ final class VoterReplacementTest {
 
     @Test
     void shouldSkipUnfitBrokersAndTryAnotherAfterAFailure() {
-        World world = new World("aaaaaaa", 3, FeatureLevel.VOTER_REPLACEMENT);
+        World world = new World("aaaaaaa", 3);
         world.cluster.apply(new Command.DrainBroker(new BrokerId(4), true));
         world.cluster.apply(new Command.DegradeBroker(
                 new BrokerId(5), Degradation.Cause.SLOW_DISK, "", world.cluster.image.index()));
@@ -110,7 +105,7 @@ final class VoterReplacementTest {
             String racks = random.ints(voters + 1 + random.nextInt(3), 0, 1 + random.nextInt(3))
                     .mapToObj(String::valueOf)
                     .collect(Collectors.joining());
-            World world = new World(racks, voters, FeatureLevel.VOTER_REPLACEMENT);
+            World world = new World(racks, voters);
             world.name = "seed " + seed;
             for (int event = 0; event < 40; event++) {
                 world.disturb(random);
@@ -141,7 +136,7 @@ final class VoterReplacementTest {
         private long now;
 
         /** @param racks one character for each broker */
-        World(String racks, int voterCount, int level) {
+        World(String racks, int voterCount) {
             for (int id = 1; id <= voterCount; id++) {
                 voters.add(id);
                 listed.add(id);
@@ -157,7 +152,7 @@ final class VoterReplacementTest {
                         BrokerEpoch.NONE,
                         0,
                         List.of(),
-                        level)));
+                        FeatureLevel.SUPPORTED)));
                 setFenced(id, false);
                 restartDecider(id);
             }

@@ -22,7 +22,7 @@ final class ReadReplicasTest {
 
     @Test
     void shouldChooseTheLeaderUnlessOnlyAFollowerIsInTheRack() {
-        join(FeatureLevel.SUPPORTED, "a", "a", "b", "", "c");
+        join("a", "a", "b", "", "c");
         Partition partition = cluster.createTopic("t", 1, 1, 2, 3, 4);
 
         assertThat(chosen(partition, "b")).isEqualTo(3);
@@ -31,7 +31,7 @@ final class ReadReplicasTest {
 
     @Test
     void shouldDivideThePartitionsBetweenTheFollowersOfARack() {
-        join(FeatureLevel.SUPPORTED, "a", "b", "b");
+        join("a", "b", "b");
         Partition first = cluster.createTopic("t", 1, 1, 2, 3);
         Partition second = cluster.createTopic("u", 1, 1, 2, 3);
 
@@ -42,7 +42,7 @@ final class ReadReplicasTest {
 
     @Test
     void shouldNotChooseAFollowerThatIsDrainingFencedOrOutOfSync() {
-        join(FeatureLevel.SUPPORTED, "a", "b", "c", "d");
+        join("a", "b", "c", "d");
         Partition partition = cluster.createTopic("t", 1, 1, 2, 3, 4);
 
         cluster.accept(cluster.proposal(partition, cluster.entry(1), cluster.entry(2), cluster.entry(3)));
@@ -52,19 +52,12 @@ final class ReadReplicasTest {
         assertThat(List.of("b", "c", "d")).allMatch(rack -> chosen(partition, rack) == LEADER);
     }
 
-    @Test
-    void shouldNotChooseAFollowerWhileOlderBrokersMayRun() {
-        join(FeatureLevel.FOLLOWER_READS - 1, "a", "b");
-
-        assertThat(chosen(cluster.createTopic("t", 1, 1, 2), "b")).isEqualTo(LEADER);
-    }
-
     private int chosen(Partition partition, String rack) {
         BrokerId follower = ReadReplicas.choose(cluster.image(), cluster.now(partition), rack, any -> true);
         return follower == null ? LEADER : follower.value();
     }
 
-    private void join(int level, String... racks) {
+    private void join(String... racks) {
         for (int id = 1; id <= racks.length; id++) {
             UUID life = new UUID(id, 1);
             cluster.accept(new Command.RegisterBroker(new BrokerRegistration(
@@ -77,7 +70,7 @@ final class ReadReplicasTest {
                     BrokerEpoch.NONE,
                     0,
                     List.of(),
-                    level)));
+                    FeatureLevel.SUPPORTED)));
             cluster.activate(id);
         }
     }

@@ -5,9 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.ReplicaMove;
-import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicId;
 import java.util.Collections;
 import java.util.List;
@@ -65,9 +63,6 @@ final class CoordinatorGrowthTest {
     @Test
     void shouldRaiseTheMinimumAfterGrowthAndLowerItForOneVoter() {
         RackedCluster cluster = withOneReplica("", "", "");
-        var edit = new ImageEdit(cluster.image(), cluster.image().index() + 1);
-        edit.counters(edit.counters().withFeatureLevel(FeatureLevel.QUORUM_RECOVERY));
-        cluster.metadata.restartFrom(edit.image());
         cluster.metadata.accept(new Command.Reassign(CoordinatorGrowth.plan(cluster.image(), 3)));
         assertThat(CoordinatorGrowth.adjustMinimum(cluster.image(), 3)).isNull();
         cluster.finish();

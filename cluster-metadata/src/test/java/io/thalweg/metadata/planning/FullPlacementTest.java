@@ -192,7 +192,6 @@ final class FullPlacementTest {
         cluster.metadata.accept(new Command.DrainBroker(THIRD, true, true));
 
         assertThat(cluster.metadata.broker(3).drain()).isEqualTo(Drain.OPERATOR);
-        assertThat(plan("t", 1, 3)).isInstanceOf(TopicPlan.Refused.class);
         assertThat(cluster.metadata.reject(cluster.metadata.creation("t", 2, 1, 2, 3)))
                 .isEqualTo(RejectionReason.BROKER_NOT_READY);
     }

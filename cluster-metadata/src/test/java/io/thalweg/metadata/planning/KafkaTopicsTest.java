@@ -61,14 +61,12 @@ final class KafkaTopicsTest {
         "errors.deadletterqueue.group.enable, false",
         "declared.retention.ms, 604800000"
     })
-    void shouldKeepSettingsWithoutEffectOutOfTheLogBelowTheLevel(String key, String value) {
+    void shouldRejectSettingsWithoutEffectBelowTheLevel(String key, String value) {
         Map<String, String> config = Map.of(key, value);
         assertThat(before.reject(new Command.CreateTopic(ID, "t", false, config, PLACED)))
                 .isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
 
-        before.accept(((TopicPlan.Planned) plan(before, "t", config)).command());
-        alter(before, config, Set.of());
-        alter(before, Map.of(), Set.of(key));
+        before.accept(((TopicPlan.Planned) plan(before, "t", Map.of())).command());
 
         Topic topic = topic(before, "t");
         assertThat(topic.config()).isEqualTo(TopicConfig.DEFAULT);

@@ -32,7 +32,6 @@ final class KeyIndexSettingTest {
         cluster = AccessFixture.withBrokers(3, FeatureLevel.KEY_INDEX - 1);
 
         assertThat(plan(ON).toString()).contains("Refused", "--finalise 6");
-        assertThat(((TopicPlan.Planned) plan(OFF)).command().toString()).doesNotContain("key.index");
         assertThat(cluster.reject(new Command.CreateTopic(ID, "t", false, ON, PARTITION)))
                 .isEqualTo(RejectionReason.FEATURE_LEVEL_UNSUPPORTED);
         create(Map.of());

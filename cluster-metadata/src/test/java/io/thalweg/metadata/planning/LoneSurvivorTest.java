@@ -31,7 +31,7 @@ final class LoneSurvivorTest {
 
     @Test
     void shouldServeTheFirstGroupAlone() throws MalformedImageException {
-        recover(FeatureLevel.LONE_SURVIVOR);
+        recover(FeatureLevel.OLDEST_SERVED);
 
         var plan = (TopicPlan.Planned) TopicPlanner.planCoordinator(cluster.image(), 3, new TopicId(new UUID(5, 5)), 1);
         cluster.accept(plan.command());
@@ -48,11 +48,11 @@ final class LoneSurvivorTest {
 
     @Test
     void shouldReturnToTheMinimumForGoodOnceASecondBrokerIsBack() throws MalformedImageException {
-        recover(FeatureLevel.LONE_SURVIVOR);
+        recover(FeatureLevel.OLDEST_SERVED);
         Partition early = cluster.createTopic("early", 2, 1, 2, 3);
         assertThat(minimum(early)).isOne();
 
-        start(2, 2, FeatureLevel.LONE_SURVIVOR);
+        start(2, 2, FeatureLevel.OLDEST_SERVED);
         assertThat(minimum(early)).as("until the replica has caught up").isOne();
         cluster.accept(cluster.proposal(cluster.now(early), cluster.entry(1), cluster.entry(2)));
         cluster.fence(2);
@@ -65,7 +65,7 @@ final class LoneSurvivorTest {
 
     @Test
     void shouldKeepServingAnAlteredTopicUnlessItsMinimumIsRaised() throws MalformedImageException {
-        recover(FeatureLevel.LONE_SURVIVOR);
+        recover(FeatureLevel.OLDEST_SERVED);
         Partition partition = cluster.createTopic("orders", 2, 1, 2, 3);
 
         alter(Map.of("retention.ms", "1000"), List.of());
@@ -78,10 +78,11 @@ final class LoneSurvivorTest {
     }
 
     @Test
-    void shouldDecideLikeTheEarlierReleaseBelowTheFeatureLevel() throws MalformedImageException {
-        recover(FeatureLevel.LONE_SURVIVOR - 1);
+    void shouldRaiseAnOldSurvivorToTheOldestServedLevel() throws MalformedImageException {
+        recover(FeatureLevel.OLDEST_SERVED - 1);
 
-        assertThat(minimum(cluster.createTopic("orders", 2, 1, 2, 3))).isEqualTo(2);
+        assertThat(cluster.image().counters().featureLevel()).isEqualTo(FeatureLevel.OLDEST_SERVED);
+        assertThat(minimum(cluster.createTopic("orders", 2, 1, 2, 3))).isOne();
     }
 
     /** Topics are created and altered while the lost brokers return, catch up and fail again. */
@@ -89,7 +90,7 @@ final class LoneSurvivorTest {
     @ValueSource(longs = {1, 2, 3, 4, 5, 6, 7, 8})
     void shouldAcceptWritesWhileAloneAndNeverLowerAMinimum(long seed) throws MalformedImageException {
         var random = new Random(seed);
-        recover(FeatureLevel.LONE_SURVIVOR);
+        recover(FeatureLevel.OLDEST_SERVED);
         List<BrokerId> replicas = cluster.createTopic("orders", 2, 1, 2, 3).replicas();
         Map<PartitionUid, Integer> minimums = new HashMap<>();
         int life = 1;
@@ -107,7 +108,7 @@ final class LoneSurvivorTest {
             } else if (second) {
                 cluster.fence(2);
             } else if (action == 9) {
-                start(2, ++life, FeatureLevel.LONE_SURVIVOR);
+                start(2, ++life, FeatureLevel.OLDEST_SERVED);
             }
             for (Partition partition : cluster.image().partitions()) {
                 int before = minimums.getOrDefault(partition.uid(), life == 1 ? 1 : 2);
@@ -124,7 +125,7 @@ final class LoneSurvivorTest {
                 new BrokerId(1), Set.of(new BrokerId(2), new BrokerId(3)), Map.of(), 0, 0, 1);
         cluster.restartFrom(
                 ImageCodec.decode(ImageCodec.encode(QuorumRecovery.image(cluster.image(), survivor, each -> each))));
-        start(1, 2, level);
+        start(1, 2, FeatureLevel.SUPPORTED);
     }
 
     private void start(int id, int life, int level) {

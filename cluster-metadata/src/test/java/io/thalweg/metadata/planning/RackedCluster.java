@@ -12,6 +12,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Degradation;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RestartKind;
@@ -30,7 +31,7 @@ final class RackedCluster {
 
     /** One broker for each name of a rack, with ids from 1. */
     RackedCluster(List<String> racks) {
-        this(racks, 1);
+        this(racks, FeatureLevel.SUPPORTED);
     }
 
     RackedCluster(List<String> racks, int featureLevel) {

@@ -76,7 +76,6 @@ final class RecoveryPlannerTest {
         assertThat(skipping.skipTo()).isGreaterThan(10 + LostNumbers.MIN_OFFSETS);
 
         setLevel(FeatureLevel.WIDE_GAPS - 1);
-        assertThat(withGap().skipTo()).isZero();
         assertThat(cluster.apply(skipping).accepted()).isFalse();
 
         setLevel(FeatureLevel.WIDE_GAPS);

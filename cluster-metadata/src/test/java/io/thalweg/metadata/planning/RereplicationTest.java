@@ -8,7 +8,6 @@ import io.thalweg.metadata.command.PartitionVersion;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Degradation.Cause;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TopicId;
@@ -40,7 +39,7 @@ final class RereplicationTest {
     private long now;
 
     private static RackedCluster withRacks(String... racks) {
-        return new RackedCluster(List.of(racks), FeatureLevel.MOVE_GROUPS);
+        return new RackedCluster(List.of(racks));
     }
 
     /** Creates partitions on brokers 1 to 3, and lets broker 3 crash. */
@@ -173,25 +172,6 @@ final class RereplicationTest {
         advance(0);
 
         assertThat(advance(AFTER)).hasSize(cause == Cause.STALLED_DISK ? 1 : 0);
-    }
-
-    @Test
-    void shouldRebuildAFewReplicasAtATimeWhileOlderBrokersMayRun() {
-        cluster = new RackedCluster(List.of("", "", "", "", ""), FeatureLevel.MOVE_GROUPS - 1);
-        crash(16);
-
-        assertThat(advance(AFTER)).hasSize(10);
-        assertThat(advance(AFTER)).isEmpty();
-        moving().forEach(cluster::catchUp);
-        assertThat(advance(1)).hasSize(6);
-    }
-
-    @Test
-    void shouldDoNothingBelowTheFeatureLevel() {
-        cluster = new RackedCluster(List.of("", "", "", ""), FeatureLevel.FULL_PLACEMENT - 1);
-        crash(1);
-
-        assertThat(advance(AFTER)).isEmpty();
     }
 
     @Test

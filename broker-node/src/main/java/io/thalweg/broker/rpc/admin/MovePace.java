@@ -39,13 +39,12 @@ final class MovePace {
      */
     CompletableFuture<List<PlannedMove>> next(
             ClusterImage image, List<PlannedMove> moves, List<Partition> running, int maxMoving) {
-        int level = image.counters().featureLevel();
         if (maxMoving > 0) {
             return CompletableFuture.completedFuture(moves.stream()
                     .limit(Math.max(0, maxMoving - running.size()))
                     .toList());
         }
-        MoveGroups groups = new MoveGroups(level, running);
+        MoveGroups groups = new MoveGroups(running);
         List<PlannedMove> group = new ArrayList<>();
         for (PlannedMove move : moves) {
             if (groups.hasRoom(move.partition())) {

@@ -40,7 +40,6 @@ final class Database implements AutoCloseable {
     private final TableIngester ingester;
     private final JournalReplay.Outcome replayed;
     private long nextPosition;
-    private volatile Runnable beforeWrite = () -> {};
 
     /**
      * Opens or creates the database and replays the journal. If that was damaged, {@link #journalDamage} says so, and
@@ -161,21 +160,7 @@ final class Database implements AutoCloseable {
         return journal.nextPlace();
     }
 
-    void beforeEachWrite(Runnable action) {
-        beforeWrite = action;
-    }
-
     void write(Rows rows) {
-        try {
-            beforeWrite.run();
-        } catch (StorageFault e) {
-            throw fail("write failed", e);
-        }
-        writeKeepingFormat(rows);
-    }
-
-    /** Skips the action of {@link #beforeEachWrite}. Only for rows that data directory format 4 has. */
-    void writeKeepingFormat(Rows rows) {
         failIfFaulty();
         try {
             pending.add(rows, journal.append(rows.frame()));

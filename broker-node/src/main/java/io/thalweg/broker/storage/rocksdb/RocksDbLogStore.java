@@ -143,17 +143,7 @@ public final class RocksDbLogStore implements LogStore {
     }
 
     /**
-     * Runs an action before each write to the journal, including those of recovery and garbage collection. Call it
-     * before {@link #recover}. If the action throws a {@link StorageFault}, the store fails without writing.
-     * {@link #noteTime} and {@link #noteDoubt} skip it, because they write only what format 4 has.
-     */
-    public void beforeEachWrite(Runnable action) {
-        database.beforeEachWrite(action);
-    }
-
-    /**
-     * Lets the store create {@linkplain TableFamilies further column families}. Call it only when the data directory
-     * has format 6, because earlier releases cannot open such a store.
+     * Lets the store create {@linkplain TableFamilies further column families}.
      */
     public void useTableFamilies() {
         database.families().limitTo(TableFamilies.MAX_TABLES);

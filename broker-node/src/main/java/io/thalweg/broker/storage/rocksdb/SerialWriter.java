@@ -175,7 +175,7 @@ final class SerialWriter implements AutoCloseable {
         synchronized (lock) {
             Rows rows = writer.emptyRows();
             rows.putUnpacked(Family.STATE, key, value);
-            database.writeKeepingFormat(rows);
+            database.write(rows);
         }
     }
 
