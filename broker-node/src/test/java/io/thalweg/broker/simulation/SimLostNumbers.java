@@ -3,8 +3,6 @@ package io.thalweg.broker.simulation;
 import io.thalweg.broker.app.SurvivorNumbers;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.image.ImageEdit;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
 
@@ -24,19 +22,11 @@ final class SimLostNumbers {
         }
         var numbers =
                 new SurvivorNumbers(stored, survivor.id(), survivor.store().recover(), stored.timeMillis(), reuse);
-        // The simulated brokers register with lower levels.
-        ClusterImage skipped = numbers.skip(atLevel(recovered, FeatureLevel.WIDE_GAPS));
-        return atLevel(skipped, recovered.counters().featureLevel());
+        return numbers.skip(recovered);
     }
 
     /** Only a quorum recovery writes wide gaps in the simulation. */
     static boolean isSkip(RecordBatch batch) {
         return batch.isControl() && batch.isSparse();
-    }
-
-    private static ClusterImage atLevel(ClusterImage image, int level) {
-        var edit = new ImageEdit(image, image.index());
-        edit.counters(image.counters().withFeatureLevel(level));
-        return edit.restored();
     }
 }

@@ -86,7 +86,7 @@ final class LostVoterTest {
 
     private static SessionProbe probe(MetadataCluster cluster, int id) throws IOException {
         return new SessionProbe(cluster, id, cluster.peerPort(id))
-                .atLevel(FeatureLevel.VOTER_REPLACEMENT)
+                .atLevel(FeatureLevel.SUPPORTED)
                 .open(cluster.leader());
     }
 

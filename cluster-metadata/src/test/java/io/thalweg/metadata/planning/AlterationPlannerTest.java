@@ -82,7 +82,7 @@ final class AlterationPlannerTest {
         assertThat(refused(plan(0, Map.of("retention", "1")))).isEqualTo(RejectionReason.INVALID_CONFIG);
         assertThat(refused(plan(0, Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "4"))))
                 .isEqualTo(RejectionReason.INVALID_CONFIG);
-        cluster.fence(3, 4);
+        cluster.fence(1, 2, 3, 4);
         assertThat(refused(plan(2, Map.of()))).isEqualTo(RejectionReason.NOT_ENOUGH_BROKERS);
     }
 

@@ -114,8 +114,8 @@ final class PlacementTest {
 
         Placement placement = new Placement(cluster.image(), 1);
 
-        assertThat(placement.brokers()).isEqualTo(2);
+        assertThat(placement.brokers()).isEqualTo(4);
         assertThat(placement.place(10, 2)).allMatch(list -> list.stream().allMatch(id -> id.value() > 2));
-        assertThatThrownBy(() -> placement.place(1, 3)).isInstanceOf(IllegalArgumentException.class);
+        assertThatThrownBy(() -> placement.place(1, 5)).isInstanceOf(IllegalArgumentException.class);
     }
 }

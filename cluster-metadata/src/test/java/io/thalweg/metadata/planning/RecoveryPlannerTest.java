@@ -44,6 +44,7 @@ final class RecoveryPlannerTest {
     }
 
     private RecoveryPlan plan(@Nullable BrokerId chosen, boolean force, RecoveryEvidence... evidence) {
+        setLevel(FeatureLevel.SUPPORTED);
         RecoveryRequest request = new RecoveryRequest(List.of(evidence), chosen, force, "disks lost", true);
         return RecoveryPlanner.plan(cluster.image(), cluster.now(partition), request);
     }
@@ -71,7 +72,6 @@ final class RecoveryPlannerTest {
     @Test
     void shouldSkipOffsetsOnlyFromTheLevelOfWideGaps() {
         loseOneAndMissOne();
-        setLevel(FeatureLevel.WIDE_GAPS);
         Command.RecoverLeader skipping = withGap();
         assertThat(skipping.skipTo()).isGreaterThan(10 + LostNumbers.MIN_OFFSETS);
 

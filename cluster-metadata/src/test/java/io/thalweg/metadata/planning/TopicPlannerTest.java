@@ -2,11 +2,13 @@ package io.thalweg.metadata.planning;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.metadata.apply.AccessFixture;
 import io.thalweg.metadata.apply.ClusterFixture;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicId;
 import java.util.List;
@@ -105,9 +107,9 @@ final class TopicPlannerTest {
 
     @Test
     void shouldRefuseMoreReplicasThanUsableBrokers() {
-        ClusterFixture cluster = ClusterFixture.withBrokers(3);
-        cluster.fence(1);
-        cluster.accept(new Command.DrainBroker(new BrokerId(2), true));
+        ClusterFixture cluster = AccessFixture.withBrokers(3, FeatureLevel.SUPPORTED);
+        cluster.accept(new Command.DrainBroker(new BrokerId(1), true, true));
+        cluster.accept(new Command.DrainBroker(new BrokerId(2), true, true));
 
         CommandReply.Rejected rejection = refused(plan(cluster, "t", 1, 2));
 

@@ -104,7 +104,7 @@ final class VoterRepairTest implements MetadataQuorum, VoterGroup {
                     BrokerEpoch.NONE,
                     0,
                     List.of(),
-                    FeatureLevel.VOTER_REPLACEMENT)));
+                    FeatureLevel.SUPPORTED)));
             cluster.activate(id);
         }
         cluster.fence(3);
