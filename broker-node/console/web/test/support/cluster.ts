@@ -10,6 +10,7 @@ import type { Calls } from "../../src/protos";
 import { soon } from "./soon";
 
 const LAUNCHER = resolve("../../../deploy/bin/thalweg");
+const LIBRARIES = resolve("../../../deploy/cli/target/thalweg/lib/*");
 
 export const jsonLines = (records: object[]) => records.map((record) => `${JSON.stringify(record)}\n`).join("");
 
@@ -126,7 +127,7 @@ export class Cluster {
   /** Runs a Java program of this directory until the cluster stops. Its first argument is the bootstrap list. */
   application(name: string, ...args: string[]) {
     const program = [resolve(`test/support/${name}.java`), this.env.THALWEG_BOOTSTRAP ?? "", ...args];
-    const child = spawn("java", ["-XX:TieredStopAtLevel=1", "-cp", resolve("../../../deploy/cli/target/thalweg/lib/*"), ...program], {
+    const child = spawn("java", ["-XX:TieredStopAtLevel=1", "-cp", LIBRARIES, ...program], {
       stdio: ["pipe", "pipe", "inherit"],
     });
     child.stdout.resume();
