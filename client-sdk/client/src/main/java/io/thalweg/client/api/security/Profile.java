@@ -3,6 +3,8 @@ package io.thalweg.client.api.security;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.codec.file.TextFiles;
+import io.thalweg.codec.file.UnreadableTextException;
 import java.io.IOException;
 import java.io.Reader;
 import java.io.StringReader;
@@ -118,7 +120,7 @@ public final class Profile {
      * @throws ThalwegException with {@code INVALID_CONFIG} if the file is missing or invalid
      */
     public static Profile read(Path file) {
-        try (Reader text = new StringReader(SecretFile.decode(Files.readAllBytes(file)))) {
+        try (Reader text = new StringReader(TextFiles.decode(Files.readAllBytes(file)))) {
             Properties properties = new Properties();
             properties.load(text);
             Map<String, String> values = new TreeMap<>();
@@ -127,10 +129,10 @@ public final class Profile {
                     values, Objects.requireNonNull(file.toAbsolutePath().getParent()));
         } catch (NoSuchFileException e) {
             throw unusable(file, "does not exist");
+        } catch (UnreadableTextException | IllegalArgumentException e) {
+            throw unusable(file, "is wrong: " + e.getMessage());
         } catch (IOException e) {
             throw unusable(file, "cannot be read: " + e);
-        } catch (IllegalArgumentException e) {
-            throw unusable(file, "is wrong: " + e.getMessage());
         }
     }
 

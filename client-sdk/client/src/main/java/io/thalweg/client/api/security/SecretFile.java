@@ -1,14 +1,10 @@
 package io.thalweg.client.api.security;
 
-import static java.nio.charset.StandardCharsets.UTF_8;
-
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.codec.file.TextFiles;
+import io.thalweg.codec.file.UnreadableTextException;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
-import java.nio.file.Files;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.util.Map;
@@ -22,29 +18,20 @@ record SecretFile(Path file) implements Supplier<String> {
 
     @Override
     public String get() {
-        byte[] bytes;
-        try (InputStream in = Files.newInputStream(file)) {
-            bytes = in.readNBytes(MOST_BYTES + 1);
+        String secret;
+        try {
+            secret = TextFiles.read(file, MOST_BYTES).replaceFirst("[\\r\\n]+\\z", "");
         } catch (NoSuchFileException e) {
             throw unusable("does not exist");
+        } catch (UnreadableTextException e) {
+            throw unusable("cannot be read: " + e.getMessage());
         } catch (IOException e) {
             throw unusable("cannot be read: " + e);
         }
-        if (bytes.length > MOST_BYTES) {
-            throw unusable("has more than " + MOST_BYTES + " bytes, which is too large for a token or password");
-        }
-        String secret = decode(bytes).replaceFirst("[\\r\\n]+\\z", "");
         if (secret.isEmpty()) {
             throw unusable("is empty");
         }
         return secret;
-    }
-
-    /** UTF-8, or what a byte order mark says: editors and shells on Windows write one. */
-    static String decode(byte[] bytes) {
-        int mark = bytes.length < 2 ? 0 : ByteBuffer.wrap(bytes).getChar();
-        String text = new String(bytes, mark == 0xfeff || mark == 0xfffe ? StandardCharsets.UTF_16 : UTF_8);
-        return text.startsWith("\ufeff") ? text.substring(1) : text;
     }
 
     private ThalwegException unusable(String why) {
