@@ -1,5 +1,6 @@
 package io.thalweg.broker.config;
 
+import io.thalweg.codec.time.Durations;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.TopicLimits;
 import java.nio.file.Path;
@@ -8,14 +9,10 @@ import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.function.Consumer;
-import java.util.regex.Matcher;
-import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
 
 /** Turns what the operator wrote into typed settings, or says which value is wrong and what is allowed. */
 final class SettingsReader {
-
-    private static final Pattern DURATION = Pattern.compile("(\\d{1,9})\\s*(ms|s|m|h|d)");
 
     private static final long LEAST_RATE = 65_536;
     private static final long MOST_RATE = 1_000_000_000_000L;
@@ -226,19 +223,8 @@ final class SettingsReader {
     }
 
     private Duration duration(String key, Duration least, Duration most) throws SettingsException {
-        Matcher parts = DURATION.matcher(values.text(key));
-        if (!parts.matches()) {
-            throw values.notAllowed(key);
-        }
-        long number = Long.parseLong(parts.group(1));
-        Duration duration = switch (parts.group(2)) {
-            case "ms" -> Duration.ofMillis(number);
-            case "s" -> Duration.ofSeconds(number);
-            case "m" -> Duration.ofMinutes(number);
-            case "d" -> Duration.ofDays(number);
-            default -> Duration.ofHours(number);
-        };
-        if (duration.compareTo(least) < 0 || duration.compareTo(most) > 0) {
+        Duration duration = Durations.parse(values.text(key), "");
+        if (duration == null || duration.compareTo(least) < 0 || duration.compareTo(most) > 0) {
             throw values.notAllowed(key);
         }
         return duration;
