@@ -1,24 +1,55 @@
 package io.thalweg.broker.storage.folder;
 
+import java.io.StringWriter;
 import java.nio.charset.StandardCharsets;
 import java.util.HashMap;
 import java.util.Map;
+import java.util.function.Consumer;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import java.util.zip.CRC32C;
+import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonGenerator;
+import tools.jackson.core.JsonParser;
+import tools.jackson.core.JsonToken;
+import tools.jackson.core.ObjectReadContext;
+import tools.jackson.core.ObjectWriteContext;
+import tools.jackson.core.PrettyPrinter;
+import tools.jackson.core.json.JsonFactory;
+import tools.jackson.core.util.DefaultIndenter;
+import tools.jackson.core.util.DefaultPrettyPrinter;
+import tools.jackson.core.util.Separators;
 
-/** One JSON object of strings and whole numbers without escapes: all that the folder's small files need. */
+/**
+ * One JSON object with a checksum: the folder's small files. Version 0.6.0 reads only whole numbers, and strings
+ * without escapes.
+ */
 final class FlatJson {
-    private static final Pattern OBJECT = Pattern.compile("\\s*\\{.*}\\s*", Pattern.DOTALL);
-    private static final Pattern FIELD = Pattern.compile("\"(\\w+)\"\\s*:\\s*(?:\"([^\"\\\\]*)\"|(-?\\d+))");
     private static final Pattern SUM = Pattern.compile(",?\\s*\"sum\"\\s*:\\s*\"([0-9a-f]*)\"");
+    private static final JsonFactory JSON = new JsonFactory();
+    private static final ObjectWriteContext INDENTED = new ObjectWriteContext.Base() {
+        @Override
+        public PrettyPrinter getPrettyPrinter() {
+            return new DefaultPrettyPrinter(
+                            Separators.createDefaultInstance().withObjectNameValueSpacing(Separators.Spacing.AFTER))
+                    .withObjectIndenter(new DefaultIndenter("  ", "\n"));
+        }
+    };
 
     private FlatJson() {}
 
     /** The object with a checksum of everything else as its last field. */
-    static String sealed(String object) {
-        String open = object.strip();
-        return open.substring(0, open.length() - 1).stripTrailing() + ",\n  \"sum\": \"" + sum(object) + "\"\n}\n";
+    static String sealed(Consumer<JsonGenerator> fields) {
+        return write(fields.andThen(json -> json.writeStringProperty("sum", sum(write(fields)))));
+    }
+
+    private static String write(Consumer<JsonGenerator> fields) {
+        var text = new StringWriter();
+        try (JsonGenerator json = JSON.createGenerator(INDENTED, text)) {
+            fields.accept(json.writeStartObject());
+            json.writeEndObject();
+        }
+        return text + "\n";
     }
 
     /**
@@ -41,14 +72,18 @@ final class FlatJson {
     }
 
     /** The fields of the object; empty if the text is none. */
-    static Map<String, String> read(String text) {
+    private static Map<String, String> read(String text) {
         Map<String, String> fields = new HashMap<>();
-        if (OBJECT.matcher(text).matches()) {
-            Matcher field = FIELD.matcher(text);
-            while (field.find()) {
-                fields.put(field.group(1), field.group(2) != null ? field.group(2) : field.group(3));
+        try (JsonParser json = JSON.createParser(ObjectReadContext.empty(), text)) {
+            if (json.nextToken() == JsonToken.START_OBJECT) {
+                for (String name = json.nextName(); name != null; name = json.nextName()) {
+                    json.nextToken();
+                    fields.put(name, json.skipChildren().getString());
+                }
             }
+            return json.nextToken() == null ? fields : Map.of();
+        } catch (JacksonException e) {
+            return Map.of();
         }
-        return fields;
     }
 }

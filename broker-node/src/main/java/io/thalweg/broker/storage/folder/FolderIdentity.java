@@ -1,6 +1,5 @@
 package io.thalweg.broker.storage.folder;
 
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -27,16 +26,18 @@ record FolderIdentity(int format, UUID clusterId, int brokerId, UUID storageId, 
     }
 
     String toJson() {
-        String moreFields = (generation == 0 ? "" : ",\n  \"generation\": " + generation)
-                + (upgrading ? ",\n  \"upgrading\": 1" : "");
-        return FlatJson.sealed(String.format(Locale.ROOT, """
-                {
-                  "format": %d,
-                  "cluster": "%s",
-                  "broker": %d,
-                  "storage": "%s"%s
-                }
-                """, format, clusterId, brokerId, storageId, moreFields));
+        return FlatJson.sealed(json -> {
+            json.writeNumberProperty("format", format)
+                    .writeStringProperty("cluster", clusterId.toString())
+                    .writeNumberProperty("broker", brokerId)
+                    .writeStringProperty("storage", storageId.toString());
+            if (generation != 0) {
+                json.writeNumberProperty("generation", generation);
+            }
+            if (upgrading) {
+                json.writeNumberProperty("upgrading", 1);
+            }
+        });
     }
 
     FolderIdentity withFormat(int newFormat, boolean newUpgrading) {

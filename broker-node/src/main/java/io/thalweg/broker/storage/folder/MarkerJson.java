@@ -2,7 +2,6 @@ package io.thalweg.broker.storage.folder;
 
 import io.thalweg.broker.log.RestartMarker;
 import io.thalweg.broker.log.ShutdownKind;
-import java.util.Locale;
 import java.util.Map;
 import java.util.UUID;
 import org.jspecify.annotations.Nullable;
@@ -12,22 +11,11 @@ final class MarkerJson {
     private MarkerJson() {}
 
     static String write(RestartMarker marker) {
-        return FlatJson.sealed(String.format(
-                Locale.ROOT,
-                """
-                {
-                  "state": "%s",
-                  "boot": "%s",
-                  "storage": "%s",
-                  "epoch": %d,
-                  "debt": "%s"
-                }
-                """,
-                marker.inUse() ? "IN_USE" : "CLEAN",
-                marker.bootId(),
-                marker.storageId(),
-                marker.lastEpoch(),
-                marker.debt()));
+        return FlatJson.sealed(json -> json.writeStringProperty("state", marker.inUse() ? "IN_USE" : "CLEAN")
+                .writeStringProperty("boot", marker.bootId())
+                .writeStringProperty("storage", marker.storageId().toString())
+                .writeNumberProperty("epoch", marker.lastEpoch())
+                .writeStringProperty("debt", marker.debt().name()));
     }
 
     /** The marker, or null if the content is none. */

@@ -15,7 +15,6 @@ import java.nio.file.StandardOpenOption;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
-import java.util.Locale;
 import java.util.UUID;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -116,25 +115,13 @@ public final class QuarantineFolder implements LogQuarantine {
         }
 
         static String write(QuarantinedPart part) {
-            return FlatJson.sealed(String.format(
-                    Locale.ROOT,
-                    """
-                    {
-                      "format": 1,
-                      "topic": "%s",
-                      "topicId": "%s",
-                      "partition": %d,
-                      "from": %d,
-                      "to": %d,
-                      "recoveryEpoch": %d
-                    }
-                    """,
-                    part.topic(),
-                    topicId(part.seed()),
-                    part.seed().partition(),
-                    part.from(),
-                    part.to(),
-                    part.recoveryEpoch()));
+            return FlatJson.sealed(json -> json.writeNumberProperty("format", 1)
+                    .writeStringProperty("topic", part.topic())
+                    .writeStringProperty("topicId", topicId(part.seed()).toString())
+                    .writeNumberProperty("partition", part.seed().partition())
+                    .writeNumberProperty("from", part.from())
+                    .writeNumberProperty("to", part.to())
+                    .writeNumberProperty("recoveryEpoch", part.recoveryEpoch()));
         }
 
         static @Nullable QuarantinedPart read(Path file) {
