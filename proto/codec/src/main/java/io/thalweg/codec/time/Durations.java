@@ -1,6 +1,5 @@
 package io.thalweg.codec.time;
 
-import java.math.BigInteger;
 import java.time.Duration;
 import java.util.Locale;
 import java.util.regex.Matcher;
@@ -9,7 +8,8 @@ import org.jspecify.annotations.Nullable;
 
 /** Reads the durations of options and settings: a whole number and a unit, such as {@code 500ms} or {@code 7d}. */
 public final class Durations {
-    private static final Pattern FORM = Pattern.compile("(\\d{1,100})\\s*([a-zA-Z]*)");
+    private static final Pattern FORM = Pattern.compile("0*(\\d{1,100})\\s*([a-zA-Z]*)");
+    private static final int MAX_DIGITS = 18;
 
     private Durations() {}
 
@@ -26,11 +26,8 @@ public final class Durations {
         }
         long unit = unitMillis(
                 parts.group(2).isEmpty() ? defaultUnit : parts.group(2).toLowerCase(Locale.ROOT));
-        BigInteger millis = new BigInteger(parts.group(1)).multiply(BigInteger.valueOf(unit));
-        return unit == 0
-                ? null
-                : Duration.ofMillis(
-                        millis.min(BigInteger.valueOf(Long.MAX_VALUE)).longValue());
+        long number = parts.group(1).length() > MAX_DIGITS ? Long.MAX_VALUE : Long.parseLong(parts.group(1));
+        return unit == 0 ? null : Duration.ofMillis(number > Long.MAX_VALUE / unit ? Long.MAX_VALUE : number * unit);
     }
 
     /** Returns 0 for an unknown unit. Stored Raft commands are replayed with this table, so it must not change. */
