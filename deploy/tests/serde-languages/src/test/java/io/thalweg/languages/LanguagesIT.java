@@ -31,6 +31,7 @@ final class LanguagesIT {
                 mutable,
                 new Nested(List.of(defaults), Map.of("a", mutable)),
                 new NullableFlag(true),
+                KotlinClassesKt.wrapped(1999),
                 new JavaClasses.Plain(1999, true, 7, OffsetDateTime.parse("2026-03-01T23:30:00-05:00")),
                 new JavaClasses.Forced(1999, true, 7),
                 new JavaClasses.Bean(1999, true, 7),
@@ -48,7 +49,6 @@ final class LanguagesIT {
                 new RequiredFlag(true, 7),
                 new RequiredText("a1"),
                 new SomeDefaults("ada", 1999),
-                KotlinClassesKt.wrapped(1999),
                 new JavaClasses.Immutable(1999, true, 7));
     }
 
