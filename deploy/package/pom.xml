@@ -342,7 +342,7 @@
     </profile>
     <profile>
       <id>dist</id>
-      <!-- Declared so that Maven builds the SDK first. The starter depends on all of its other modules. -->
+      <!-- Declared so that Maven builds the SDK first. The starter depends on the client and the serdes. -->
       <dependencies>
         <dependency>
           <groupId>io.thalweg</groupId>
@@ -360,6 +360,19 @@
         <dependency>
           <groupId>io.thalweg</groupId>
           <artifactId>thalweg-spring-boot-starter</artifactId>
+          <version>${project.version}</version>
+          <type>pom</type>
+          <scope>test</scope>
+          <exclusions>
+            <exclusion>
+              <groupId>*</groupId>
+              <artifactId>*</artifactId>
+            </exclusion>
+          </exclusions>
+        </dependency>
+        <dependency>
+          <groupId>io.thalweg</groupId>
+          <artifactId>thalweg-testkit</artifactId>
           <version>${project.version}</version>
           <type>pom</type>
           <scope>test</scope>
