@@ -169,7 +169,7 @@ final class SchemaSearchTest {
     }
 
     @Test
-    void shouldOmitAndReportTheExtrasOfAnImportBelowTheirLevel() {
+    void shouldKeepTheExtrasOfAnImport() {
         StoredSchema stored = candidate("AVRO", "'int'").stored(false);
         registry.softDelete(add("s", stored));
         var request = ImportSchemasRequest.newBuilder().setUndelete(true);
@@ -186,10 +186,10 @@ final class SchemaSearchTest {
                     ImportPlan.of(request.build(), registry.image(0), pool).join();
             var change = (SchemaChange.Import) plan.change();
 
-            assertThat(change.undeletes()).isFalse();
-            assertThat(change.schemas()).containsEntry(1, stored);
-            assertThat(change.subjects()).map(Subject::config).containsExactly(SchemaConfig.UNSET);
-            assertThat(plan.response().getWarningsList()).hasSize(3).allMatch(each -> each.contains("--finalise 5"));
+            assertThat(change.undeletes()).isTrue();
+            assertThat(change.schemas()).containsEntry(1, stored.withSourceGuid(new UUID(7, 7)));
+            assertThat(change.subjects()).map(Subject::config).containsExactly(SchemaConfig.UNSET.withNormalize(true));
+            assertThat(plan.response().getWarningsList()).isEmpty();
         }
     }
 
