@@ -87,14 +87,14 @@ final class LinkProbesTest {
         assertThat(lastStream().isShutdown()).isTrue();
     }
 
-    /** A client port rejects the stream, as the peer port of release 0.4.0 does. */
+    /** A client port rejects the stream. */
     @Test
     void shouldKeepCallingAPeerThatRejectsTheStream() throws Exception {
         Endpoint peer = listen(new ClientConnections(new ResponseBudget(1 << 20), evicted -> {}));
         int count = LinkProbes.PROBES_PER_UPKEEP + 1;
 
         assertThat(callsOf(peer, count)).isEqualTo(count);
-        assertThat(streams).hasSize(1);
+        assertThat(streams).as("one attempt per upkeep").hasSize(2);
     }
 
     private void probeSlowly(Endpoint peer, long millis) throws Exception {

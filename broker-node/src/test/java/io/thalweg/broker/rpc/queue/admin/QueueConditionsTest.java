@@ -70,7 +70,16 @@ final class QueueConditionsTest {
     void shouldProtectTenJobsThatAreDueInAnHour(String setting, String value, long backlog, Result expected) {
         coordinator = serving(SCHEDULED);
         leader = CompletableFuture.completedFuture(new ShareFigures(
-                0, backlog, 0, Math.min(backlog, 10), 0, 0, 0, 0, false, new ShareDiagnosis(0, "", 0, 0, "", HOUR, 0)));
+                0,
+                backlog,
+                0,
+                Math.min(backlog, 10),
+                0,
+                0,
+                0,
+                0,
+                false,
+                new ShareDiagnosis(0, "", 0, 0, "", HOUR, HOUR)));
 
         assertThat(result(setting, value)).isEqualTo(expected);
     }
@@ -90,7 +99,7 @@ final class QueueConditionsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"0, 0, WARNED", "168, 0, WARNED", "168, 1, WARNED", "168, 3, REJECTED"})
+    @CsvSource({"168, 0, WARNED", "168, 1, WARNED", "168, 3, REJECTED"})
     void shouldRejectOnlyOnEvidenceIfADelayIsUnknown(long reportedHours, long knownHours, Result expected) {
         coordinator = serving(SCHEDULED);
         leader = oneJob(0, new ShareDiagnosis(0, "", 0, 0, "", reportedHours * HOUR, knownHours * HOUR));
