@@ -70,7 +70,7 @@ final class FakeTransactionService extends TransactionServiceGrpc.TransactionSer
 
     private <T> void respond(StreamObserver<T> out, Handler<T> handler) {
         if (cluster.transactions().isUnsupported()) {
-            out.onError(Status.UNIMPLEMENTED.asException());
+            out.onError(Status.UNIMPLEMENTED.withDescription("Method not found").asException());
             return;
         }
         try {

@@ -102,6 +102,9 @@ final class StatusMapper {
     }
 
     private static String explain(io.grpc.Status status) {
+        if (reasonOf(status) == ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
+            return "the broker does not support this request; upgrade it (" + status.getDescription() + ")";
+        }
         Throwable cause = status.getCause();
         String description = status.getDescription() == null ? status.getCode().toString() : status.getDescription();
         return cause == null || cause.getMessage() == null
