@@ -1,6 +1,7 @@
 import dns from 'node:dns/promises';
 import type { EventEmitter } from 'node:events';
 import { isIP } from 'node:net';
+import { checkServerIdentity } from 'node:tls';
 import * as grpc from '@grpc/grpc-js';
 import { fromStatus } from './errors.js';
 import { v1 } from './protocol.js';
@@ -37,13 +38,19 @@ const CHANNEL: grpc.ChannelOptions = {
   'grpc.service_config_disable_resolution': 1,
 };
 
-export function credentialsOf({ tls, token }: Security): grpc.ChannelCredentials {
+/** gRPC sends the host as the TLS server name, but Node.js rejects an IP address there. */
+const WITHOUT_SERVER_NAME: grpc.ChannelOptions = { 'grpc.ssl_target_name_override': 'ip-address.invalid' };
+
+/** With `ip`, the certificate must have that address, whatever the server name is. */
+export function credentialsOf({ tls, token }: Security, ip?: string): grpc.ChannelCredentials {
   if (!tls) {
     if (token !== undefined) throw new TypeError('a token is never sent in plaintext: set tls too');
     return grpc.credentials.createInsecure();
   }
   const { ca, key, certificate } = readTls(tls);
-  const channel = grpc.credentials.createSsl(ca, key, certificate);
+  const channel = grpc.credentials.createSsl(ca, key, certificate, {
+    checkServerIdentity: (name, presented) => checkServerIdentity(ip ?? name, presented),
+  });
   if (token === undefined) return channel;
   const bearer = async () => {
     const text = (typeof token === 'string' ? token : await token()).trim();
@@ -80,11 +87,14 @@ export class Broker {
 
   constructor(
     readonly address: string,
-    credentials: grpc.ChannelCredentials,
+    security: Security,
     useProxy: boolean,
   ) {
+    const ip = ipOf(address);
+    const credentials = credentialsOf(security, ip);
     this.cluster = new v1.ClusterService(address, credentials, {
       ...CHANNEL,
+      ...(ip && security.tls ? WITHOUT_SERVER_NAME : {}),
       'grpc.enable_http_proxy': Number(useProxy),
     });
     const shared = { channelOverride: this.cluster.getChannel() };
@@ -156,6 +166,11 @@ export class Broker {
     this.cancelCalls();
     this.cluster.close();
   }
+}
+
+function ipOf(address: string): string | undefined {
+  const host = address.replace(/:\d+$/, '').replace(/^\[(.*)]$/, '$1');
+  return isIP(host) ? host : undefined;
 }
 
 function describeProxy(proxy: string): string {

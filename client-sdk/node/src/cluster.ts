@@ -35,7 +35,7 @@ export class Cluster {
   readonly fetchPool = new FetchPool();
   readonly slice = new TimeSlice();
   readonly #options;
-  readonly #credentials;
+  readonly #security: Security;
   /** The first is asked; one that fails goes to the end. */
   readonly #addresses: Set<string>;
   readonly #addressById = new Map<number, string>();
@@ -56,7 +56,8 @@ export class Cluster {
     requireType('function', { onRetry: onRetry || undefined });
     requireType('boolean', { useProxy });
     this.#options = options;
-    this.#credentials = credentialsOf(options);
+    this.#security = { tls: options.tls, token: options.token };
+    credentialsOf(this.#security); // Throws for invalid options.
     this.#addresses = new Set(bootstrap.split(',').map((address) => address.trim()));
     for (const address of this.#addresses) {
       if (!/^([\w.-]+|\[[\w:.%]+]):\d+$/.test(address)) throw new TypeError(`bootstrap: "${address}" is not HOST:PORT`);
@@ -241,7 +242,7 @@ export class Cluster {
   #broker(address: string): Broker {
     if (this.#closed) throw new ThalwegError('CLOSED', 'the client is closed');
     const { useProxy } = this.#options;
-    const broker = this.#brokers.get(address) ?? new Broker(address, this.#credentials, useProxy ?? true);
+    const broker = this.#brokers.get(address) ?? new Broker(address, this.#security, useProxy ?? true);
     this.#brokers.set(address, broker);
     if (broker.proxy && !useProxy && !this.#hasNamedProxy) {
       this.#hasNamedProxy = true;

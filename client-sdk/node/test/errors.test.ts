@@ -1,7 +1,9 @@
 import assert from 'node:assert/strict';
+import { execFileSync } from 'node:child_process';
 import { once } from 'node:events';
-import { createServer, type AddressInfo } from 'node:net';
+import { createServer, type AddressInfo, type Server } from 'node:net';
 import { test, type TestContext } from 'node:test';
+import { createServer as createTlsServer } from 'node:tls';
 import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
 import type { Security } from '../src/broker.js';
 import { Cluster } from '../src/cluster.js';
@@ -10,6 +12,10 @@ import { fromStatus, type ThalwegError } from '../src/errors.js';
 /** The first error of a client whose server replies with these bytes and closes. */
 async function firstError(t: TestContext, reply: Buffer, security: Security): Promise<ThalwegError> {
   const server = createServer((socket) => socket.on('error', () => {}).once('data', () => socket.end(reply)));
+  return firstErrorFrom(t, server, security);
+}
+
+async function firstErrorFrom(t: TestContext, server: Server, security: Security): Promise<ThalwegError> {
   await once(server.listen(0, '127.0.0.1'), 'listening');
   t.after(() => server.close());
   const bootstrap = `127.0.0.1:${(server.address() as AddressInfo).port}`;
@@ -28,6 +34,29 @@ test('reports a plaintext server as a TLS failure, and tries again', async (t) =
     ['TLS_FAILED', 'tls_not_offered', false],
   );
 });
+
+for (const [names, reason, cause] of [
+  ['IP:127.0.0.1', 'CONNECTION_LOST', undefined],
+  ['IP:127.0.0.2,DNS:localhost,DNS:ip-address.invalid', 'TLS_FAILED', 'wrong_name'],
+]) {
+  test(`compares an IP address with a certificate for ${names}`, async (t) => {
+    const request = 'req -x509 -newkey ec -pkeyopt ec_paramgen_curve:P-256 -nodes -keyout - -subj /CN=test -addext';
+    const pem = execFileSync('openssl', [...request.split(' '), `subjectAltName=${names}`], { stdio: 'pipe' });
+    const ca = pem.subarray(pem.indexOf('-----BEGIN CERTIFICATE'));
+    let received = false;
+    const server = createTlsServer({ key: pem, cert: ca, ALPNProtocols: ['h2'] }, (socket) => {
+      socket.on('error', () => {});
+      socket.once('data', () => {
+        received = true;
+        socket.end();
+      });
+    });
+
+    const error = await firstErrorFrom(t, server, { tls: { ca } });
+
+    assert.deepEqual([error.reason, error.metadata.cause, received], [reason, cause, !cause]);
+  });
+}
 
 test('suggests TLS when the server closes a plaintext connection', async (t) => {
   const error = await firstError(t, Buffer.alloc(0), {});
