@@ -359,6 +359,9 @@ final class QueueCommandsIT {
         assertThat(toTime.to()).isEqualTo(toStart.to());
         queues.applyReset(toTime, false).join();
         assertThat(values(receive(source, "timed", "timed", 1))).containsExactly("after");
+        queues.applyResetToTime(new OffsetPlan("timed", Map.of(), toTime.to()), time, true)
+                .join();
+        assertThat(values(receive(source, "timed", "timed", 1))).containsExactly("after");
         queues.applyReset(toStart, true).join();
         receive(source, "timed", "timed", 2).forEach(job -> acknowledge(source, "timed", job, AckOutcome.ACCEPT));
 

@@ -63,10 +63,7 @@ final class QueueReset implements Callable<Integer> {
     public Integer call() {
         try (var client = cluster.connect("queue-reset")) {
             QueueAdmin queues = client.admin().queues();
-            OffsetPlan plan = cluster.await(
-                    to instanceof Position.AtTime at
-                            ? queues.planResetToTime(name, topics, at.time())
-                            : queues.planReset(name, topics, to));
+            OffsetPlan plan = cluster.await(queues.planReset(name, topics, to));
             if (plan.to().isEmpty()) {
                 throw new CommandFailure(
                         ExitCode.NOT_FOUND,
@@ -75,10 +72,7 @@ final class QueueReset implements Callable<Integer> {
                         "name its topics with --topic");
             }
             if (yes) {
-                cluster.await(
-                        to instanceof Position.AtTime at
-                                ? queues.applyResetToTime(plan, at.time(), force)
-                                : queues.applyReset(plan, force));
+                cluster.await(queues.applyReset(plan, force));
             }
             output.print(terminal, () -> ResetView.json(plan, yes), () -> ResetView.table(plan));
             if (!yes && !output.json()) {

@@ -107,11 +107,6 @@ public interface QueueAdmin {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("describeStatus"));
     }
 
-    /** Like {@link #planReset}, but the plan is for {@link #applyResetToTime}. */
-    default CompletableFuture<OffsetPlan> planResetToTime(String group, Collection<String> topics, Instant time) {
-        return CompletableFuture.failedFuture(new UnsupportedOperationException("planResetToTime"));
-    }
-
     /**
      * Like {@link #applyReset}. A queue with {@code schedule=timestamp} also skips the existing records that were due
      * before the time.

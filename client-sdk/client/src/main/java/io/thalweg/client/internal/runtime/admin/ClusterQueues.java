@@ -107,11 +107,6 @@ record ClusterQueues(ClientCore core, GroupAdmin groups) implements QueueAdmin {
                                 : CompletableFuture.completedFuture(plan)));
     }
 
-    @Override
-    public CompletableFuture<OffsetPlan> planResetToTime(String group, Collection<String> topics, Instant time) {
-        return planReset(group, topics, Position.time(time));
-    }
-
     private CompletableFuture<OffsetPlan> withTime(OffsetPlan plan, Instant time) {
         return groups.planReset(plan.group(), plan.to(), List.of(), Position.latest())
                 .thenApply(latest -> new OffsetPlan(plan.group(), plan.from(), plan.to(), time, latest.to()));
