@@ -18,10 +18,13 @@ broker_options() { say "-XX:TieredStopAtLevel=1 $quick_tiering ${THALWEG_JAVA_OP
 # The brokers of `local` inherit the environment of this JVM.
 start_command_server() { # NAME HOME [CLASS_PATH]
   mkfifo "$work/$1.calls"
-  env -u THALWEG_PROFILE -u THALWEG_BOOTSTRAP THALWEG_JAVA_OPTS="$(broker_options)" \
-    "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable -Dfile.encoding=UTF-8 \
-    -XX:SharedArchiveFile="$(lib_of "$2")/../classes.jsa" -Dthalweg.home="$2" -cp "${3:-$(lib_of "$2")/*}:$scratch/tools" CommandServer \
-    <>"$work/$1.calls" >"$work/$1.log" 2>&1 &
+  # A pipe that nobody has open loses what is written to it, so the server inherits it open.
+  {
+    env -u THALWEG_PROFILE -u THALWEG_BOOTSTRAP THALWEG_JAVA_OPTS="$(broker_options)" \
+      "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable -Dfile.encoding=UTF-8 \
+      -XX:SharedArchiveFile="$(lib_of "$2")/../classes.jsa" -Dthalweg.home="$2" -cp "${3:-$(lib_of "$2")/*}:$scratch/tools" \
+      CommandServer <&7 >"$work/$1.log" 2>&1 &
+  } 7<>"$work/$1.calls"
   say $! >"$scratch/$1.server"
 }
 
