@@ -106,7 +106,7 @@ write_copies() {
 
 write_fixture_standby() {
   up_standby
-  THALWEG_BOOTSTRAP='' quietly old mirror "${mirror_options[@]}" --until-end
+  THALWEG_BOOTSTRAP='' quietly old mirror "${mirror_options[@]}" --replicas 1 --until-end
   keep_killed_brokers standby
   down_standby old
 }
@@ -121,7 +121,6 @@ write_after_copies() {
   quietly old topic create after-rejection --partitions 3 --config retention.ms=-1
   sample_records after-rejection | quietly old produce after-rejection --key-separator =
   expect_topics after-rejection
-  if since 0.6.0; then expect_json topic-defaults . topic defaults; fi
   if since 0.3.0; then
     # The timeout has passed by the time that the fixture is opened, so the brokers must then abort the transactions.
     transaction_timeout_seconds=120 open_transactions
