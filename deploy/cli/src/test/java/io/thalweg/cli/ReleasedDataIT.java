@@ -2,223 +2,206 @@ package io.thalweg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.cli.local.EmbeddedCluster;
 import java.io.IOException;
+import java.nio.ByteBuffer;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.util.Collections;
+import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.stream.Stream;
-import java.util.zip.ZipEntry;
-import java.util.zip.ZipFile;
-import org.junit.jupiter.api.Test;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.Timeout;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import tools.jackson.databind.JsonNode;
-import tools.jackson.databind.json.JsonMapper;
 
-/**
- * Reads what each release has stored, and compares it with what the release itself printed. {@code
- * deploy/compatibility/fixture.sh} writes the fixtures, and describes their content.
- */
+/** Reads what each release has stored, and compares it with what the release itself printed. */
 @Timeout(300)
 final class ReleasedDataIT {
-    private static final Path COMPATIBILITY = CopiedCluster.HOME.resolve("deploy/compatibility");
+    /** The oldest release whose directories open without {@code --upgrade}. */
+    private static final String WITHOUT_UPGRADE = "0.6.0";
 
     @TempDir
     private Path directory;
 
     static List<String> releases() throws IOException {
-        return Files.readAllLines(COMPATIBILITY.resolve("releases.txt")).stream()
+        return Files.readAllLines(ReleasedFixture.COMPATIBILITY.resolve("releases.txt")).stream()
                 .filter(line -> !line.startsWith("#"))
                 .map(line -> line.substring(0, line.indexOf(' ')))
                 .toList();
     }
 
-    static Stream<String> releasesWithBackups() throws IOException {
+    static List<String> releasesThatNeedUpgrade() throws IOException {
+        return releases().subList(0, releases().indexOf(WITHOUT_UPGRADE));
+    }
+
+    static List<String> releasesWithBackups() throws IOException {
         return since("0.2.0");
     }
 
-    static Stream<String> releasesWithTiers() throws IOException {
+    static List<String> releasesWithTiers() throws IOException {
         return since("0.4.0");
     }
 
-    static Stream<String> releasesWithContinuousBackups() throws IOException {
+    static List<String> releasesWithCuts() throws IOException {
         return since("0.5.0");
     }
 
-    private static Stream<String> since(String first) throws IOException {
-        return releases().stream().dropWhile(release -> !release.equals(first));
+    private static List<String> since(String first) throws IOException {
+        List<String> all = releases();
+        return all.subList(all.indexOf(first), all.size());
+    }
+
+    @ParameterizedTest
+    @MethodSource("releasesThatNeedUpgrade")
+    void shouldExitAndChangeNothingWithoutTheUpgradeFlag(String release) throws Exception {
+        var fixture = ReleasedFixture.extract(release, directory);
+        try (var cluster = fixture.stored("cluster", 3)) {
+            Path data = fixture.path("cluster/broker-1/data");
+            Map<Path, ByteBuffer> before = contentOf(data);
+            String[] options = cluster.settings(1).entrySet().stream()
+                    .flatMap(setting -> Stream.of("--set", setting.toString()))
+                    .toArray(String[]::new);
+
+            ServerRun run = ServerRun.of(CopiedCluster.HOME, directory.resolve("server.log"), options);
+
+            assertThat(run.output()).contains("--upgrade");
+            assertThat(run.exitCode()).isEqualTo(4);
+            assertThat(contentOf(data)).isEqualTo(before);
+        }
     }
 
     @ParameterizedTest
     @MethodSource("releases")
-    void shouldOpenDataDirectoryOfKilledBroker(String release) throws IOException {
-        try (var cluster = openData(release)) {
-            assertContent(cluster, "data");
+    void shouldOpenDirectoriesOfKilledCluster(String release) throws Exception {
+        var fixture = ReleasedFixture.extract(release, directory);
+        try (var cluster = fixture.stored("cluster", 3)) {
+            open(cluster, release);
+            if (since("0.3.0").contains(release)) {
+                assertOpenTransactionsAreAborted(cluster);
+            }
+            if (releasesWithTiers().contains(release)) {
+                findBucket(cluster, fixture);
+            }
 
-            CommandRun.withInput("later", cluster.command("produce history")).ended(0);
+            fixture.assertContent(cluster, "copy");
+            fixture.assertContent(cluster, "cluster");
+            if (since("0.6.0").contains(release)) {
+                run(cluster, "topic defaults").ended(0, "2000000");
+            }
+            assertAcceptsWrites(cluster);
         }
     }
 
-    @Test
-    void shouldCopyAnIndexedTopicToFeatureLevel5WithoutItsIndex() throws IOException {
-        try (var target = openData("0.5.0");
-                var source = CopiedCluster.open(directory.resolve("source"), Map.of())) {
-            source.run("topic create indexed --partitions 1 --config key.index=true")
-                    .ended(0);
-            CommandRun.withInput("a=1", source.command("produce indexed --key-separator ="))
-                    .ended(0);
-            Path store = directory.resolve("store");
-            source.run("backup create", store).ended(0);
+    @ParameterizedTest
+    @MethodSource("releasesWithCuts")
+    void shouldPromoteStandby(String release) throws Exception {
+        var fixture = ReleasedFixture.extract(release, directory);
+        try (var standby = fixture.stored("standby", 1)) {
+            open(standby, release);
 
-            String note = "key.index=true is not copied";
-            target.run("backup restore --prefix restored-", store).ended(0, note);
-            CommandRun.of("mirror", "--until-end", "--from", source.name(), "--to", target.name())
-                    .ended(0, note);
+            run(standby, "cluster promote");
 
-            target.run("consume indexed --key a --until-end").ended(0, "\"value\":\"1\"");
-            target.run("get restored-indexed a").ended(4, "feature level 6");
+            fixture.assertContent(standby, "copy");
+            assertAcceptsWrites(standby);
         }
-    }
-
-    private CopiedCluster openData(String release) throws IOException {
-        extract(release);
-        Path data =
-                Files.createDirectories(directory.resolve("cluster/broker-1")).resolve("data");
-        Files.move(directory.resolve("data"), data);
-        // The broker gets new ports, and would look for its original at the addresses in this file.
-        Files.deleteIfExists(data.resolve("voters"));
-        JsonNode node = JsonMapper.shared().readTree(data.resolve("node.json"));
-        Map<String, String> settings = Map.of("cluster.id", node.get("cluster").asString());
-
-        return isSecured()
-                ? new CopiedCluster(directory.resolve("cluster"), settings)
-                : CopiedCluster.open(directory.resolve("cluster"), settings);
     }
 
     @ParameterizedTest
     @MethodSource("releasesWithBackups")
-    void shouldRestoreIncrementalBackup(String release) throws IOException {
-        extract(release);
+    void shouldRestoreIncrementalBackup(String release) throws Exception {
+        var fixture = ReleasedFixture.extract(release, directory);
+        try (var cluster = fixture.empty()) {
+            cluster.start(Map.of());
 
-        try (var cluster = new CopiedCluster(directory.resolve("cluster"))) {
-            cluster.run("backup restore", directory.resolve("backup")).ended(0);
+            run(cluster, "backup restore --replicas 1", fixture.path("backup"));
 
-            assertContent(cluster, "backup");
+            fixture.assertContent(cluster, "copy");
         }
     }
 
     @ParameterizedTest
     @MethodSource("releasesWithTiers")
-    void shouldRestoreTier(String release) throws IOException {
-        extract(release);
-        String id = "tier-" + Files.readString(directory.resolve("tier-id")).strip();
+    void shouldRestoreTier(String release) throws Exception {
+        var fixture = ReleasedFixture.extract(release, directory);
+        try (var cluster = fixture.empty();
+                var catalogs = Files.list(fixture.path("bucket/catalogs"))) {
+            String id = "tier-" + catalogs.findFirst().orElseThrow().getFileName();
+            cluster.start(Map.of());
 
-        try (var cluster = new CopiedCluster(directory.resolve("cluster"))) {
-            cluster.run("backup restore --id", id, directory.resolve("bucket")).ended(0);
+            run(cluster, "backup restore --replicas 1 --id", id, fixture.path("bucket"));
 
-            assertContent(cluster, "tier");
+            fixture.assertContent(cluster, "tier");
         }
     }
 
     @ParameterizedTest
-    @MethodSource("releasesWithContinuousBackups")
-    void shouldRestoreContinuousBackup(String release) throws IOException {
-        extract(release);
+    @MethodSource("releasesWithCuts")
+    void shouldRestoreContinuousBackup(String release) throws Exception {
+        var fixture = ReleasedFixture.extract(release, directory);
+        try (var cluster = fixture.empty()) {
+            cluster.start(Map.of());
+            run(cluster, "cluster tiering enable", directory.resolve("new-bucket"));
 
-        try (var cluster = new CopiedCluster(directory.resolve("cluster"))) {
-            cluster.run("cluster tiering enable", directory.resolve("new-bucket"))
-                    .ended(0);
-            cluster.run("backup restore --attach", directory.resolve("bucket")).ended(0);
+            run(cluster, "backup restore --replicas 1 --attach", fixture.path("bucket"));
 
-            assertContent(cluster, "continuous-backup");
+            fixture.assertContent(cluster, "copy");
         }
     }
 
-    private void extract(String release) throws IOException {
-        Path fixture = COMPATIBILITY.resolve("fixtures/" + release + ".zip");
-        assertThat(fixture)
-                .as("the fixture that `deploy/compatibility.sh --fixture %s` writes", release)
-                .isRegularFile();
-        try (var archive = new ZipFile(fixture.toFile())) {
-            for (ZipEntry entry : Collections.list(archive.entries())) {
-                Path path = directory.resolve(entry.getName());
-                Files.createDirectories(entry.isDirectory() ? path : path.getParent());
-                if (!entry.isDirectory()) {
-                    try (var content = archive.getInputStream(entry)) {
-                        Files.copy(content, path);
-                    }
-                }
-            }
+    private static void open(EmbeddedCluster cluster, String release) throws Exception {
+        boolean upgrade = releasesThatNeedUpgrade().contains(release);
+        cluster.start(upgrade ? Map.of("upgrade", "true") : Map.of());
+        if (upgrade) {
+            assertThat(json(cluster, "cluster features").path("finalised").asInt())
+                    .isEqualTo(6);
         }
     }
 
-    private boolean isSecured() {
-        return Files.exists(directory.resolve("credentials"));
+    /** Three transactions with records and offsets have timed out, and precede the record {@code behind}. */
+    private static void assertOpenTransactionsAreAborted(EmbeddedCluster cluster) {
+        Awaitility.await()
+                .pollInSameThread()
+                .atMost(Duration.ofMinutes(3))
+                .untilAsserted(() -> assertThat(run(cluster, "consume open --until-end").lines())
+                        .containsExactly("behind"));
+        assertThat(run(cluster, "consume open --group open --until-end").lines())
+                .containsExactly("behind");
     }
 
-    private void assertContent(CopiedCluster cluster, String source) throws IOException {
-        List<Path> outputs;
-        try (var files = Files.list(directory.resolve("expected").resolve(source))) {
-            outputs = files.sorted().toList();
-        }
-        assertThat(outputs).isNotEmpty();
-        for (Path output : outputs) {
-            assertOutput(cluster, output);
-        }
-        if (isSecured()) {
-            assertCredentialsAreAccepted(cluster);
-        }
+    /** The metadata has the bucket's path at the time of the recording, which does not exist here. */
+    private static void findBucket(EmbeddedCluster cluster, ReleasedFixture fixture) {
+        run(cluster, "cluster tiering move", fixture.path("bucket"));
+        JsonNode partition = json(cluster, "topic describe tiered-old").at("/partitions/0");
+        assertThat(partition.findValue("localStart").asLong()).isEqualTo(500);
     }
 
-    private void assertOutput(CopiedCluster cluster, Path file) throws IOException {
-        List<String> lines = Files.readAllLines(file);
-        String[] connection = {isSecured() ? "--profile" : "--bootstrap", cluster.name(), "--timeout=5m"};
-        CommandRun run = CommandRun.of(ClusterCommands.concat(lines.get(0).split("\t", -1), connection))
+    private static void assertAcceptsWrites(EmbeddedCluster cluster) {
+        CommandRun.withInput("later", "produce", "history", cluster.connection(), "--timeout=2m")
                 .ended(0);
-        String name = file.getFileName().toString();
-        List<String> expected = lines.subList(1, lines.size());
-        assertThat(expected).as(name).isNotEmpty();
-        if (name.endsWith(".json")) {
-            assertMembers(name, JsonMapper.shared().readTree(expected.get(0)), run.json());
-        } else {
-            // Each line has its partition and offset, and the partitions respond in any order.
-            assertThat(run.lines().stream().sorted().toList())
-                    .as(name)
-                    .isEqualTo(expected.stream().sorted().toList());
-        }
     }
 
-    /** This build may print more members of an object than the release, but no more elements of an array. */
-    private static void assertMembers(String path, JsonNode expected, JsonNode actual) {
-        assertThat(actual.getNodeType()).as("%s: %s", path, actual).isEqualTo(expected.getNodeType());
-        if (expected.isObject()) {
-            expected.forEachEntry((name, value) -> assertMembers(path + "/" + name, value, actual.path(name)));
-        } else if (expected.isArray()) {
-            assertThat(actual.size()).as("size of %s: %s", path, actual).isEqualTo(expected.size());
-            for (int i = 0; i < expected.size(); i++) {
-                assertMembers(path + "/" + i, expected.get(i), actual.path(i));
+    private static CommandRun run(EmbeddedCluster cluster, String words, Object... more) {
+        String[] connection = {cluster.connection(), "--timeout=2m"};
+        return CommandRun.of(ClusterCommands.concat(CopiedCluster.arguments(words, more), connection))
+                .ended(0);
+    }
+
+    private static JsonNode json(EmbeddedCluster cluster, String words) {
+        return run(cluster, words + " --output json").json();
+    }
+
+    private static Map<Path, ByteBuffer> contentOf(Path root) throws IOException {
+        Map<Path, ByteBuffer> content = new TreeMap<>();
+        try (var paths = Files.walk(root)) {
+            for (Path path : paths.toList()) {
+                content.put(path, ByteBuffer.wrap(Files.isDirectory(path) ? new byte[0] : Files.readAllBytes(path)));
             }
-        } else {
-            assertThat(actual.toString()).as(path).isEqualTo(expected.toString());
         }
-    }
-
-    /** No list shows a password or a token. */
-    private void assertCredentialsAreAccepted(CopiedCluster cluster) {
-        Path credentials = directory.resolve("credentials");
-        as(cluster, "whoami --user ann --password-file", credentials.resolve("ann.password"))
-                .ended(0, "ann");
-        as(cluster, "topic create forbidden --token-file", credentials.resolve("shop.token"))
-                .ended(4, "FORBIDDEN", "shop");
-    }
-
-    private CommandRun as(CopiedCluster cluster, String words, Path credential) {
-        Path authority = directory.resolve("cluster/security/ca.crt");
-        return CommandRun.of(CopiedCluster.arguments(
-                words, credential, "--tls-ca", authority, "--bootstrap", cluster.bootstrap(), "--timeout=5m"));
+        return content;
     }
 }
