@@ -1,10 +1,10 @@
 #!/usr/bin/env bash
-# Checks on real processes that what works with a release also works with this build. See docs/compatibility.md.
+# Checks on real processes that what works with the latest release also works with this build. See docs/compatibility.md.
 #
-#   compatibility.sh [--build | --prepare | --directory | --fixture] [--quick] [--without-api] [RELEASE...]
+#   compatibility.sh [--build | --prepare | --directory | --fixture] [--quick] [--without-api] [RELEASE]
 #
-# RELEASE is a version in compatibility/releases.txt, or a commit. Without one, all releases are checked.
-# Each release is built from git once, into ${XDG_CACHE_HOME:-~/.cache}/thalweg; --build does only that. --prepare also
+# RELEASE is the last version in compatibility/releases.txt, which is the default, or a later commit.
+# It is built from git once, into ${XDG_CACHE_HOME:-~/.cache}/thalweg; --build does only that. --prepare also
 # makes its class archive and downloads japicmp. --directory only prints where the build is kept. Runs may overlap.
 # --fixture only lets the release write compatibility/fixtures/RELEASE.zip, which ReleasedDataIT reads.
 # --quick omits the standby, and further checks of guarantees that the other checks cover.
@@ -41,21 +41,16 @@ home=$(cd -P "$(dirname "${BASH_SOURCE[0]}")/.." && pwd)
 . "$home/deploy/compatibility/fixture.sh"
 
 check_release() {
-  local started=$SECONDS
+  locked checkout build_checkout
+  compile_tools "$home" "$home"/deploy/compatibility/*.java
   [ -z "$with_api" ] || check_artifacts
-  if since 0.3.0; then compile_applications; fi
+  compile_applications
   start_command_server old "$released"
   start_command_server new "$home"
   check_stored_data
   check_rolling_upgrade
   stop_command_servers
-  say "compatible with $release, checked in $((SECONDS - started)) s"
-}
-
-prepare_release() { # RELEASE
-  select_release "$1"
-  locked "$commit" build_release
-  [ "$prepare" = --build ] || locked "$commit" archive_release_classes
+  say "compatible with $release, checked in $SECONDS s"
 }
 
 prepare=
@@ -72,26 +67,24 @@ while [[ ${1:-} = -* ]]; do
   esac
   shift
 done
-[[ -z $fixture || $# -gt 0 ]] || fail "--fixture needs a release"
-# shellcheck disable=SC2046  # Versions contain no spaces.
-[ $# -gt 0 ] || set -- $(released_versions)
+[ $# -le 1 ] || fail "only one release can be checked" "the latest release is $(latest_release)"
+select_release "${1:-$(latest_release)}"
 
 if [ "$prepare" = --directory ]; then
-  for name in "$@"; do
-    commit=$(commit_of "$name")
-    release_directory "$commit"
-  done
+  say "$released"
   exit
 fi
 
 open_cache
-scratch=$(mktemp -d)
+# The directory for clusters and results, and the directory for files that only the current step needs.
+work=$(mktemp -d)
+tmp=$work
 cleanup() {
   local status=$?
   trap - EXIT INT TERM
   stop_command_servers
   stop_everything "$status"
-  rm -rf "$scratch" ${fixture_bucket:+"$fixture_bucket"}
+  rm -rf "$work" ${fixture_bucket:+"$fixture_bucket"}
   exit "$status"
 }
 trap cleanup EXIT
@@ -99,22 +92,9 @@ trap 'exit 130' INT
 trap 'exit 143' TERM
 
 [ -n "$prepare" ] || find_kcat
-for name in "$@"; do
-  prepare_release "$name"
-  if [ -z "$fixture" ] && misreads_level_5; then prepare_release 0.5.0; fi
-done
-[ "$prepare" = --build ] || [ -z "$with_api" ] || locked japicmp fetch_japicmp
+locked "$commit" build_release
+[ "$prepare" != --build ] || exit 0
+locked "$commit" archive_release_classes
+[ -z "$with_api" ] || locked japicmp fetch_japicmp
 [ -z "$prepare" ] || exit 0
-if [ -n "$fixture" ]; then
-  for name in "$@"; do
-    select_release "$name"
-    write_fixture
-  done
-  exit
-fi
-locked checkout build_checkout
-compile_tools "$home" "$home"/deploy/compatibility/*.java
-for name in "$@"; do
-  select_release "$name"
-  check_release
-done
+if [ -n "$fixture" ]; then write_fixture; else check_release; fi

@@ -1,18 +1,19 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
-# Runs the programs in applications/, which do what the command line cannot. They use the libraries of the release.
+# Runs the programs in applications/, which do what the command line cannot. They are compiled for the release.
 
 transaction_timeout_seconds=1800
+# If set, the programs run on this class path instead of that of the release.
+application_classpath=
 
 compile_applications() {
-  local sources=("$home"/deploy/compatibility/applications/*.java)
-  since 0.3.0 || sources=("$home/deploy/compatibility/applications/Rejection.java")
   quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$(lib_of "$released")/*" \
-    -d "$work/classes" "${sources[@]}"
+    -d "$work/classes" "$home"/deploy/compatibility/applications/*.java
 }
 
 exec_application() { # CLASS ARGUMENT...
   exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
-    -XX:SharedArchiveFile="$(lib_of "$released")/../classes.jsa" -cp "$(lib_of "$released")/*:$work/classes" \
+    -XX:SharedArchiveFile="$(lib_of "$released")/../classes.jsa" \
+    -cp "${application_classpath:-$(lib_of "$released")/*}:$work/classes" \
     -Dtimeout="$timeout_seconds" -Dtransaction.timeout="$transaction_timeout_seconds" -Dround="$round" \
     -Dcluster="$cluster" -Dbootstrap="$THALWEG_BOOTSTRAP" -Dkafka="$(kafka_bootstrap)" "$@"
 }

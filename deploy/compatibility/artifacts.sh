@@ -5,23 +5,17 @@
 japicmp_version=0.26.1
 japicmp=$cache/japicmp-$japicmp_version-jar-with-dependencies.jar
 
-# japicmp takes a new annotation attribute for an abstract method, even if it has a default. 0.3.0 added these.
-attributes_with_defaults='io.thalweg.spring.ThalwegListener#queue();io.thalweg.spring.ThalwegListener#scheduled()'
-attributes_since_060='io.thalweg.spring.ThalwegListener#handlerTimeout()'
-
 fetch_japicmp() {
   [ ! -f "$japicmp" ] || return 0
-  (cd "$home" && mvn -B -ntp -q -N dependency:copy -DoutputDirectory="$scratch" \
+  (cd "$home" && mvn -B -ntp -q -N dependency:copy -DoutputDirectory="$work" \
     -Dartifact="com.github.siom79.japicmp:japicmp:$japicmp_version:jar:jar-with-dependencies")
-  cp "$scratch/${japicmp##*/}" "$japicmp.partial"
+  cp "$work/${japicmp##*/}" "$japicmp.partial"
   mv "$japicmp.partial" "$japicmp"
 }
 
 # The client is on the class path so that japicmp sees the methods that classes of the other artifacts inherit from it.
 compare_artifact() { # MODULE
   local jar excluded=io.thalweg.client.internal
-  since 0.3.0 || excluded+=";$attributes_with_defaults"
-  since 0.6.0 || excluded+=";$attributes_since_060"
   jar=$(artifact "$home" "$1")
   [ -f "$jar" ] || fail "thalweg-$1 was published, but this build has no $jar"
   java -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -jar "$japicmp" --old "$released/artifacts/$1.jar" --new "$jar" \

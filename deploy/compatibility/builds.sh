@@ -21,12 +21,7 @@ published_modules() { # SOURCES
   done
 }
 
-# Prints the version of a source tree: the property revision, or else the first version in the root pom.
-version_of() { # SOURCES
-  local element=version
-  ! grep -q '<revision>' "$1/pom.xml" || element=revision
-  sed -n "/<$element>/{s/ *<[^>]*>//g;p;q;}" "$1/pom.xml"
-}
+version_of() { sed -n "/<revision>/{s/ *<[^>]*>//g;p;q;}" "$1/pom.xml"; } # SOURCES
 
 # Prints the path of the jar that a module publishes.
 artifact() { say "$1/$(module_path "$1" "$2")/target/thalweg-$2-$(version_of "$1").jar"; } # SOURCES MODULE
@@ -48,8 +43,6 @@ build_release() {
   say "building $release"
   mkdir -p "$sources"
   git -C "$home" archive "$commit" | tar -x -C "$sources"
-  # Releases before 0.3.0 always run Error Prone, which takes time even without checks, and changes no class.
-  git -C "$home" show "$commit:pom.xml" | grep -v '<arg>-Xplugin:ErrorProne .*</arg>' >"$sources/pom.xml"
   # The skipped steps make the web console, which no check needs, and a class archive that would not survive the move.
   build "$sources" -Dexec.skip=true
   # The last step is a rename within one file system, so an interrupted run never leaves half a release.
@@ -67,9 +60,9 @@ build_release() {
   rm -rf "$sources"
 }
 
-# The checks start many JVMs. An older release gets its class archive from its first command.
+# The checks start many JVMs.
 archive_release_classes() {
-  if since 0.2.0 && [ ! -f "$(lib_of "$released")/../classes.jsa" ]; then quietly "$released/deploy/bin/thalweg" archive-classes; fi
+  [ -f "$(lib_of "$released")/../classes.jsa" ] || quietly "$released/deploy/bin/thalweg" archive-classes
 }
 
 checkout_is_built() {

@@ -34,30 +34,26 @@ check_commands() { # BUILD
   for query in status health voters features; do check_query "$1" cluster "$query"; done
   for query in topic group broker; do check_query "$1" "$query" list; done
   for query in topic group partition; do check_query "$1" "$query" describe "$topic"; done
-  if since 0.2.0; then
-    check_query "$1" whoami
-    quietly "$1" topic trim "$topic" --before latest --yes
-  fi
-  if since 0.3.0; then
-    quietly "$1" queue alter "$topic-queue" --config order=key
-    quietly "$1" queue reset "$topic-queue" --topic "$topic" --to earliest --yes
-    check_query "$1" queue describe "$topic-queue"
-    check_query "$1" transaction describe native
-    quietly "$1" queue delete "$topic-queue"
-  fi
+  check_query "$1" whoami
+  quietly "$1" topic trim "$topic" --before latest --yes
+  quietly "$1" queue alter "$topic-queue" --config order=key
+  quietly "$1" queue reset "$topic-queue" --topic "$topic" --to earliest --yes
+  check_query "$1" queue describe "$topic-queue"
+  check_query "$1" transaction describe native
+  quietly "$1" queue delete "$topic-queue"
   quietly "$1" topic delete "$topic"
 }
 
 check_on_released_client() { check_commands old; }
 
 check_on_new_client() {
-  mix_classpath
   start_command_server mixed "$released" "$mixed_classpath"
   own_process=yes quietly old_on_new_client topic describe load
   check_commands old_on_new_client
 }
 
 check_command_line() {
+  mix_classpath
   together check_on_released_client ${with_api:+check_on_new_client}
   passed "the released command line works with this build's brokers${with_api:+, and on its client library}"
 }

@@ -9,7 +9,7 @@ own_process=
 server=
 
 compile_tools() { # HOME FILE...
-  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$(lib_of "$1")/*" -d "$scratch/tools" "${@:2}"
+  quietly "${JAVA_HOME:+$JAVA_HOME/bin/}javac" -J-XX:TieredStopAtLevel=1 -proc:none -cp "$(lib_of "$1")/*" -d "$work/tools" "${@:2}"
 }
 
 # The brokers do not run long enough to benefit from the optimizing compiler.
@@ -22,15 +22,15 @@ start_command_server() { # NAME HOME [CLASS_PATH]
   {
     env -u THALWEG_PROFILE -u THALWEG_BOOTSTRAP THALWEG_JAVA_OPTS="$(broker_options)" \
       "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable -Dfile.encoding=UTF-8 \
-      -XX:SharedArchiveFile="$(lib_of "$2")/../classes.jsa" -Dthalweg.home="$2" -cp "${3:-$(lib_of "$2")/*}:$scratch/tools" \
+      -XX:SharedArchiveFile="$(lib_of "$2")/../classes.jsa" -Dthalweg.home="$2" -cp "${3:-$(lib_of "$2")/*}:$work/tools" \
       CommandServer <&7 >"$work/$1.log" 2>&1 &
   } 7<>"$work/$1.calls"
-  say $! >"$scratch/$1.server"
+  say $! >"$work/$1.server"
 }
 
 stop_command_servers() {
   local file
-  for file in "$scratch"/*.server; do
+  for file in "$work"/*.server; do
     [ -f "$file" ] || continue
     # The wait adds the CPU time of this JVM and its brokers to that of the script.
     { kill "$(<"$file")" && wait "$(<"$file")"; } 2>/dev/null || true
@@ -48,7 +48,7 @@ call_server() { # NAME COMMAND...
   {
     say "$call" 1<>"$work/$1.calls"
     until read -r -t 30 status; do
-      kill -0 "$(<"$scratch/$1.server")" 2>/dev/null || fail "the command line of the $1 build has crashed:" "$(cat "$work/$1.log")"
+      kill -0 "$(<"$work/$1.server")" 2>/dev/null || fail "the command line of the $1 build has crashed:" "$(cat "$work/$1.log")"
     done
   } <>"$call/status"
   cat "$call/out"
@@ -70,22 +70,5 @@ launch() { # BUILD HOME COMMAND...
 }
 
 # The user's own profile must not apply to either build.
-old() {
-  if since 0.2.0; then
-    local -x THALWEG_PROFILE=${profile:-none}
-  elif [ "$1" != local ] && [ -z "$own_process" ]; then
-    # 0.1.0 reads THALWEG_BOOTSTRAP from its process, which is the shared JVM.
-    set -- "$@" --bootstrap "$THALWEG_BOOTSTRAP"
-  fi
-  launch old "$released" "$@"
-}
+old() { THALWEG_PROFILE=${profile:-none} launch old "$released" "$@"; }
 new() { THALWEG_PROFILE=${profile:-none} launch new "$home" "$@"; }
-
-# Runs a command and archives the classes that it loads, which halves the start time of later commands.
-archiving() { # FILE COMMAND...
-  local own_process=yes
-  [ ! -f "$1" ] || { "${@:2}"; return; }
-  THALWEG_JAVA_OPTS="-XX:ArchiveClassesAtExit=$1.$$ -Xlog:disable" "${@:2}" || return
-  # Another run must never see half an archive.
-  [ ! -f "$1.$$" ] || mv -f "$1.$$" "$1"
-}

@@ -3,7 +3,7 @@
 
 # Starts the continuous backup if necessary, and returns when a cut has everything that was written before.
 store_cut() { # BUILD
-  if since 0.5.0; then quietly "$1" backup enable --wait; fi
+  quietly "$1" backup enable --wait
 }
 
 # A copy of the bucket has the records that a dump has. A compacted topic is never tiered, so only a cut can have accounts.
@@ -18,7 +18,6 @@ check_cut_restore() { # READER WRITER DUMP
 
 # Runs on the release, after the last write to history by another check.
 check_cuts_after_rollback() {
-  since 0.5.0 || return 0
   local topics=(history accounts)
   check_cut_restore old new before-rollback
   say k1=after-rollback | quietly old produce history --key-separator =
@@ -30,7 +29,6 @@ check_cuts_after_rollback() {
 
 # Runs on another cluster, of this build.
 check_restored_cuts() {
-  since 0.5.0 || return 0
   cp -R "$work/stored-bucket" "$work/bucket-of-both"
   check_cut_restore new old before
   check_cut_restore new both last-cut
@@ -39,7 +37,7 @@ check_restored_cuts() {
 
 # A new cluster with tiering attaches the segments that both builds wrote.
 check_recovery_from_cut() {
-  [ -z "$quick" ] && since 0.5.0 || return 0
+  [ -z "$quick" ] || return 0
   local topics=("${topics[@]}" open) groups=("${groups[@]}" open)
   up new recovered 1 --secure
   quietly new backup enable "$cluster-bucket"

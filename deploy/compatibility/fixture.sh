@@ -33,7 +33,6 @@ expect_groups() {
   for name in "${groups[@]}"; do
     expect_json "offsets-of-$name" '{partitions: [.partitions[] | {topic, partition, committed}]}' group describe "$name"
   done
-  since 0.3.0 || return 0
   expect_json dead-letters . dead-letter list dead-jobs
   for name in ordered unordered; do
     expect_json "queue-$name" '{
@@ -44,9 +43,7 @@ expect_groups() {
 
 expect_access_and_schemas() {
   local name
-  since 0.2.0 || return 0
   for name in user acl quota; do expect_json "${name}s" . "$name" list; done
-  since 0.4.0 || return 0
   expect_json subjects . schema list
   expect_json versions . schema list orders-value --deleted
   expect_json schema . schema get orders-value
@@ -56,8 +53,7 @@ expect_copy() {
   local directory=$content/expected/copy
   mkdir -p "$directory"
   together expect_sample_topics expect_groups expect_access_and_schemas
-  if since 0.6.0; then expect lookup '' get indexed k1; fi
-  since 0.4.0 || return 0
+  expect lookup '' get indexed k1
   directory=$content/expected/tier
   mkdir "$directory"
   cp "$content"/expected/copy/{*-of-tiered-old*,users.json,acls.json,quotas.json,subjects.json,versions.json,schema.json} "$directory"
@@ -79,14 +75,11 @@ write_fixture_tier() {
 # The stop leaves a snapshot and flushed tables, and the kill a Raft log and a journal with later changes.
 write_before_snapshot() {
   write_sample_data write_fixture_tier
-  if since 0.3.0; then topics+=(ordered unordered); fi
-  if since 0.4.0; then topics+=(tiered-old); fi
-  if since 0.2.0; then
-    quietly old topic alter accounts --config delete.retention.ms=-1 --config min.compaction.lag.ms=36500d
-    quietly old backup create "$content/backup"
-  fi
+  topics+=(ordered unordered tiered-old)
+  quietly old topic alter accounts --config delete.retention.ms=-1 --config min.compaction.lag.ms=36500d
+  quietly old backup create "$content/backup"
   quietly old local down
-  quietly old local up "${cluster_options[@]}"
+  quietly old local up --kafka
   await "the cluster is healthy" old cluster health >/dev/null 2>&1
 }
 
@@ -95,11 +88,9 @@ write_copies() {
   quietly old consume history --group readers --until-end
   sample_records last | quietly old produce history --key-separator =
   expect_copy
-  since 0.2.0 || return 0
   quietly old backup create "$content/backup"
   mkdir "$content/credentials"
   cp "$work"/{ann.password,shop.token} "$content/credentials"
-  since 0.5.0 || return 0
   store_cut old
   write_fixture_standby
 }
@@ -113,23 +104,20 @@ write_fixture_standby() {
 
 # If a replay accepts the rejected command, the topic after-rejection gets other partition uids, and loses its records.
 write_after_copies() {
-  local directory=$content/expected/cluster race=duplicate
+  local directory=$content/expected/cluster
   mkdir "$directory"
-  since 0.4.0 || race=drain
-  quietly application Rejection "$race"
+  quietly application Rejection
   passed "$(tail -n 1 "$tmp/out")"
   quietly old topic create after-rejection --partitions 3 --config retention.ms=-1
   sample_records after-rejection | quietly old produce after-rejection --key-separator =
   expect_topics after-rejection
-  if since 0.3.0; then
-    # The timeout has passed by the time that the fixture is opened, so the brokers must then abort the transactions.
-    transaction_timeout_seconds=120 open_transactions
-    keep_forever open
-    say behind | quietly old produce open
-    expect records-of-open '' consume open --until-end --read-uncommitted --format '%p %o %T %k=%v%n'
-  fi
+  # The timeout has passed by the time that the fixture is opened, so the brokers must then abort the transactions.
+  transaction_timeout_seconds=120 open_transactions
+  keep_forever open
+  say behind | quietly old produce open
+  expect records-of-open '' consume open --until-end --read-uncommitted --format '%p %o %T %k=%v%n'
   expect_json topics '[.[] | {name}]' topic list
-  if since 0.3.0; then prints '"blocksFrom":0' old transaction describe kafka || fail "the transaction is not open"; fi
+  prints '"blocksFrom":0' old transaction describe kafka || fail "the transaction is not open"
 }
 
 snapshots() { find "$cluster" -name 'snapshot.*' | sort; }
@@ -152,9 +140,7 @@ keep_killed_brokers() { # NAME
 has_exited() { [[ $(ps -o stat= -p "$1") != [^Z]* ]]; } # PID
 
 write_fixture_content() {
-  local cluster_options=(--kafka)
-  since 0.2.0 || cluster_options=(--brokers 3)
-  if since 0.2.0; then up old fixture-cluster 3 --secure --kafka; else up old fixture-cluster 3; fi
+  up old fixture-cluster 3 --secure --kafka
   write_before_snapshot
   snapshots >"$work/snapshots"
   [ -s "$work/snapshots" ] || fail "the stop has left no snapshot"
@@ -164,9 +150,7 @@ write_fixture_content() {
   same "snapshots, which must precede the rejected command" "$work/snapshots" <(snapshots)
   stop_applications
   down old
-  since 0.4.0 || return 0
   mv "$fixture_bucket" "$content/bucket"
-  say "$fixture_bucket" >"$content/bucket-path"
 }
 
 write_fixture() {
@@ -185,7 +169,7 @@ write_fixture() {
   start_command_server old "$released"
   write_fixture_content
   stop_command_servers
-  ! grep -r -l -F -e "$scratch" -e "$home/" -e "$cache" "$content" >"$tmp/out" || fail "these files name a local path:" "$(cat "$tmp/out")"
+  ! grep -r -l -F -e "$work" -e "$home/" -e "$cache" "$content" >"$tmp/out" || fail "these files name a local path:" "$(cat "$tmp/out")"
   quietly "${JAVA_HOME:+$JAVA_HOME/bin/}jar" --create --no-manifest --file "$work/fixture.zip" -C "$content" .
   [ "$(wc -c <"$work/fixture.zip")" -lt 1500000 ] || fail "the fixture exceeds 1.5 MB"
   mv "$work/fixture.zip" "$archive"

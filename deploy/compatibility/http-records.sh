@@ -25,15 +25,8 @@ start_with_rest_port() { # BUILD ID
 
 check_rest_forwarding() {
   [ -n "$(rest_address 1)" ] || fail "broker 1 did not open its REST port"
-  if since 0.3.0; then check_rest_job; else check_rest_is_refused; fi
+  check_rest_job
   quietly old topic delete posted
-}
-
-check_rest_is_refused() {
-  expect_status 503 topics/posted/records job
-  grep -q 'FEATURE_LEVEL_UNSUPPORTED.*--finali' "$tmp/body" || fail "the REST port names no remedy:" "$(cat "$tmp/body")"
-  equal "records of a rejected request" "" "$(values old posted)"
-  passed "the REST port rejects a write until the feature level is raised"
 }
 
 check_rest_job() {

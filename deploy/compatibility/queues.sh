@@ -20,9 +20,7 @@ check_upgraded_queues() {
 }
 
 check_restored_queues() {
-  local mode=restored
-  if since 0.4.0; then mode=restored-progress; fi
-  quietly application Queues "$mode"
+  quietly application Queues restored
   check_redelivery rejected
   passed "restored queues have their settings, unfinished jobs, scheduled jobs and dead letters"
 }

@@ -1,19 +1,6 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
 # Returns to the release on the same directories and bucket, before the feature level is finalized.
 
-can_roll_back() { since 0.4.0; }
-
-# An earlier release cannot read what this build has written, and must say so.
-check_directory_is_marked() {
-  quietly new local kill 1
-  # 0.1.0 starts nothing while it takes the killed process for a running broker.
-  await "the release rejects the directory" release_rejects_directory
-}
-
-release_rejects_directory() {
-  ! old local start 1 >"$tmp/out" 2>&1 && grep -q NEWER_FORMAT "$cluster/broker-1/server.log"
-}
-
 # The start fails after the store is recovered. It uses a copy, so the upgrade still finds what the killed broker left.
 check_failed_start() {
   local data=$cluster/broker-1/data
@@ -29,7 +16,7 @@ check_failed_start() {
   quietly old local kill 1
   rm -rf "$data"
   mv "$work/killed" "$data"
-  if since 0.4.0; then rm -rf "$cluster-bucket" && cp -R "$work/bucket-of-old" "$cluster-bucket"; fi
+  rm -rf "$cluster-bucket" && cp -R "$work/bucket-of-old" "$cluster-bucket"
   passed "after a failed start of this build, the release runs on the same directory"
 }
 
@@ -47,7 +34,7 @@ write_new_history() {
   quietly new user create bob --new-password-file "$work/ann.password"
   quietly new acl allow bob --operation read --topic history
   quietly new quota set bob --produce 1MiB
-  if since 0.5.0; then quietly new acl allow --role sso:guests --operation describe --topic history; fi
+  quietly new acl allow --role sso:guests --operation describe --topic history
 }
 
 # A single broker has no other replica to copy from, and a kill leaves this build's journal to the release.
@@ -66,6 +53,7 @@ check_single_rollback() {
   check_tier_restore old new
   quietly old backup verify "$work/new-backups"
   check_roles
+  checker=old check_topic_defaults
   check_no_damage
   passed "the release reads the directory, the bucket and a backup of a killed broker of this build"
 }
@@ -81,16 +69,16 @@ check_both_tiers() {
   quietly old backup verify "$cluster-bucket"
 }
 
-# The load continues from the upgrade.
+# The load continues from the upgrade. The programs of this round run on the client library of this build.
 check_rolling_rollback() {
-  local checker=old round=-again
+  local checker=old round=-again application_classpath=${with_api:+$mixed_classpath}
   together write_second_round write_new_tier
   open_transactions
   rm "$work/paused"
   replace_broker new old 3 kill
   replace_broker new old 2 stop
   replace_broker new old 1 kill
-  finish_load "upgrade and rollback"
+  finish_load
   check_open_transactions
   together check_ended_transactions check_upgraded_queues check_both_tiers
   check_no_damage
@@ -102,5 +90,5 @@ check_second_upgrade() {
   quietly new local up --kafka
   await "the cluster is healthy after the second upgrade" is_healthy
   check_load new load
-  if has_kafka_load; then check_load new kafka-load; fi
+  if has_kcat; then check_load new kafka-load; fi
 }

@@ -17,22 +17,18 @@ numbers() { # FILE
   done | tee "$1"
 }
 
-has_kafka_load() { since 0.2.0 && has_kcat; }
-
 # The programs are started without a function in between, so that a signal to their process id reaches them.
 start_load() {
-  local thalweg=("$released/deploy/bin/thalweg")
-  if since 0.2.0; then thalweg=(env THALWEG_PROFILE=none "${thalweg[@]}"); fi
+  local thalweg=(env THALWEG_PROFILE=none "$released/deploy/bin/thalweg")
   quietly old topic create load --partitions 6
-  if since 0.4.0; then quietly old topic alter load --config local.retention.ms=0; fi
+  quietly old topic alter load --config local.retention.ms=0
   "${thalweg[@]}" consume load --group readers --timeout "${timeout_seconds}s" --format '%k=%v%n' >"$work/group" 2>"$work/group.err" &
   reader=$!
   "${thalweg[@]}" produce load --key-separator = --timeout "${timeout_seconds}s" < <(numbers "$work/load.sent") >>"$work/produced" 2>&1 &
   producers=($!)
   background=("$reader" "${producers[@]}")
-  # The producers start one at a time, for the reason given in write_sample_data.
   await "the group has read its first record" test -s "$work/group"
-  if has_kafka_load; then
+  if has_kcat; then
     quietly old topic create kafka-load --partitions 6
     kcat -b "$(kafka_bootstrap)" -m "$timeout_seconds" -E -P -t kafka-load -K = -X enable.idempotence=true \
       -X message.timeout.ms=$((timeout_seconds * 1000)) < <(numbers "$work/kafka-load.sent") >>"$work/produced" 2>&1 &
@@ -53,14 +49,7 @@ start_listeners() {
 
 is_healthy() { new cluster health >"$tmp/health" 2>&1; }
 
-start_broker() { # BUILD ID
-  if since 0.2.0; then
-    quietly "$1" local start "$2"
-  else
-    # A cluster of 0.1.0 has no Kafka port yet.
-    THALWEG_LISTENER_KAFKA_BIND=127.0.0.1:0 own_process=yes quietly "$1" local start "$2"
-  fi
-}
+start_broker() { quietly "$1" local start "$2"; } # BUILD ID
 
 replace_broker() { # FROM TO ID stop|kill [START_FUNCTION]
   touch "$work/busy"
@@ -102,21 +91,21 @@ pause_load() {
   check_tiered new old
 }
 
-finish_load() { # EVENT
+finish_load() {
   local pid
   touch "$work/enough"
   for pid in "${producers[@]}"; do
-    wait "$pid" || fail "a producer failed during the $1:" "$(tail -n 20 "$work/produced")"
+    wait "$pid" || fail "a producer failed during the upgrade or the rollback:" "$(tail -n 20 "$work/produced")"
   done
   background=("$reader")
   check_load "$checker" load
-  if has_kafka_load; then check_load "$checker" kafka-load; fi
+  if has_kcat; then check_load "$checker" kafka-load; fi
   await "the group has read every record" has_whole_load "$work/group"
   kill "$reader"
   wait "$reader" || true
   background=()
-  passed "rolling $1: of $(cat "$work"/*load.sent | grep -c '') records, none is lost, duplicated or out of order"
-  if since 0.3.0; then finish_listeners; fi
+  passed "rolling upgrade and rollback: of $(cat "$work"/*load.sent | grep -c '') records, none is lost, duplicated or out of order"
+  finish_listeners
 }
 
 await_listeners() {
@@ -135,12 +124,6 @@ finish_listeners() {
   passed "meanwhile, a listener copied each record exactly once, and a queue delivered each key in order"
 }
 
-check_demotion_is_refused() {
-  [ "$level" -lt 4 ] || return 0
-  ! new broker demote 3 >"$tmp/out" 2>&1 || fail "a broker was demoted before the feature level was raised"
-  grep -q 'features --finalise' "$tmp/out" || fail "the refusal of a demotion names no remedy:" "$(cat "$tmp/out")"
-}
-
 check_demotion() {
   quietly new broker demote 3
   equal "active brokers in the released command line" 3 "$(old broker list | grep -cw active)"
@@ -150,15 +133,14 @@ check_demotion() {
 }
 
 check_feature_level() {
-  local previous=$level
-  level=$(new cluster features | awk 'END { print $2 }')
+  local level
+  level=$(newest_level)
   quietly new cluster features --finalise "$level"
-  [ "$previous" = "$level" ] || grep -q "^level $level changed" "$tmp/out" || fail "finalizing printed no changes:" "$(cat "$tmp/out")"
+  equal "feature level" "$level" "$(finalized_level)"
   check_load old load
   passed "at feature level $level, the released command line still reads every record"
 }
 
-# The client of 0.1.0 does not know Kafka's record format, so the broker has to convert it.
 check_kafka_records() {
   local codec
   has_kcat || return 0
@@ -172,41 +154,28 @@ check_kafka_records() {
 }
 
 check_rolling_upgrade() {
-  local level
-  if since 0.2.0; then up old rolling 3 --kafka; else up old rolling 3; fi
-  check_backup_without_registry
-  if since 0.3.0; then
-    together write_queues write_released_tier
-    open_transactions
-  fi
+  up old rolling 3 --kafka
+  check_backup_of_release
+  together write_queues write_released_tier
+  open_transactions
   start_load
-  if since 0.3.0; then start_listeners; fi
+  start_listeners
   replace_broker old new 1 stop start_with_rest_port
   check_rest_forwarding
   replace_broker old new 2 kill
   replace_broker old new 3 stop
   check_rest_port_is_closed
-  if can_roll_back; then pause_load; else finish_load upgrade; fi
+  pause_load
   check_command_line
-  if since 0.3.0; then
-    check_open_transactions
-    check_upgraded_queues
-  else
-    check_transactions_are_refused
+  check_open_transactions
+  check_upgraded_queues
+  check_rolling_rollback
+  # The rest upgrades the same brokers again, and runs further commands of the release against them.
+  if [ -n "$quick" ]; then
+    down
+    return
   fi
-  if can_roll_back; then
-    check_rolling_rollback
-    # The rest upgrades the same brokers again, and runs further commands of the release against them.
-    if [ -n "$quick" ]; then
-      down
-      return
-    fi
-    check_second_upgrade
-  fi
-  level=$(new cluster features | awk 'NR == 1 { print $3 }')
-  check_demotion_is_refused
-  check_tiering_is_refused
-  check_schemas_are_refused
+  check_second_upgrade
   check_feature_level
   check_kafka_records
   check_transactions

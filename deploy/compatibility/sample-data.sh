@@ -21,9 +21,8 @@ values() { "$1" consume "$2" --until-end | paste -sd' ' -; } # BUILD TOPIC
 
 # Topic history: the sample records in every codec, of which the group readers has read 70%.
 write_history() {
-  local codec archive=()
-  since 0.2.0 || archive=(archiving "$(lib_of "$released")/../classes.jsa")
-  quietly ${archive[@]+"${archive[@]}"} old topic create history --partitions 3 --config retention.ms=30d
+  local codec
+  quietly old topic create history --partitions 3 --config retention.ms=30d
   for codec in "${codecs[@]}"; do
     sample_records "$codec" | quietly old produce history --key-separator = --compression "$codec"
   done
@@ -76,8 +75,8 @@ write_kafka_group() {
   seq 1001 2000 | quietly kafka_as_ann -P -t of-kafka -p 0 -z zstd
 }
 
-# Topic __stamped has a name and settings of feature level 3. ann gets ACLs for transactions and the settings of queues.
-write_level_3() {
+# Topic __stamped has an unusual name and settings. ann gets ACLs for transactions and the settings of queues.
+write_stamped_and_transactions() {
   quietly old topic create __stamped --config message.timestamp.type=LogAppendTime --config compression.type=zstd
   seq 1000 | quietly old produce __stamped
   quietly old acl allow ann --operation write --transactional-id kafka --prefix
@@ -86,7 +85,6 @@ write_level_3() {
 }
 
 write_indexed() {
-  since 0.6.0 || return 0
   quietly old topic create indexed --partitions 2 --config key.index=true
   sample_records indexed | quietly old produce indexed --key-separator =
 }
@@ -101,27 +99,17 @@ write_access_and_kafka_group() {
   if has_kcat; then write_kafka_group; fi
 }
 
-# Sets topics and groups to the names of what was written. The further steps run if the release has tiering.
-write_sample_data() { # [FUNCTION...]
-  topics=(history)
-  groups=(readers)
-  since 0.2.0 || { write_history; return; }
-  topics+=(accounts trimmed)
+# Sets topics and groups to the names of what was written.
+write_sample_data() { # FUNCTION_THAT_WRITES_THE_TIER
+  topics=(history accounts trimmed __stamped ended dead-jobs indexed)
+  groups=(readers ended)
   if has_kcat; then
     topics+=(of-kafka)
     groups+=(kafka-readers)
   fi
-  # The first producer runs alone. Before 0.4.0, concurrent requests for a block of producer ids can overtake each other,
-  # and the broker then gets no further block, which its transactions need.
-  write_trimmed
-  together write_history write_compacted_topic write_access_and_kafka_group
-  since 0.3.0 || return 0
-  topics+=(__stamped ended dead-jobs)
-  groups+=(ended)
-  together write_level_3 write_queues
-  since 0.4.0 || return 0
+  together write_trimmed write_history write_compacted_topic write_access_and_kafka_group
+  together write_stamped_and_transactions write_queues
+  together "$1" write_schemas write_roles write_indexed
   quietly old quota set --client-id importer --produce 5MiB
-  if since 0.6.0; then topics+=(indexed); fi
-  together "$@" write_schemas write_roles write_indexed
-  if since 0.6.0; then quietly old topic defaults --config max.message.bytes=2000000; fi
+  quietly old topic defaults --config max.message.bytes=2000000
 }

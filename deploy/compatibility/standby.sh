@@ -49,7 +49,7 @@ down_standby() { # BUILD
 }
 
 check_standby() {
-  [ -z "$quick" ] && since 0.5.0 || return 0
+  [ -z "$quick" ] || return 0
   local primary_bootstrap mirror_options
   local topics=("${topics[@]}" ended-old ended-new) groups=("${groups[@]}" ended-old ended-new)
   up_standby

@@ -12,6 +12,7 @@ dump() { # BUILD DIRECTORY
 dump_records() {
   local name
   for name in "${topics[@]}"; do records "$build" "$name" >"$directory/records-of-$name"; done
+  "$build" get indexed k1 >"$directory/lookup"
 }
 
 dump_topics() {
@@ -24,19 +25,16 @@ dump_topics() {
 dump_groups_and_access() {
   local name
   for name in "${groups[@]}"; do committed_offsets "$name" >"$directory/offsets-of-$name"; done
-  since 0.2.0 || return 0
   for name in user acl quota; do old "$name" list --output json >"$directory/${name}s"; done
-  since 0.3.0 || return 0
   old dead-letter list dead-jobs --output json >"$directory/dead-letters"
 }
 
 # Without this, two empty dumps would be equal.
 check_sample_data() { # DUMP
   equal "number of records in history" $((sample_size * 5)) "$(grep -c '' "$1/records-of-history")"
-  since 0.2.0 || return 0
   equal "number of records in accounts" 107 "$(grep -c '' "$1/records-of-accounts")"
   equal "first offset of trimmed" 600 "$(head -n 1 "$1/records-of-trimmed" | cut -d' ' -f2)"
-  since 0.5.0 || return 0
+  grep -q indexed "$1/lookup" || fail "the lookup of a key found no record"
   equal "number of role ACLs" 2 "$(grep -o sso:staff "$1/acls" | grep -c '')"
 }
 
@@ -78,6 +76,8 @@ check_compaction_continues() {
   same "records after another compaction" "$tmp/wanted" "$work/accounts"
 }
 
+check_topic_defaults() { prints 2000000 "$checker" topic defaults || fail "the default for new topics is lost"; }
+
 directory_format() { grep -o '"format": *[0-9]*' "$cluster/broker-$1/data/node.json" | tr -dc 0-9; } # BROKER
 
 check_data_directory() {
@@ -86,15 +86,13 @@ check_data_directory() {
   format=$(directory_format 1)
   listed=$(released_format)
   equal "data directory format" "${listed:-$format}" "$format"
-  if can_roll_back; then keep_bucket old; fi
-  if [ -z "$quick" ] && since 0.3.0; then check_failed_start; fi
+  keep_bucket old
+  [ -n "$quick" ] || check_failed_start
   quietly new local start 1
   dump new "$work/after"
   same "content of the data directory" "$work/before" "$work/after"
-  check_roles_are_rejected
-  if since 0.2.0; then together check_ann check_shop check_kafka_group check_roles check_compaction_continues; fi
+  together check_ann check_shop check_kafka_group check_roles check_topic_defaults check_compaction_continues
   passed "a data directory of format $format, left by a killed broker, is intact: ${topics[*]}"
-  since 0.3.0 || return 0
   check_open_transactions
   together check_ended_transactions check_upgraded_queues
 }
@@ -106,37 +104,30 @@ check_backup() {
   dump new "$work/after-restore"
   same "content of the restored cluster" "$work/before" "$work/after-restore"
   together check_ann check_shop check_kafka_group check_roles
-  if since 0.3.0; then check_restored_queues; fi
-  if since 0.4.0; then check_tier_restore new old; fi
+  check_restored_queues
+  check_tier_restore new old
   check_restored_cuts
-  check_release_ignores_roles
   down
   passed "a full and an incremental backup are restored, with offsets, users and ACLs"
 }
 
 check_stored_data() {
-  local finalized_level newest_level
-  if since 0.2.0; then up old stored 1 --secure --kafka; else up old stored 1; fi
+  up old stored 1 --secure --kafka
   write_sample_data write_released_tier
-  if since 0.2.0; then
-    quietly old backup create "$work/backups"
-    seq 1001 1100 | quietly old produce trimmed
-    quietly old backup create "$work/backups"
-  fi
+  quietly old backup create "$work/backups"
+  seq 1001 1100 | quietly old produce trimmed
+  quietly old backup create "$work/backups"
   dump old "$work/before"
   check_sample_data "$work/before"
-  check_roles_are_rejected
   store_cut old
   # A backup would wait for these transactions.
-  if since 0.3.0; then open_transactions; fi
+  open_transactions
   check_data_directory
-  read_feature_levels
-  if can_roll_back; then check_single_rollback; else check_directory_is_marked; fi
+  check_single_rollback
   check_standby
   check_cuts_after_rollback
   check_finalized_directory
   down
-  if since 0.2.0; then check_backup; fi
-  check_restore_without_roles
+  check_backup
   check_recovery_from_cut
 }

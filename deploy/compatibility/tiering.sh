@@ -4,17 +4,9 @@
 # Small segments and frequent passes, so that a few records leave the disks within seconds.
 quick_tiering='-Dthalweg.tier.segment.bytes=16384 -Dthalweg.tier.pass.millis=50'
 
-check_tiering_is_refused() {
-  [ "$level" -lt 4 ] || return 0
-  ! new cluster tiering enable "$cluster-bucket" >"$tmp/out" 2>&1 || fail "tiering was enabled before the feature level was raised"
-  grep -q 'features --finalise' "$tmp/out" || fail "the refusal of tiering names no remedy:" "$(cat "$tmp/out")"
-}
-
 has_left_the_disks() { [[ $(new topic describe "$1" --output json) = *'"localStart":'[1-9]* ]]; } # TOPIC
 
 check_tiering() {
-  quietly new cluster tiering enable "$cluster-bucket"
-  quietly new topic alter load --config local.retention.ms=0
   await "records of the release have left the disks" has_left_the_disks load
   check_load old load
   if has_kcat; then
@@ -33,8 +25,7 @@ tier_id() { ls "$1/catalogs" 2>/dev/null; } # BUCKET
 
 # Runs a backup command on the catalog of a bucket, although it may have cuts.
 with_catalog() { # BUILD verify|restore BUCKET [OPTION...]
-  if since 0.5.0; then set -- "$@" --id "tier-$(tier_id "$3")"; fi
-  "$1" backup "${@:2}"
+  "$1" backup "${@:2}" --id "tier-$(tier_id "$3")"
 }
 
 # Topic tiered-BUILD: its records have a schema of their own, and are only in the bucket. The catalog covers both.
@@ -49,7 +40,6 @@ write_tiered() { # BUILD [BUCKET [TOPIC_OPTION...]]
 }
 
 write_released_tier() {
-  since 0.4.0 || return 0
   quietly old cluster tiering enable "$cluster-bucket"
   write_tiered old
 }
@@ -65,7 +55,7 @@ keep_bucket() { cp -R "$cluster-bucket" "$work/bucket-of-$1"; } # WRITER
 
 check_tier_restore() { # READER WRITER
   quietly "$1" backup verify "$work/bucket-of-$2"
-  if since 0.5.0; then quietly with_catalog "$1" verify "$work/bucket-of-$2"; fi
+  quietly with_catalog "$1" verify "$work/bucket-of-$2"
   quietly with_catalog "$1" restore "$work/bucket-of-$2" --topic "tiered-$2" --prefix from- --without-access
   quietly "$1" schema get "from-tiered-$2-value"
   check_tiered "$1" "$2" from-

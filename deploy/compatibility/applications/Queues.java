@@ -25,7 +25,7 @@ import java.util.TreeMap;
 import java.util.concurrent.TimeUnit;
 
 /**
- * Usage: Queues write|upgraded|restored|restored-progress. Leaves a job in each state in the queues ordered and
+ * Usage: Queues write|upgraded|restored. Leaves a job in each state in the queues ordered and
  * unordered, or checks what these queues deliver afterwards.
  * Each queue reads the topic of its name, and a job's value names its state.
  */
@@ -62,7 +62,6 @@ final class Queues {
                     case "write" -> queue.write();
                     case "upgraded" -> queue.checkUpgraded();
                     case "restored" -> queue.checkRestored();
-                    case "restored-progress" -> queue.checkRestoredProgress();
                     default -> throw new IllegalArgumentException(args[0]);
                 }
             }
@@ -124,10 +123,7 @@ final class Queues {
         Cluster.expect("dead letters of " + queue, 2L, figures.deadLetters());
     }
 
-    /**
-     * Every backup has the settings and the start offset, so no unfinished job is lost. A backup of 0.3.0 has nothing
-     * else, so the queue may repeat finished jobs above that offset, and forget attempts and delays.
-     */
+    /** A backup has the settings, the start offset, the finished jobs, the attempts and the delays. */
     private void checkRestored() {
         expectStored("retried");
         List<String> due = List.of("retried", "locked", "soon", "behind-locked");
@@ -135,14 +131,7 @@ final class Queues {
         while (!received.keySet().containsAll(due) && Instant.now().isBefore(deadline)) {
             receive().keySet().forEach(job -> acknowledge(job, ACCEPT));
         }
-        Cluster.expect("jobs of " + queue, due, due.stream().filter(received::containsKey).toList());
-        Cluster.expect("delivery below the start offset of " + queue, false, received.containsKey("first"));
-        expectStored(received.containsKey("postponed") ? "tomorrow" : "postponed");
-    }
-
-    /** From 0.4.0 on, a backup also has the finished jobs, the attempts and the delays. */
-    private void checkRestoredProgress() {
-        checkRestored();
+        expectStored("postponed");
         Cluster.expect(
                 "jobs of " + queue,
                 List.of("behind-locked", "locked", "retried", "soon"),

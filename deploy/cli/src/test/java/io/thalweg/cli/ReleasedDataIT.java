@@ -167,7 +167,8 @@ final class ReleasedDataIT {
         Awaitility.await()
                 .pollInSameThread()
                 .atMost(Duration.ofMinutes(3))
-                .untilAsserted(() -> assertThat(run(cluster, "consume open --until-end").lines())
+                .untilAsserted(() -> assertThat(
+                                run(cluster, "consume open --until-end").lines())
                         .containsExactly("behind"));
         assertThat(run(cluster, "consume open --group open --until-end").lines())
                 .containsExactly("behind");
