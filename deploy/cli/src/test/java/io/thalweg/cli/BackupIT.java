@@ -114,7 +114,6 @@ final class BackupIT {
                         aged.topicId(),
                         Checkpoint.first("none"),
                         false,
-                        true,
                         new TransferSizes(() -> 0))
                 .startAt(LOG_START);
         old.produce("orders", 0, 400, Compression.NONE);

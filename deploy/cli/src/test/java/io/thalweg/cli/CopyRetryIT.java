@@ -81,7 +81,6 @@ final class CopyRetryIT {
                     source.topicId(),
                     Checkpoint.first("source"),
                     true,
-                    true,
                     new TransferSizes(() -> 0));
 
             batches.forEach(batch -> copy.write(List.of(batch)));
@@ -101,7 +100,6 @@ final class CopyRetryIT {
                 cluster.log("emptied", 0),
                 source.topicId(),
                 Checkpoint.first("source"),
-                true,
                 true,
                 new TransferSizes(() -> 0));
         start.get().write(batches.subList(0, batches.size() - 1));
@@ -129,8 +127,7 @@ final class CopyRetryIT {
             // A shifted log is read for each offset that is translated.
             var shifted = new Checkpoint("source", end, end, end, 0, 0, 0);
             logs.put(
-                    partition,
-                    new TargetLog(failing, name, name.topicId(), shifted, true, true, new TransferSizes(() -> 0)));
+                    partition, new TargetLog(failing, name, name.topicId(), shifted, true, new TransferSizes(() -> 0)));
         }
         var queues = new TargetQueues(cluster.client(), logs, true, new CopyReport(note -> {}, true));
         queues.place(workersAt(2));
@@ -168,14 +165,7 @@ final class CopyRetryIT {
                 });
         LogName target = cluster.log("bulk", 0);
 
-        new TargetLog(
-                        counted,
-                        target,
-                        source.topicId(),
-                        Checkpoint.first("source"),
-                        true,
-                        true,
-                        new TransferSizes(() -> 0))
+        new TargetLog(counted, target, source.topicId(), Checkpoint.first("source"), true, new TransferSizes(() -> 0))
                 .write(logs.split(source, bytes.array()));
 
         assertThat(calls).containsExactly("append", "append");

@@ -75,7 +75,7 @@ final class LostNumbersIT {
                     .ended(0);
             cluster.run("topic create table --partitions 1 --config cleanup.policy=compact")
                     .ended(0);
-            var gap = new FinalGap(cluster.client().copying(), FeatureLevel.WIDE_GAPS, System.currentTimeMillis());
+            var gap = new FinalGap(cluster.client().copying(), System.currentTimeMillis());
             var lost = new LostNumbers(0).withUnknownLag();
             for (String topic : List.of("orders", "table")) {
                 LogName log = cluster.log(topic, 0);

@@ -17,7 +17,6 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.metadata.codec.TierSourceCodec;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TierSource;
@@ -49,8 +48,7 @@ public final class Attachments implements TopicHistories {
     private static final Map<String, String> PROVISIONAL =
             Map.of("retention.ms", Long.toString(TierSource.RESTORING_RETENTION_MILLIS), "retention.bytes", "-1");
 
-    private static final Set<ErrorReason> REFUSALS =
-            Set.of(ErrorReason.INVALID_CONFIG, ErrorReason.FEATURE_LEVEL_UNSUPPORTED, ErrorReason.FORBIDDEN);
+    private static final Set<ErrorReason> REFUSALS = Set.of(ErrorReason.INVALID_CONFIG, ErrorReason.FORBIDDEN);
 
     /** A cluster whose newest cut is older counts as lost. While its backup stalls, it deletes no segments. */
     private static final Duration SILENCE = Duration.ofMinutes(10);
@@ -89,10 +87,6 @@ public final class Attachments implements TopicHistories {
     @Override
     public Optional<Attached> create(TopicShape shape, NewTopic topic) {
         if (mode == Mode.NEVER || tiered(shape).isEmpty()) {
-            return Optional.empty();
-        }
-        if (Workers.await(client.admin().describeFeatures()).finalised() < FeatureLevel.ATTACHED_TOPICS) {
-            replay(shape.name(), "the target is below feature level " + FeatureLevel.ATTACHED_TOPICS);
             return Optional.empty();
         }
         TieredCluster tier = requireNonNull(source.tier());

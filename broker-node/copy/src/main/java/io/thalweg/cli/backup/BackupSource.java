@@ -39,7 +39,6 @@ final class BackupSource implements CopySource {
     private final Consumer<String> notes;
     private final Map<LogName, Lane> lanes = new LinkedHashMap<>();
     private List<TopicShape> shapes;
-    private boolean whole;
 
     /** The topics that have {@code backup.enable=false}. */
     private final Set<String> excluded = new HashSet<>();
@@ -95,11 +94,6 @@ final class BackupSource implements CopySource {
 
     @Override
     public void open() {
-        whole = source.hasCuts();
-        if (!whole) {
-            notes.accept(
-                    "the cluster is below feature level 5, so the backup can contain a part of a running transaction");
-        }
         adopt(shapes);
     }
 
@@ -178,10 +172,10 @@ final class BackupSource implements CopySource {
                 .collect(Collectors.toSet());
         lanes.forEach((name, lane) -> lane.log.withJobs(withJobs.contains(name.partition())));
         try {
-            return Optional.of(source.cut(request, shapes, queues, whole))
+            return Optional.of(source.cut(request, shapes, queues))
                     .filter(cut -> SourceCluster.matches(cut, shapes, this::isChosen));
         } catch (ThalwegException e) {
-            if (whole && e instanceof RetriableException && findUnavailable(e)) {
+            if (e instanceof RetriableException && findUnavailable(e)) {
                 return Optional.empty();
             }
             throw noBackup("take a cut", e);
@@ -194,8 +188,9 @@ final class BackupSource implements CopySource {
         try {
             available = source.logs()
                     .partialCut(TopicShape.ids(shapes))
-                    .map(cut -> cut.logs().keySet())
-                    .orElse(lanes.keySet());
+                    .orElseThrow()
+                    .logs()
+                    .keySet();
         } catch (ThalwegException e) {
             return false;
         }

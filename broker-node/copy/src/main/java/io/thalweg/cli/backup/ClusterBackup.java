@@ -92,6 +92,7 @@ public final class ClusterBackup {
 
     /** @param full take nothing over from the last backup */
     public Manifest run(TopicChoice choice, boolean withAccess, boolean full) throws InterruptedException {
+        source.requireLevel();
         Instant began = Instant.now();
         List<String> before = backups.ids();
         String id = Backups.nextId(before, began);

@@ -34,17 +34,10 @@ import org.jspecify.annotations.Nullable;
 
 /** A {@link StoredCut} as bytes: a CRC-32C of the remainder, a format number, and the compressed components. Pure. */
 final class CutCodec {
-    private static final int FORMAT = 1;
+    /** Format 2 adds the blocks. Format 3 has the same layout, and requires a reader that knows the coverage. */
+    private static final int FORMAT = 3;
 
-    /** Only for a cut that has or inherits blocks, so that release 0.5.0 reads any other. */
-    private static final int FORMAT_WITH_BLOCKS = 2;
-
-    /**
-     * Only for a cut that is partial or retains another, which release 0.5.0 would restore without a warning. In the
-     * other formats, that release ignores the {@link CutCoverage} at the end.
-     */
-    private static final int FORMAT_WITH_WARNINGS = 3;
-
+    private static final int FORMAT_WITHOUT_BLOCKS = 1;
     private static final String NAME = "[0-9a-f-]+";
     private static final int HEADER_BYTES = 2 * Integer.BYTES;
     private static final Manifest EMPTY = new Manifest(
@@ -62,20 +55,14 @@ final class CutCodec {
     private CutCodec() {}
 
     static byte[] encode(StoredCut cut) {
-        boolean hasBlocks = !cut.extents().isEmpty() || !cut.inheritedExtents().isEmpty();
         CutCoverage coverage = cut.coverage();
-        int format = coverage.isPartial() || coverage.retained() != null
-                ? FORMAT_WITH_WARNINGS
-                : hasBlocks ? FORMAT_WITH_BLOCKS : FORMAT;
         var bytes = new ByteArrayOutputStream();
         bytes.writeBytes(new byte[HEADER_BYTES]);
         var deflater = new Deflater(Deflater.BEST_SPEED);
         try (var compressed = new DeflaterOutputStream(bytes, deflater)) {
             CodedOutputStream out = CodedOutputStream.newInstance(compressed);
             write(cut, out);
-            if (format != FORMAT) {
-                writeBlocks(cut, out);
-            }
+            writeBlocks(cut, out);
             if (!coverage.equals(CutCoverage.COMPLETE)) {
                 writeCoverage(cut.manifest(), coverage, out);
             }
@@ -86,7 +73,7 @@ final class CutCodec {
             deflater.end();
         }
         byte[] content = bytes.toByteArray();
-        ByteBuffer.wrap(content).putInt(Integer.BYTES, format).putInt(0, checksum(content));
+        ByteBuffer.wrap(content).putInt(Integer.BYTES, FORMAT).putInt(0, checksum(content));
         return content;
     }
 
@@ -211,11 +198,11 @@ final class CutCodec {
         ByteBuffer header = ByteBuffer.wrap(content);
         require(content.length >= HEADER_BYTES && header.getInt() == checksum(content), "it fails its checksum");
         int format = header.getInt();
-        require(format >= FORMAT && format <= FORMAT_WITH_WARNINGS, "it was written by a newer version of thalweg");
+        require(format >= FORMAT_WITHOUT_BLOCKS && format <= FORMAT, "it was written by a newer version of thalweg");
         try (var bytes = new InflaterInputStream(new ByteArrayInputStream(content, HEADER_BYTES, header.remaining()))) {
             CodedInputStream in = CodedInputStream.newInstance(bytes);
             StoredCut cut = read(in, tierId, id);
-            cut = format == FORMAT ? cut : readBlocks(in, cut);
+            cut = format == FORMAT_WITHOUT_BLOCKS ? cut : readBlocks(in, cut);
             return in.isAtEnd() ? cut : readCoverage(in, cut);
         }
     }

@@ -60,7 +60,6 @@ final class LogBackup implements CopyLane {
     private long start;
     private long next;
     private long lastEpoch = -1;
-    private boolean compacted;
     private boolean hasJobs;
     private Manifest.@Nullable Log previous;
     private Backups.Inventory present = new Backups.Inventory(Map.of());
@@ -128,14 +127,13 @@ final class LogBackup implements CopyLane {
     @Override
     public StepResult copy(Cut cut) {
         ListedOffset ends = source.ends(name);
-        CutScan scan = CutScan.of(cut, name, () -> ends);
+        var scan = new CutScan(cut.decided(), name);
         if (cuts++ == 0) {
             startAt(ends);
             if (previous != null && continues(previous, ends)) {
                 takeOver(previous, present, previous.end() < scan.end());
             }
         }
-        compacted = false;
         while (next < scan.end() && !scan.isOutdated()) {
             if (!isInRange(() -> reads.run(maxBytes -> addNext(scan, maxBytes)))) {
                 // Retention has passed the reader, or a recovery has truncated the log.
@@ -153,8 +151,7 @@ final class LogBackup implements CopyLane {
         if (cuts == 1) {
             scan.requireStart(ends.logStart());
         }
-        // Without the source's help, any removed record may have its successor beyond the end.
-        if (scan.isOutdated() || (compacted && cut.transactions() == null)) {
+        if (scan.isOutdated()) {
             SourceCluster.requireAheadOfCompaction(name, ++outdatedCuts - restarts);
             return StepResult.OUTDATED;
         }
@@ -302,7 +299,6 @@ final class LogBackup implements CopyLane {
         if (openBytes + batch.length() > SEGMENT_BYTES) {
             closeSegment();
         }
-        compacted |= batch.isCompactedFrom(next);
         open.add(batch);
         openBytes += batch.length();
         next = batch.nextOffset();

@@ -156,7 +156,7 @@ public final class Restore implements CopySource, CopyTarget {
 
     @Override
     public void hold(Map<String, QueueCopy> held) {
-        if ((source.isCut() || !held.isEmpty()) && queues.acceptsStates()) {
+        if (source.isCut() || !held.isEmpty()) {
             prepareTo(shapes.size());
             queues.hold(held);
         }
@@ -207,7 +207,7 @@ public final class Restore implements CopySource, CopyTarget {
     }
 
     private StepResult restore(int topic, Manifest.Log log) {
-        // Below feature level 3 an election takes an offset, so a topic is created only when its turn has come.
+        // A topic is created only when its turn has come.
         turn.acquireUninterruptibly();
         try {
             if (topic >= prepared) {

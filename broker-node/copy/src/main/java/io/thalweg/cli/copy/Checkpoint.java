@@ -11,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  * How far a log had been copied at some time. It is kept as a position of a group in the target. What came later is
  * read from the log itself, so an old checkpoint costs time and nothing else.
  *
- * <p>The 0.2.0 mirror cannot resume from a checkpoint with a sync time. For a checkpoint without one, the append time
- * of the last copied record is used.
+ * <p>For a checkpoint without a sync time, the append time of the last copied record is used.
  *
  * @param source names what is copied, without a space
  * @param targetEnd where the target's log ended

@@ -1,25 +1,17 @@
 package io.thalweg.cli.copy;
 
-import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.schema.SchemaAdmin;
 import io.thalweg.client.api.schema.SchemaExtras;
 import io.thalweg.client.api.schema.SchemaPage;
 import java.util.List;
 import java.util.function.Consumer;
 
-/** The schemas of a running cluster that the user may read. A release without a registry has none. */
+/** The schemas of a running cluster that the user may read. */
 public record ClusterSchemas(SchemaAdmin registry) implements SchemaSource {
 
     @Override
     public void read(Consumer<Part> parts) {
-        SchemaExtras.Exported<SchemaPage> page;
-        try {
-            page = Workers.await(registry.exportWithExtras(""));
-        } catch (ThalwegException e) {
-            rethrowUnlessUnsupported(e);
-            return;
-        }
+        SchemaExtras.Exported<SchemaPage> page = Workers.await(registry.exportWithExtras(""));
         if (page.content().revision() == 0) {
             return;
         }
@@ -41,27 +33,11 @@ public record ClusterSchemas(SchemaAdmin registry) implements SchemaSource {
     }
 
     boolean hasHiddenSubjects() {
-        try {
-            return Workers.await(registry.exportSchemas("")).hasHiddenSubjects();
-        } catch (ThalwegException e) {
-            rethrowUnlessUnsupported(e);
-            return false;
-        }
+        return Workers.await(registry.exportSchemas("")).hasHiddenSubjects();
     }
 
     /** As {@link SchemaAdmin#revision}. */
     public long revision(boolean fresh) {
-        try {
-            return Workers.await(registry.revision(fresh));
-        } catch (ThalwegException e) {
-            rethrowUnlessUnsupported(e);
-            return 0;
-        }
-    }
-
-    static void rethrowUnlessUnsupported(ThalwegException failure) {
-        if (failure.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-            throw failure;
-        }
+        return Workers.await(registry.revision(fresh));
     }
 }

@@ -85,10 +85,8 @@ public final class CopyFailures {
         return new CommandFailure(
                 ExitCode.FAILED,
                 "OFFSET_TAKEN",
-                log + " has used offset " + offset + ", which a copied record needs; below feature level 3, each"
-                        + " leader uses an offset, including the first",
-                "to keep exact offsets, raise the target to feature level 3 and restore again with --prefix;"
-                        + " or continue with --allow-shift");
+                log + " has used offset " + offset + ", which a copied record needs",
+                "to keep exact offsets, restore again with --prefix; or continue with --allow-shift");
     }
 
     public static CommandFailure groupsRunning(List<String> groups) {

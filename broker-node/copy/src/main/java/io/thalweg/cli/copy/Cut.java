@@ -3,6 +3,7 @@ package io.thalweg.cli.copy;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
 import java.util.Map;
+import java.util.Objects;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -10,8 +11,7 @@ import org.jspecify.annotations.Nullable;
  *
  * @param number increases with each cut of a run
  * @param requestedMillis by this process's clock; the cut contains everything that was acknowledged before
- * @param transactions null if the source cannot tell which transactions belong to the cut. Each lane then reads its own
- *     end, which is later than the positions
+ * @param transactions null unless the source is a running Thalweg cluster
  * @param direct whether transactions of the cut may be written without staging
  * @param logs what the cut contains, by the log of the source; empty until all lanes have reached it
  */
@@ -22,9 +22,6 @@ public record Cut(
         @Nullable ClusterCut transactions,
         boolean direct,
         Map<LogName, LogCut> logs) {
-    /** From this level on, a source has cuts with whole transactions, and a target can stage them. */
-    public static final int FEATURE_LEVEL = 5;
-
     /** Returns a cut that the source has yet to fill in. */
     public static Cut request(long number, long nowMillis) {
         return new Cut(number, nowMillis, ReaderPositions.NONE, null, false, Map.of());
@@ -32,6 +29,11 @@ public record Cut(
 
     public Cut with(ReaderPositions readers, @Nullable ClusterCut decided) {
         return new Cut(number, requestedMillis, readers, decided, direct, logs);
+    }
+
+    /** The {@link #transactions} of a cut whose source is a Thalweg cluster. */
+    public ClusterCut decided() {
+        return Objects.requireNonNull(transactions);
     }
 
     public Cut withoutStaging() {

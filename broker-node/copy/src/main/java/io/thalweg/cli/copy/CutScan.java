@@ -2,7 +2,6 @@ package io.thalweg.cli.copy;
 
 import static java.util.Objects.requireNonNull;
 
-import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.SourceBatch;
@@ -10,8 +9,6 @@ import io.thalweg.client.api.copy.SourceRead;
 import io.thalweg.client.api.copy.StoredBatch;
 import java.util.NavigableMap;
 import java.util.TreeMap;
-import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
 /**
  * Finds what a cut excludes from one log. It must see, in order, every batch that is read after the cut was requested.
@@ -21,7 +18,7 @@ public final class CutScan {
     private static final long NONE = -1;
 
     private final LogName name;
-    private final @Nullable ClusterCut cut;
+    private final ClusterCut cut;
     private final ClusterCut.Log range;
     private final NavigableMap<Long, Long> excluded = new TreeMap<>();
 
@@ -30,24 +27,10 @@ public final class CutScan {
 
     private boolean outdated;
 
-    private CutScan(LogName name, @Nullable ClusterCut cut, ClusterCut.Log range) {
+    public CutScan(ClusterCut cut, LogName name) {
         this.name = name;
         this.cut = cut;
-        this.range = range;
-    }
-
-    /** @param ends is asked only if the source has no cuts */
-    public static CutScan of(Cut cut, LogName name, Supplier<ListedOffset> ends) {
-        ClusterCut decided = cut.transactions();
-        if (decided != null) {
-            return of(decided, name);
-        }
-        ListedOffset now = ends.get();
-        return new CutScan(name, null, new ClusterCut.Log(now.logStart(), now.logEnd(), now.logEnd(), Long.MAX_VALUE));
-    }
-
-    public static CutScan of(ClusterCut cut, LogName name) {
-        return new CutScan(name, cut, requireNonNull(cut.logs().get(name)));
+        this.range = requireNonNull(cut.logs().get(name));
     }
 
     public long end() {
@@ -78,18 +61,17 @@ public final class CutScan {
 
     /** Returns false, and abandons the cut, if a cleaning or a recovery after the cut has changed these batches. */
     public boolean accepts(SourceRead read) {
-        outdated |= cut != null
-                && (read.compactedEnd() > range.stable()
-                        || read.batches().stream()
-                                .map(SourceBatch::batch)
-                                .anyMatch(batch -> !batch.control()
-                                        && batch.offset() < end()
-                                        && batch.leaderEpoch() > range.leaderEpoch()));
+        outdated |= read.compactedEnd() > range.stable()
+                || read.batches().stream()
+                        .map(SourceBatch::batch)
+                        .anyMatch(batch -> !batch.control()
+                                && batch.offset() < end()
+                                && batch.leaderEpoch() > range.leaderEpoch());
         return !outdated;
     }
 
     public boolean contains(SourceBatch batch) {
-        return cut == null ? batch.batch().offset() < end() : cut.contains(name, batch);
+        return cut.contains(name, batch);
     }
 
     /** Adds a batch that has been stored. */

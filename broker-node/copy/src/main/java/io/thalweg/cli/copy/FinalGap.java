@@ -15,10 +15,9 @@ import java.util.List;
  * Ends a copy with a gap over the offsets that its lost source may have issued. A repetition completes or extends the
  * gap, until an application has written.
  *
- * @param featureLevel of the target
  * @param nowMillis the gap's append time. Without one, retention could move the log start past consumers at once
  */
-public record FinalGap(StoredLogs logs, int featureLevel, long nowMillis) {
+public record FinalGap(StoredLogs logs, long nowMillis) {
     private static final int MAX_WAITS = 60;
     private static final Duration WAIT = Duration.ofMillis(500);
 
@@ -28,8 +27,7 @@ public record FinalGap(StoredLogs logs, int featureLevel, long nowMillis) {
      * @param knownEnd an end offset that the source had at the beginning of the lost time
      */
     public boolean append(LogName log, long knownEnd, LostNumbers lost) {
-        long to = knownEnd + lost.offsets(featureLevel);
-        long timeMillis = featureLevel >= FeatureLevel.TIMED_GAPS ? nowMillis : 0;
+        long to = knownEnd + lost.offsets(FeatureLevel.WIDE_GAPS);
         for (int waits = 0; waits < MAX_WAITS; ) {
             ListedOffset ends = logs.ends(log);
             if (ends.highWatermark() >= to) {
@@ -42,7 +40,7 @@ public record FinalGap(StoredLogs logs, int featureLevel, long nowMillis) {
                 return ends.logEnd() - knownEnd >= LostNumbers.MIN_OFFSETS;
             } else {
                 try {
-                    if (logs.append(log, ends.logEnd(), log.topicId(), List.of(), to, timeMillis)
+                    if (logs.append(log, ends.logEnd(), log.topicId(), List.of(), to, nowMillis)
                                     .logEnd()
                             >= to) {
                         return true;

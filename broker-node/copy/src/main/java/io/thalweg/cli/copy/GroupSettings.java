@@ -1,7 +1,6 @@
 package io.thalweg.cli.copy;
 
 import io.thalweg.cli.terminal.Words;
-import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import java.util.Map;
@@ -13,16 +12,9 @@ import java.util.TreeSet;
 public record GroupSettings(Map<String, Map<String, String>> byGroup) {
     public static final GroupSettings NONE = new GroupSettings(Map.of());
 
-    /** Returns the settings of the groups that the user may describe; none if the broker's release has none. */
+    /** Returns the settings of the groups that the user may describe. */
     public static GroupSettings read(Admin admin) {
-        try {
-            return new GroupSettings(Workers.await(admin.listGroupSettings()));
-        } catch (ThalwegException e) {
-            if (e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-                throw e;
-            }
-            return NONE;
-        }
+        return new GroupSettings(Workers.await(admin.listGroupSettings()));
     }
 
     public Map<String, String> of(String group) {

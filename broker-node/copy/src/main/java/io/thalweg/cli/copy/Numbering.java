@@ -2,7 +2,6 @@ package io.thalweg.cli.copy;
 
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.copy.LogName;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LostNumbers;
 import java.util.Collection;
 import java.util.Locale;
@@ -44,18 +43,13 @@ public final class Numbering {
         if (reuse) {
             return;
         }
-        int level = Workers.await(client.admin().describeFeatures()).finalised();
-        var gap = new FinalGap(client.copying(), level, System.currentTimeMillis());
+        var gap = new FinalGap(client.copying(), System.currentTimeMillis());
         Workers.each(tails, tail -> {
             if (!gap.append(tail.log(), tail.knownEnd(), tail.lost())) {
                 notes.accept(tail.log() + " gets no gap, because applications have already written to it; their"
                         + " records can have the offsets of lost ones");
             }
         });
-        if (level < FeatureLevel.WIDE_GAPS) {
-            notes.accept("below feature level " + FeatureLevel.WIDE_GAPS + ", the gap has a fixed size, so a second"
-                    + " cluster that continues from the same copy gets the same offsets as this one");
-        }
     }
 
     /** Skips the ids and versions above those that the target's registry has. */

@@ -14,12 +14,10 @@ import java.util.function.Predicate;
  *
  * @param settings every setting, so that the copy does not depend on the defaults of the target
  * @param startOffsets the lowest unfinished offset of each partition that the queue has read
- * @param states the complete progress in those partitions; missing if the source is below feature level 4
+ * @param states the complete progress in those partitions; missing where the source could not export it
  */
 public record QueueCopy(
         Map<String, String> settings, Map<TopicPartition, Long> startOffsets, Map<TopicPartition, QueueState> states) {
-    /** From this feature level on, a cluster exports and imports states. */
-    static final int STATE_LEVEL = 4;
 
     static QueueCopy of(QueueDescription queue) {
         // A stored value can say more than its effective value: a delivery limit may be "auto".

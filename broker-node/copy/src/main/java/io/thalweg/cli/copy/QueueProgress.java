@@ -18,7 +18,7 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Imports the progress of one queue into a target at feature level 4. The target merges each import with what it has,
+ * Imports the progress of one queue into the target. The target merges each import with what it has,
  * so only a reset in the source or a promotion can take the queue back. For one thread at a time.
  */
 final class QueueProgress {

@@ -2,7 +2,6 @@ package io.thalweg.cli.copy;
 
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
-import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RejectedException;
@@ -10,7 +9,6 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.TopicSummary;
-import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.ExportedAccess;
@@ -58,6 +56,10 @@ public final class SourceCluster {
 
     public SourceCluster(ThalwegClient client) {
         this.client = client;
+    }
+
+    public void requireLevel() {
+        LevelCheck.require(client.admin(), "source");
     }
 
     public Copying logs() {
@@ -113,50 +115,33 @@ public final class SourceCluster {
         }
     }
 
-    /** Whether the cluster can tell which transactions belong to a cut. */
-    public boolean hasCuts() {
-        return Workers.await(client.admin().describeFeatures()).finalised() >= Cut.FEATURE_LEVEL;
-    }
-
     /**
-     * Takes a cut with the offsets of the groups.
+     * Takes a cut with whole transactions and the offsets of the groups.
      *
      * @param queues read before this call; null to leave out groups and queues
-     * @param whole whether to keep transactions whole, which needs {@link #hasCuts}
      */
-    public Cut cut(Cut request, Collection<TopicShape> topics, @Nullable Map<String, QueueCopy> queues, boolean whole) {
-        ClusterCut decided = whole ? logs().cut(TopicShape.ids(topics)).orElseThrow(SourceCluster::lacksCuts) : null;
-        return withPositions(request, topics, queues, decided);
+    public Cut cut(Cut request, Collection<TopicShape> topics, @Nullable Map<String, QueueCopy> queues) {
+        return withPositions(request, queues, logs().cut(TopicShape.ids(topics)).orElseThrow());
     }
 
-    /** As {@link #cut} with whole transactions, but the cut lacks the logs of unavailable partitions. */
+    /** As {@link #cut}, but the cut lacks the logs of unavailable partitions. */
     public Cut partialCut(Cut request, Collection<TopicShape> topics, @Nullable Map<String, QueueCopy> queues) {
-        ClusterCut decided = logs().partialCut(TopicShape.ids(topics)).orElseThrow(SourceCluster::lacksCuts);
-        return withPositions(request, topics, queues, decided);
+        return withPositions(
+                request, queues, logs().partialCut(TopicShape.ids(topics)).orElseThrow());
     }
 
-    private static ThalwegException lacksCuts() {
-        return RetryNotes.Side.SOURCE.failure(
-                ErrorReason.TIMED_OUT, "a broker of the source has not reached feature level 5 yet");
-    }
-
-    private Cut withPositions(
-            Cut request,
-            Collection<TopicShape> topics,
-            @Nullable Map<String, QueueCopy> queues,
-            @Nullable ClusterCut decided) {
+    private static Cut withPositions(Cut request, @Nullable Map<String, QueueCopy> queues, ClusterCut decided) {
         if (queues == null) {
             return request.with(ReaderPositions.NONE, decided);
         }
-        var groups = new TreeMap<>(decided == null ? groups(topics) : decided.positions());
+        var groups = new TreeMap<>(decided.positions());
         groups.keySet().removeIf(group -> group.startsWith(CHECKPOINT_GROUPS));
         return request.with(new ReaderPositions(groups, queues, GroupSettings.NONE), decided);
     }
 
     /** Warns if a mirror has written topics of the cut, because copied batches do not show their transactions. */
     public static void warnOfStandby(Cut cut, Consumer<String> notes) {
-        ClusterCut decided = cut.transactions();
-        if (decided != null && decided.positions().containsKey(CHECKPOINT_GROUPS + "mirror")) {
+        if (cut.decided().positions().containsKey(CHECKPOINT_GROUPS + "mirror")) {
             notes.accept(
                     "the source is the target of a mirror, and is not promoted, so this copy can contain a part of a mirrored transaction");
         }
@@ -164,28 +149,14 @@ public final class SourceCluster {
 
     /** Whether these are exactly the chosen topics of a cut. A transaction may have written to a new partition. */
     public static boolean matches(Cut cut, Collection<TopicShape> topics, Predicate<String> chosen) {
-        ClusterCut decided = cut.transactions();
+        ClusterCut decided = cut.decided();
         Set<String> names = TopicShape.ids(topics).keySet();
-        return decided == null
-                || (decided.topics().keySet().stream().allMatch(name -> names.contains(name) || !chosen.test(name))
-                        && decided.logs()
-                                .keySet()
-                                .equals(topics.stream()
-                                        .flatMap(topic -> topic.logs().stream())
-                                        .collect(Collectors.toSet())));
-    }
-
-    /** The positions in these topics, by group. */
-    public Map<String, Map<TopicPartition, CommittedOffset>> groups(Collection<TopicShape> topics) {
-        Map<String, UUID> ids = TopicShape.ids(topics);
-        Map<String, Map<TopicPartition, CommittedOffset>> groups = new ConcurrentHashMap<>();
-        Workers.each(
-                logs().groups().stream()
-                        .filter(group -> !group.startsWith(CHECKPOINT_GROUPS))
-                        .toList(),
-                group -> groups.put(group, logs().positions(group, ids)));
-        groups.values().removeIf(Map::isEmpty);
-        return new TreeMap<>(groups);
+        return decided.topics().keySet().stream().allMatch(name -> names.contains(name) || !chosen.test(name))
+                && decided.logs()
+                        .keySet()
+                        .equals(topics.stream()
+                                .flatMap(topic -> topic.logs().stream())
+                                .collect(Collectors.toSet()));
     }
 
     /** Whether the user may describe a group or queue of this name. A cut omits the others. */
@@ -218,15 +189,6 @@ public final class SourceCluster {
             Collection<TopicShape> topics,
             Consumer<String> notes,
             Consumer<QueueState> onState) {
-        if (queues.isEmpty()) {
-            return queues;
-        }
-        if (Workers.await(client.admin().describeFeatures()).finalised() < QueueCopy.STATE_LEVEL) {
-            notes.accept("the source is below feature level 4, so these queues are copied with their start"
-                    + " offsets only, and repeat the later jobs that they have finished: "
-                    + Words.printable(String.join(", ", queues.keySet())));
-            return queues;
-        }
         Map<String, UUID> ids = TopicShape.ids(topics);
         Map<String, QueueCopy> complete = new TreeMap<>();
         List<Runnable> exports = new ArrayList<>();

@@ -87,18 +87,6 @@ public final class TargetAccess {
         return Workers.await(target.admin().describeFeatures()).finalised() >= RoleRule.FEATURE_LEVEL;
     }
 
-    /** Omits the ACLs of roles if the target cannot store them. They only allow, so that cannot widen access. */
-    public static ExportedAccess supportedPart(ThalwegClient target, ExportedAccess access, Consumer<String> notes) {
-        ExportAccessResponse entries = decode(access);
-        if (entries.getRoleRulesCount() == 0 || supportsRoles(target)) {
-            return access;
-        }
-        notes.accept("not copied: the ACLs of roles (" + entries.getRoleRulesCount()
-                + "), because the target is below feature level " + RoleRule.FEATURE_LEVEL
-                + "; see `thalweg cluster features`");
-        return encode(access.mode(), entries.toBuilder().clearRoleRules().build());
-    }
-
     /** Returns the quotas if the caller may manage them. In an open cluster without users and ACLs, anyone may. */
     public static Optional<List<Quota>> quotasIfPermitted(ThalwegClient client) {
         try {
@@ -112,7 +100,7 @@ public final class TargetAccess {
     }
 
     public static void copy(ThalwegClient target, ExportedAccess access, Consumer<String> notes) {
-        for (String user : target.copying().importAccess(supportedPart(target, access, notes))) {
+        for (String user : target.copying().importAccess(access)) {
             notes.accept("user " + user
                     + " already exists in the target: its ACLs are copied, but it keeps its password and tokens");
         }

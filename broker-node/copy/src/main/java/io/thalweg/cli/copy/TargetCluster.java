@@ -18,7 +18,6 @@ import io.thalweg.client.api.copy.Copying;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
 import java.util.Collections;
@@ -40,14 +39,6 @@ import org.jspecify.annotations.Nullable;
 /** The cluster that a restore or a mirror writes: its topics, and the checkpoints of their logs. For one thread. */
 public final class TargetCluster {
 
-    private static final int FEATURE_LEVEL = 2;
-
-    /** From this level on, the target has all topic settings, and gaps with an append time. */
-    private static final int FULL_FEATURE_LEVEL = 3;
-
-    private static final int TIERING_FEATURE_LEVEL = 4;
-    private static final int DECLARED_SIZES_FEATURE_LEVEL = 6;
-
     /**
      * What tells one copy from another.
      *
@@ -68,17 +59,13 @@ public final class TargetCluster {
     private final TargetOptions options;
     private final Job job;
     private final Consumer<String> notes;
-    private final Level2Settings level2Settings;
 
     /** By the partition of the source. */
     private final Map<TopicPartition, TargetLog> logs = new ConcurrentHashMap<>();
 
     private final Map<TopicPartition, CommittedOffset> saved = new HashMap<>();
-    /** The topics whose new settings a queue in the target does not allow, by name. */
+    /** The topics whose new settings the target has rejected, by name. An outdated queue there may be the cause. */
     private final Map<String, Postponed> postponed = new ConcurrentHashMap<>();
-
-    /** The target's feature level when it was last asked. */
-    private int featureLevel;
 
     private StoredLogs storedLogs;
     private @Nullable TopicHistories histories;
@@ -96,7 +83,6 @@ public final class TargetCluster {
         this.options = options;
         this.job = job;
         this.notes = notes;
-        this.level2Settings = new Level2Settings(notes);
     }
 
     /** The name of a matching {@link Job} that has checkpoints in topics that still exist. */
@@ -155,20 +141,7 @@ public final class TargetCluster {
 
     /** Fails as {@link #prepare} would, and changes nothing. */
     public void check(List<TopicShape> sources) {
-        inspect(supported(sources), null);
-    }
-
-    /** Returns the topics with those of their settings that the target supports. */
-    private List<TopicShape> supported(List<TopicShape> sources) {
-        requireFeatureLevel(FEATURE_LEVEL, "to accept copies");
-        if (featureLevel < FULL_FEATURE_LEVEL) {
-            return sources.stream().map(level2Settings::reduce).toList();
-        }
-        return sources.stream()
-                .map(topic -> featureLevel < TIERING_FEATURE_LEVEL ? level2Settings.withoutTiering(topic) : topic)
-                .map(topic -> featureLevel < DECLARED_SIZES_FEATURE_LEVEL ? level2Settings.withSizeLimit(topic) : topic)
-                .map(topic -> featureLevel < FeatureLevel.KEY_INDEX ? level2Settings.withoutKeyIndex(topic) : topic)
-                .toList();
+        inspect(sources, null);
     }
 
     /** @param report receives the topics that are in the way; null if they prevent the copy */
@@ -207,8 +180,7 @@ public final class TargetCluster {
     }
 
     /** Creates, grows and alters topics to be like these. If one is in the way, nothing is changed. */
-    public void prepare(List<TopicShape> topics) {
-        List<TopicShape> sources = supported(topics);
+    public void prepare(List<TopicShape> sources) {
         Present present = inspect(sources, null);
         Workers.each(sources, source -> prepare(source, present));
         // Before the first record: a log with records and no checkpoint is somebody else's.
@@ -216,8 +188,7 @@ public final class TargetCluster {
     }
 
     /** As {@link #prepare}, for a mirror. Once it has begun, it sets aside the topics that it cannot prepare. */
-    public void prepareOthers(List<TopicShape> topics, CopyReport report) {
-        List<TopicShape> sources = supported(topics);
+    public void prepareOthers(List<TopicShape> sources, CopyReport report) {
         Present present = inspect(sources, report);
         Workers.each(
                 sources.stream()
@@ -272,18 +243,6 @@ public final class TargetCluster {
         }
         saveCheckpoints();
         return true;
-    }
-
-    /** @param purpose completes the error message */
-    public void requireFeatureLevel(int level, String purpose) {
-        featureLevel = Workers.await(client.admin().describeFeatures()).finalised();
-        if (featureLevel < level) {
-            throw new CommandFailure(
-                    ExitCode.REFUSED,
-                    "FEATURE_LEVEL_UNSUPPORTED",
-                    "the target requires feature level " + level + " " + purpose,
-                    "upgrade its brokers, then run `thalweg cluster features --finalise " + level + "` there");
-        }
     }
 
     private void requireRoom(
@@ -344,43 +303,36 @@ public final class TargetCluster {
     }
 
     private TargetLog open(StoredLogs access, TopicShape source, LogName name, Checkpoint from) {
-        return new TargetLog(
-                access, name, source.id(), from, job.mayShift(), featureLevel >= FULL_FEATURE_LEVEL, sizes);
+        return new TargetLog(access, name, source.id(), from, job.mayShift(), sizes);
     }
 
     private NewTopic newTopic(TopicShape source) {
         int replicas = options.replicas(source);
-        return new NewTopic(nameOf(source), source.partitions(), replicas, complete(settings(source, replicas)));
-    }
-
-    private Map<String, String> settings(TopicShape source, int replicas) {
-        Map<String, String> settings = options.settings(source, replicas);
-        settings.keySet().removeIf(key -> featureLevel < FeatureLevel.TOPIC_DEFAULTS && TopicDefaults.isEntry(key));
-        return settings;
+        return new NewTopic(
+                nameOf(source), source.partitions(), replicas, complete(options.settings(source, replicas)));
     }
 
     /** Names every default and every value that depends on one, so that the target's defaults do not apply. */
-    private Map<String, String> complete(Map<String, String> settings) {
+    private static Map<String, String> complete(Map<String, String> settings) {
         Map<String, String> all = new HashMap<>(settings);
-        if (featureLevel >= FeatureLevel.TOPIC_DEFAULTS) {
-            for (String name : TopicDefaults.NAMES) {
-                String builtIn = TopicDefaults.NONE.valueOf(name);
-                if (all.putIfAbsent(TopicDefaults.entryOf(name), builtIn) != null) {
-                    all.putIfAbsent(name, builtIn);
-                }
+        for (String name : TopicDefaults.NAMES) {
+            String builtIn = TopicDefaults.NONE.valueOf(name);
+            if (all.putIfAbsent(TopicDefaults.entryOf(name), builtIn) != null) {
+                all.putIfAbsent(name, builtIn);
             }
         }
         return all;
     }
 
     private boolean differs(TopicShape source, TopicShape found) {
-        return !settings(source, found.replicas()).equals(found.config()) || found.partitions() < source.partitions();
+        return !options.settings(source, found.replicas()).equals(found.config())
+                || found.partitions() < source.partitions();
     }
 
     private UUID alter(TopicShape source, TopicShape found) {
         postponed.remove(source.name());
         if (differs(source, found)) {
-            Map<String, String> settings = complete(settings(source, found.replicas()));
+            Map<String, String> settings = complete(options.settings(source, found.replicas()));
             Set<String> reset = new HashSet<>(found.config().keySet());
             reset.removeAll(settings.keySet());
             if (Boolean.parseBoolean(settings.get(TopicConfig.KEY_INDEX))) {
@@ -390,8 +342,7 @@ public final class TargetCluster {
                 Workers.await(client.admin()
                         .alterTopic(new TopicAlteration(found.name(), settings, reset, source.partitions())));
             } catch (RejectedException e) {
-                if (e.reason() != ErrorReason.INVALID_CONFIG
-                        || !String.valueOf(e.getMessage()).contains(" queue ")) {
+                if (e.reason() != ErrorReason.INVALID_CONFIG) {
                     throw e;
                 }
                 postponed.put(source.name(), new Postponed(source, e));
@@ -410,7 +361,7 @@ public final class TargetCluster {
         }
     }
 
-    /** Repeats the changes of settings that the target's queues prevented before they were brought up to date. */
+    /** Repeats the changes of settings that the target rejected before its queues were brought up to date. */
     public void retrySettings(CopyReport report) {
         if (!postponed.isEmpty()) {
             prepareOthers(postponed.values().stream().map(Postponed::source).toList(), report);

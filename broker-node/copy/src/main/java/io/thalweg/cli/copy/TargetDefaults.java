@@ -1,6 +1,5 @@
 package io.thalweg.cli.copy;
 
-import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.ClusterDefaults;
@@ -29,16 +28,8 @@ public final class TargetDefaults {
         this.report = report;
     }
 
-    /** Returns the defaults of a cluster; none if the broker's release has none. */
     public static ClusterDefaults read(Admin admin) {
-        try {
-            return Workers.await(admin.describeTopicDefaults());
-        } catch (ThalwegException e) {
-            if (e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-                throw e;
-            }
-            return new ClusterDefaults(Map.of(), Map.of());
-        }
+        return Workers.await(admin.describeTopicDefaults());
     }
 
     /** @param whole false for a copy of some topics, which only reports the defaults: the target may be shared */

@@ -45,10 +45,8 @@ public final class TargetGroups {
         boolean isNoNewer(TopicPartition partition, long offset, long epoch);
     }
 
-    /** The positions of one kind of group in the target. */
+    /** The positions of the groups in the target. */
     public interface Positions {
-        /** The name of that kind, which is also the name of its command. */
-        String kind();
 
         Map<TopicPartition, CommittedOffset> get(String group, Map<String, UUID> topics);
 
@@ -56,10 +54,6 @@ public final class TargetGroups {
     }
 
     private record OfConsumerGroups(Copying target) implements Positions {
-        @Override
-        public String kind() {
-            return "group";
-        }
 
         @Override
         public Map<TopicPartition, CommittedOffset> get(String group, Map<String, UUID> topics) {
@@ -92,13 +86,13 @@ public final class TargetGroups {
 
     public void place(Map<String, Map<TopicPartition, CommittedOffset>> groups) {
         placed.keySet().removeIf(key -> !groups.containsKey(key.group()));
-        report.tryEach(target.kind(), groups, (group, positions) -> place(group, positions, false));
+        report.tryEach("group", groups, (group, positions) -> place(group, positions, false));
     }
 
     /** For a promotion: whatever the target has in these partitions, the groups continue at these positions. */
     public void placeExactly(Map<String, Map<TopicPartition, CommittedOffset>> groups) {
         placed.clear();
-        report.tryEach(target.kind(), groups, (group, positions) -> place(group, positions, true));
+        report.tryEach("group", groups, (group, positions) -> place(group, positions, true));
     }
 
     /**
@@ -120,7 +114,7 @@ public final class TargetGroups {
             }
         }));
         report.tryEach(
-                target.kind(),
+                "group",
                 lowered,
                 (group, partitions) -> rewind(
                         group,
@@ -148,7 +142,7 @@ public final class TargetGroups {
                         ids.put(partition.topic(), log(partition).name().topicId()));
         Map<TopicPartition, CommittedOffset> present = new HashMap<>(target.get(group, ids));
         if (present.entrySet().stream().anyMatch(now -> hasReadOn(now.getKey(), now.getValue(), before))) {
-            report.note(ahead(target.kind(), group));
+            report.note(ahead("group", group));
             present.clear();
         }
         present.keySet().retainAll(lowered);
@@ -200,9 +194,9 @@ public final class TargetGroups {
                 wanted.put(key.log().partition(), merged);
             }
             if (now.offset() > merged.offset()) {
-                report.note(setBack(target.kind(), group, key.log(), now.offset(), merged.offset()));
+                report.note(setBack("group", group, key.log(), now.offset(), merged.offset()));
             } else if (now.offset() > next.target().offset() && next.done() == Long.MAX_VALUE) {
-                report.note(ahead(target.kind(), group));
+                report.note(ahead("group", group));
             }
         });
         target.set(group, wanted, ids);

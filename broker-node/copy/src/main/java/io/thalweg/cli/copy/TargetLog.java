@@ -21,7 +21,7 @@ import java.util.UUID;
  */
 public final class TargetLog {
 
-    /** Brokers before 0.5.0, and those that are short of memory, store little more of one call. */
+    /** A broker that is short of memory stores little more of one call. */
     private static final int MIN_APPEND_BATCHES = 2_000;
 
     private static final int MAX_APPEND_BATCHES = 64_000;
@@ -35,7 +35,6 @@ public final class TargetLog {
     private final LogName name;
     private final UUID sourceTopicId;
     private final boolean mayShift;
-    private final boolean timedGaps;
     private final TransferSizes.OfLog appends;
     private int appendBatches = MAX_APPEND_BATCHES;
     private volatile Checkpoint state;
@@ -44,18 +43,9 @@ public final class TargetLog {
     /** The topic for which the batches that are being written have their checksums. */
     private UUID checksumTopicId;
 
-    /**
-     * @param mayShift whether a record whose offset is taken may get a higher one
-     * @param timedGaps whether the target supports gaps with an append time
-     */
+    /** @param mayShift whether a record whose offset is taken may get a higher one */
     public TargetLog(
-            StoredLogs logs,
-            LogName name,
-            UUID sourceTopicId,
-            Checkpoint from,
-            boolean mayShift,
-            boolean timedGaps,
-            TransferSizes sizes) {
+            StoredLogs logs, LogName name, UUID sourceTopicId, Checkpoint from, boolean mayShift, TransferSizes sizes) {
         this.appends = sizes.forLog();
         this.logs = logs;
         this.name = name;
@@ -63,7 +53,6 @@ public final class TargetLog {
         this.checksumTopicId = sourceTopicId;
         this.state = from;
         this.mayShift = mayShift;
-        this.timedGaps = timedGaps;
     }
 
     public LogName name() {
@@ -199,7 +188,7 @@ public final class TargetLog {
             kept.stream()
                     .filter(batch -> !batch.control() || isTimedGap(batch))
                     .reduce((earlier, later) -> later)
-                    .filter(last -> timedGaps && last.control())
+                    .filter(StoredBatch::control)
                     .ifPresent(gap -> fill(kept, gap.nextOffset(), gap.appendTime()));
             fill(kept, end, 0);
             state = state.doneTo(end);

@@ -12,7 +12,6 @@ import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.admin.queue.QueueDescription;
-import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.QueueState;
 import java.util.HashMap;
 import java.util.HashSet;
@@ -20,14 +19,12 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.TreeMap;
-import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
 /** Gives the target the queues of a source, with their settings and progress. */
 public final class TargetQueues {
-    private static final int QUEUE_LEVEL = 3;
     private static final String DELIVERY_LIMIT = "share.delivery.count.limit";
 
     private final ThalwegClient client;
@@ -35,15 +32,12 @@ public final class TargetQueues {
     private final Map<TopicPartition, TargetLog> logs;
     private final boolean overwrite;
     private final CopyReport report;
-    /** For a target at feature level 3, which accepts only start offsets. */
-    private final TargetGroups offsets;
 
     /** The settings that each queue was last given. */
     private final Map<String, Wanted> configured = new ConcurrentHashMap<>();
 
     private final Map<String, QueueProgress> progress = new ConcurrentHashMap<>();
     private final Set<String> placed = ConcurrentHashMap.newKeySet();
-    private int featureLevel;
 
     /** @param copiedDeadLetterTopic the name of the dead-letter topic's copy; null if it is not copied */
     private record Wanted(
@@ -60,20 +54,11 @@ public final class TargetQueues {
         this.logs = logs;
         this.overwrite = overwrite;
         this.report = report;
-        this.offsets = new TargetGroups(new OfQueues(admin.queues()), logs, TargetGroups.History.UNKNOWN, report);
-    }
-
-    /** Whether the target imports complete states, and supports {@link #hold}. */
-    public boolean acceptsStates() {
-        if (featureLevel < QueueCopy.STATE_LEVEL) {
-            featureLevel = Workers.await(admin.describeFeatures()).finalised();
-        }
-        return featureLevel >= QueueCopy.STATE_LEVEL;
     }
 
     /** Returns those of these queues that have members in the target. */
     public List<String> withMembers(Set<String> names) {
-        return StoredQueues.names(admin.queues()).orElse(List.of()).stream()
+        return Workers.await(admin.queues().listNames()).stream()
                 .filter(names::contains)
                 .filter(name -> !Workers.await(admin.queues().describeStored(name))
                         .members()
@@ -83,9 +68,6 @@ public final class TargetQueues {
 
     /** Keeps running workers away from the logs that are still empty, until {@link #place} has marked finished jobs. */
     public void hold(Map<String, QueueCopy> queues) {
-        if (queues.isEmpty() || !acceptsStates()) {
-            return;
-        }
         report.tryEach("queue", queues, (name, queue) -> {
             configure(name, queue.settings());
             for (TopicPartition partition : queue.startOffsets().keySet()) {
@@ -192,41 +174,17 @@ public final class TargetQueues {
         configured.keySet().retainAll(queues.keySet());
         progress.keySet().retainAll(queues.keySet());
         placed.clear();
-        if (queues.isEmpty()) {
-            return;
-        }
-        if (acceptsStates()) {
-            report.tryEach("queue", queues, (name, queue) -> {
-                configure(name, queue.settings());
-                progress.computeIfAbsent(name, unused -> new QueueProgress(client, name, report))
-                        .place(queue, logs, exactly);
-                placed.add(name);
-            });
-        } else if (featureLevel == QUEUE_LEVEL) {
-            placeStartOffsets(queues);
-        } else {
-            report.note("these queues are not copied, because the target is below feature level 3: "
-                    + Words.printable(String.join(", ", queues.keySet())) + "; their workers cannot run there");
-        }
+        report.tryEach("queue", queues, (name, queue) -> {
+            configure(name, queue.settings());
+            progress.computeIfAbsent(name, unused -> new QueueProgress(client, name, report))
+                    .place(queue, logs, exactly);
+            placed.add(name);
+        });
     }
 
     /** Whether the last {@link #place} has imported the states of all these queues. */
     public boolean isComplete(Set<String> names) {
         return placed.containsAll(names);
-    }
-
-    private void placeStartOffsets(Map<String, QueueCopy> queues) {
-        Map<String, Map<TopicPartition, CommittedOffset>> positions = new ConcurrentHashMap<>();
-        report.tryEach("queue", queues, (name, queue) -> {
-            configure(name, queue.settings());
-            positions.put(name, asPositions(queue.startOffsets()));
-            queue.states().forEach((partition, state) -> {
-                if (state.readPosition() > queue.startOffsets().getOrDefault(partition, 0L)) {
-                    report.note(QueueCopy.startOnly(name, partition, "the target is below feature level 4"));
-                }
-            });
-        });
-        offsets.place(positions);
     }
 
     private void configure(String name, Map<String, String> source) {
@@ -311,33 +269,6 @@ public final class TargetQueues {
                     "queue " + Words.printable(name) + " has another order in the source, so it repeats the jobs above"
                             + " its start offsets that were finished only in the target");
             Workers.await(admin.queues().alter(name, changed, Set.of()));
-        }
-    }
-
-    private static Map<TopicPartition, CommittedOffset> asPositions(Map<TopicPartition, Long> startOffsets) {
-        Map<TopicPartition, CommittedOffset> positions = new HashMap<>();
-        startOffsets.forEach((partition, offset) -> positions.put(partition, CommittedOffset.of(offset)));
-        return positions;
-    }
-
-    private record OfQueues(QueueAdmin queues) implements TargetGroups.Positions {
-        @Override
-        public String kind() {
-            return "queue";
-        }
-
-        @Override
-        public Map<TopicPartition, CommittedOffset> get(String group, Map<String, UUID> topics) {
-            return asPositions(Workers.await(queues.describeStored(group)).startOffsets());
-        }
-
-        @Override
-        public void set(String group, Map<TopicPartition, CommittedOffset> positions, Map<String, UUID> topics) {
-            Map<TopicPartition, Long> to = new HashMap<>();
-            positions.forEach((partition, position) -> to.put(partition, position.offset()));
-            if (!to.isEmpty()) {
-                Workers.await(queues.applyReset(new OffsetPlan(group, Map.of(), to), false));
-            }
         }
     }
 }

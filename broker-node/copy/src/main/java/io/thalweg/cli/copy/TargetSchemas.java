@@ -124,11 +124,7 @@ public final class TargetSchemas {
                 reportExtraVersions(index, subjects.keySet(), present.values());
             }
         } catch (ThalwegException e) {
-            if (!wanted.isEmpty() || e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
-                throw explain(e);
-            }
-            report.note("the settings of the schema registry are not copied: " + e.getMessage());
-            return;
+            throw explain(e);
         }
         report.noteIfContinuous(
                 "the target accepts no new schemas from applications until a run with --until-end completes,"
@@ -160,11 +156,7 @@ public final class TargetSchemas {
     /** Keeps the target from assigning the ids up to this one, which would misread copied records that have them. */
     public void reserve(int id) {
         if (id > reservedId) {
-            try {
-                Workers.await(target.importSchemas(List.of(), List.of(), id));
-            } catch (ThalwegException e) {
-                ClusterSchemas.rethrowUnlessUnsupported(e);
-            }
+            Workers.await(target.importSchemas(List.of(), List.of(), id));
             reservedId = id;
         }
     }
@@ -367,8 +359,6 @@ public final class TargetSchemas {
 
     private static RuntimeException explain(ThalwegException failure) {
         String remedy = switch (failure.reason()) {
-            case FEATURE_LEVEL_UNSUPPORTED ->
-                "upgrade the target's brokers, then run `thalweg cluster features --finalise 4` there";
             case SCHEMA_CONFLICT ->
                 "records contain schema ids, so the ids cannot change; use another target, or delete"
                         + " the conflicting version permanently in the target and, if its id conflicts and no"

@@ -65,7 +65,6 @@ final class Mirror implements CopySource {
     private final Set<String> withheld = new HashSet<>();
 
     private GroupSettings settings = GroupSettings.NONE;
-    private boolean whole;
     private boolean statesAreCheap = true;
 
     /** Whether the next cut and the present one have group settings and all states of queues. */
@@ -99,16 +98,12 @@ final class Mirror implements CopySource {
 
     @Override
     public void open() {
-        whole = target.storesCuts() && source.hasCuts();
+        // In this step, so that a continuous mirror waits for a source without a metadata quorum.
+        source.requireLevel();
         if (withGroups) {
             target.followDeletionsOf(source::isVisible);
         }
         adopt(source.topics(choice, target.copiedTopics()));
-        if (!whole) {
-            rules.notes()
-                    .accept("the " + (target.storesCuts() ? "source" : "target")
-                            + " is below feature level 5, so the copy can end with a part of a running transaction");
-        }
     }
 
     @Override
@@ -131,14 +126,14 @@ final class Mirror implements CopySource {
         Cut cut;
         try {
             Map<String, QueueCopy> queues = withGroups ? queues() : null;
-            cut = whole && rules.continuous()
+            cut = rules.continuous()
                     ? offline.narrow(
                             source.partialCut(request, topics.values(), queues),
                             lanes.values().stream()
                                     .map(lane -> lane.log().name())
                                     .toList(),
                             this::isTransactional)
-                    : source.cut(request, topics.values(), queues, whole);
+                    : source.cut(request, topics.values(), queues);
         } catch (RejectedException e) {
             // The run continues without the topics that its user may not read.
             topics.values()
@@ -156,9 +151,6 @@ final class Mirror implements CopySource {
                 .toList();
         if (!SourceCluster.matches(cut, included, topic -> isChosen(topic) && !omitted.contains(topic))) {
             followTopics(false);
-            return Optional.empty();
-        }
-        if (!whole && followTopics(false)) {
             return Optional.empty();
         }
         if (withGroups && detailsDue) {
@@ -263,14 +255,12 @@ final class Mirror implements CopySource {
         return choice.has(topic) && !report.isIncomplete(topic);
     }
 
-    /** Returns whether a topic is new or has changed. */
-    private boolean followTopics(boolean thorough) {
+    private void followTopics(boolean thorough) {
         List<TopicShape> changed = changedTopics(thorough);
         // A new ACL reveals a topic and its subjects without a new revision of the registry.
         if (!changed.isEmpty() && (schemas == null || schemas.tryCopy())) {
             adopt(changed);
         }
-        return !changed.isEmpty();
     }
 
     private void withSchemas(Consumer<MirroredSchemas> work) {
@@ -314,8 +304,7 @@ final class Mirror implements CopySource {
 
     private SourceLane newLane(TopicShape topic, TopicPartition partition) {
         TargetLog copy = requireNonNull(target.cluster().logs().get(partition));
-        var log = new MirroredLog(
-                sourceLogs, topic, partition.partition(), copy, whole ? target.staging(copy) : null, rules);
+        var log = new MirroredLog(sourceLogs, topic, partition.partition(), copy, target.staging(copy), rules);
         withSchemas(log::waitFor);
         return new SourceLane(log, source::isDeleted, report, rules);
     }

@@ -6,6 +6,7 @@ import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.CopyRunner;
 import io.thalweg.cli.copy.CopySource;
 import io.thalweg.cli.copy.Cut;
+import io.thalweg.cli.copy.LevelCheck;
 import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetAccess;
@@ -89,6 +90,7 @@ public record MirrorRun(Rules rules, Terminal terminal, CopyReport report, Mirro
                 true,
                 () -> new TopicDefaults(TargetDefaults.read(reader.admin()).effective()));
         if (rules.access().copiesOnce()) {
+            source.requireLevel();
             ExportedAccess access = source.access(WITHOUT_ACCESS);
             TargetAccess.check(writer, access, WITHOUT_ACCESS);
             TargetAccess.copy(writer, access, report::note);
@@ -124,6 +126,7 @@ public record MirrorRun(Rules rules, Terminal terminal, CopyReport report, Mirro
     }
 
     private MirrorTarget target(ThalwegClient writer, boolean mayShift, Supplier<TopicDefaults> sourceDefaults) {
+        LevelCheck.require(writer.admin(), "target");
         var job = new TargetCluster.Job(MirrorTarget.JOB, "", mayShift);
         var cluster = new TargetCluster(writer, rules.target(), job, report::note);
         if (rules.continuous()) {

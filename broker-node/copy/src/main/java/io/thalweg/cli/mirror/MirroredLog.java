@@ -16,7 +16,6 @@ import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.schedule.StepResult;
 import io.thalweg.cli.mirror.staging.StagedLog;
 import io.thalweg.client.api.ErrorReason;
-import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
@@ -69,7 +68,7 @@ final class MirroredLog implements CopyLane {
     private final TombstoneWatch tombstones;
     private final TargetCleaning cleaning;
     private final TransferSizes.OfLog reads;
-    private final @Nullable StagedLog staging;
+    private final StagedLog staging;
 
     /** The source's own gaps among the staged batches, by end offset. In the staging, all gaps look alike. */
     private final NavigableMap<Long, StoredBatch> stagedGaps = new TreeMap<>();
@@ -80,7 +79,6 @@ final class MirroredLog implements CopyLane {
     private @Nullable SchemaGate schemas;
     private long next = UNKNOWN;
     private long epochBefore = UNKNOWN;
-    private boolean compacted;
     private int outdatedCuts;
     private long notedOffset = UNKNOWN;
 
@@ -107,14 +105,7 @@ final class MirroredLog implements CopyLane {
     /** Whether the target may have more than its checkpoint says, because a write has failed. */
     private boolean writeInDoubt;
 
-    /** @param staging null if transactions are not kept whole */
-    MirroredLog(
-            StoredLogs source,
-            TopicShape topic,
-            int partition,
-            TargetLog target,
-            @Nullable StagedLog staging,
-            Rules rules) {
+    MirroredLog(StoredLogs source, TopicShape topic, int partition, TargetLog target, StagedLog staging, Rules rules) {
         this.staging = staging;
         this.source = source;
         this.topic = topic;
@@ -185,17 +176,7 @@ final class MirroredLog implements CopyLane {
     @Override
     public StepResult copy(Cut cut) {
         if (goal == null || goal.cut().number() != cut.number()) {
-            // Only a cleaning that was seen before this end was read is harmless.
-            compacted = false;
-            try {
-                goal = new Goal(cut, CutScan.of(cut, name, () -> source.ends(name)));
-            } catch (RetriableException e) {
-                // Without a metadata quorum, a leader serves records but not its end.
-                if (rules.continuous() && follow()) {
-                    return StepResult.ADVANCED;
-                }
-                throw e;
-            }
+            goal = new Goal(cut, new CutScan(cut.decided(), name));
             sourceEnd = goal.scan().end();
             needsCut = false;
         }
@@ -215,8 +196,7 @@ final class MirroredLog implements CopyLane {
         }
         scan.requireStart(skippedTo);
         skippedTo = 0;
-        // Without the source's help, any removed record may have its successor beyond the end.
-        if (scan.isOutdated() || (compacted && staging == null)) {
+        if (scan.isOutdated()) {
             SourceCluster.requireAheadOfCompaction(name, rules.continuous() ? 0 : ++outdatedCuts);
             return StepResult.OUTDATED;
         }
@@ -235,8 +215,7 @@ final class MirroredLog implements CopyLane {
         long end = Math.min(stagedEnd, requireNonNull(reached).content().prefixEnd());
         long from = target.checkpoint().done();
         if (from < end) {
-            StagedLog staged = requireNonNull(staging);
-            reads.run(maxBytes -> write(withGaps(staged.read(from, end, maxBytes), from), staged::publish));
+            reads.run(maxBytes -> write(withGaps(staging.read(from, end, maxBytes), from), staging::publish));
         }
         stagedGaps.headMap(target.checkpoint().done(), true).clear();
         return target.checkpoint().done() < end ? StepResult.ADVANCED : published(requireNonNull(goal));
@@ -283,7 +262,7 @@ final class MirroredLog implements CopyLane {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;
             }
-            if (toward != null && staging != null) {
+            if (toward != null) {
                 toward.scan().outOfRange(next);
             }
             next = UNKNOWN;
@@ -366,7 +345,7 @@ final class MirroredLog implements CopyLane {
 
     /** Whether every cut at which the target can end allows this batch. A cleaning hides transactions. */
     private boolean isDirect(SourceBatch batch, SourceRead read, @Nullable Goal toward) {
-        if (staging == null || batch.batch().offset() < target.checkpoint().recordsEnd()) {
+        if (batch.batch().offset() < target.checkpoint().recordsEnd()) {
             return true;
         }
         boolean plain = !batch.isTransactional() && read.compactedEnd() == 0;
@@ -378,7 +357,7 @@ final class MirroredLog implements CopyLane {
     }
 
     private boolean stage(List<StoredBatch> batches) {
-        if (!requireNonNull(staging).write(batches, topic.partitions())) {
+        if (!staging.write(batches, topic.partitions())) {
             return false;
         }
         for (StoredBatch batch : batches) {
@@ -395,7 +374,6 @@ final class MirroredLog implements CopyLane {
 
     private void advance(List<SourceBatch> stored, @Nullable Goal toward) {
         for (SourceBatch each : stored) {
-            compacted |= each.batch().isCompactedFrom(next);
             next = each.batch().nextOffset();
             epochBefore = each.batch().leaderEpoch();
             if (toward != null) {
@@ -450,12 +428,12 @@ final class MirroredLog implements CopyLane {
             throw CopyFailures.otherHistory(name);
         }
         // What the source has deleted may be staged.
-        long kept = staging != null && ends.logStart() > copied.done() ? staging.findEnd() : 0;
+        long kept = ends.logStart() > copied.done() ? staging.findEnd() : 0;
         long done = Math.max(kept, copied.done());
         if (ends.logStart() > done) {
             skippedTo = ends.logStart();
             // The next cut has the output of the records that Kafka Streams has purged.
-            if (done > 0 && !(staging != null && topic.isRepartition())) {
+            if (done > 0 && !topic.isRepartition()) {
                 rules.losses().lost(name, done, ends.logStart());
             }
         }
@@ -463,7 +441,7 @@ final class MirroredLog implements CopyLane {
             cleaning.skipTo(ends.highWatermark());
         }
         if (kept > copied.done()) {
-            requireNonNull(staging).write(List.of(LogCut.gap(ends.logStart(), ends.logStart())), topic.partitions());
+            staging.write(List.of(LogCut.gap(ends.logStart(), ends.logStart())), topic.partitions());
             stagedEnd = ends.logStart();
         } else {
             target.startAt(ends.logStart());

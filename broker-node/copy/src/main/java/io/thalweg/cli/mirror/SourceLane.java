@@ -9,7 +9,6 @@ import io.thalweg.cli.mirror.staging.OfflineTopics;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
-import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
 import java.util.OptionalLong;
 import java.util.function.Predicate;
@@ -36,8 +35,7 @@ final class SourceLane implements CopyLane {
 
     @Override
     public StepResult copy(Cut cut) {
-        ClusterCut decided = cut.transactions();
-        if (decided != null && !decided.logs().containsKey(log.name())) {
+        if (!cut.decided().logs().containsKey(log.name())) {
             return StepResult.DONE;
         }
         try {
@@ -49,7 +47,6 @@ final class SourceLane implements CopyLane {
             long since = failingSinceMillis.orElse(now);
             // The next cut may leave this topic out.
             if (rules.continuous()
-                    && decided != null
                     && RetryNotes.Side.of(e) == RetryNotes.Side.SOURCE
                     && Math.abs(now - since) >= OfflineTopics.GRACE_MILLIS) {
                 failingSinceMillis = OptionalLong.empty();

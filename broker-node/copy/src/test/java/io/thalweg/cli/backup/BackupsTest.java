@@ -340,7 +340,7 @@ final class BackupsTest {
                 .watchingTombstones(1_000, () -> now)
                 .after(earlier, backups.inventory());
         int cuts = 1;
-        while (lane.copy(Cut.request(cuts, now)) == StepResult.OUTDATED) {
+        while (lane.copy(source.cut(cuts, now)) == StepResult.OUTDATED) {
             cuts++;
         }
         Manifest.Log log = lane.log();

@@ -6,13 +6,16 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.ListedOffset;
+import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.api.copy.SourceRead;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
 import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Optional;
 import java.util.TreeMap;
@@ -31,6 +34,7 @@ public final class MemoryLog implements StoredLogs {
     private long start;
     private long localStart;
     private long expiredEnd;
+    private long compactedEnd;
     private long end;
     private long uncommitted;
     private long openFrom = Long.MAX_VALUE;
@@ -118,6 +122,7 @@ public final class MemoryLog implements StoredLogs {
     /** Compaction removes the batch that begins there. */
     public void compactAway(long offset) {
         batches.removeIf(batch -> batch.offset() == offset);
+        compactedEnd = end;
     }
 
     /** A cleaning takes so many offsets, which readers see as a gap. */
@@ -151,6 +156,15 @@ public final class MemoryLog implements StoredLogs {
     /** Moves all batches to the tier, where brokers do not validate epochs. */
     public void tier() {
         localStart = end;
+    }
+
+    /** Takes a cut of all that was appended so far. */
+    public Cut cut(long number, long nowMillis) {
+        var range = new ClusterCut.Log(start, end, end, epoch);
+        return Cut.request(number, nowMillis)
+                .with(
+                        ReaderPositions.NONE,
+                        new ClusterCut(nowMillis, Map.of(), Map.of(NAME, range), Map.of(), Map.of()));
     }
 
     /** By offset. */
@@ -207,6 +221,12 @@ public final class MemoryLog implements StoredLogs {
     public List<StoredBatch> read(LogName log, long offset, long epochBefore, int maxBytes) {
         readLimit = maxBytes;
         return read(log, offset, epochBefore);
+    }
+
+    @Override
+    public SourceRead readSource(LogName log, long offset, long epochBefore, int maxBytes) {
+        SourceRead read = StoredLogs.super.readSource(log, offset, epochBefore, maxBytes);
+        return new SourceRead(read.batches(), offset < compactedEnd ? compactedEnd : 0);
     }
 
     /** The size limit of the last read that had one. */

@@ -9,6 +9,7 @@ import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.cli.mirror.staging.StagedLog;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
@@ -20,13 +21,15 @@ final class ExpiryBehindJobTest {
     private final MemoryLog target = new MemoryLog();
     private final List<String> losses = new ArrayList<>();
     private final TransferSizes sizes = new TransferSizes(() -> 0);
+    private final SimulatedLogs hidden = new SimulatedLogs(() -> {});
+    private final TargetLog copy =
+            new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), Checkpoint.first("source"), true, sizes);
     private final MirroredLog log = new MirroredLog(
             source,
             new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, Map.of()),
             0,
-            new TargetLog(
-                    target, MemoryLog.NAME, MemoryLog.NAME.topicId(), Checkpoint.first("source"), true, false, sizes),
-            null,
+            copy,
+            new StagedLog(hidden, hidden, copy),
             new MirroredLog.Rules(
                     new LossReport(true, losses::add), true, () -> 1, note -> {}, sizes, false, count -> {}));
     private long cuts;
@@ -59,9 +62,9 @@ final class ExpiryBehindJobTest {
     }
 
     private void finish() {
-        Cut cut = Cut.request(++cuts, 1);
+        Cut cut = source.cut(++cuts, 1);
         for (StepResult result = log.copy(cut); result != StepResult.DONE; result = log.copy(cut)) {
-            cut = result == StepResult.OUTDATED ? Cut.request(++cuts, 1) : cut;
+            cut = result == StepResult.OUTDATED ? source.cut(++cuts, 1) : cut;
         }
     }
 }

@@ -11,7 +11,6 @@ import io.thalweg.cli.mirror.staging.Promotion;
 import io.thalweg.cli.mirror.staging.StoredCut;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.copy.LogName;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LostNumbers;
 import java.nio.ByteBuffer;
 import java.util.HashMap;
@@ -70,7 +69,7 @@ final class LostOffsetsSimulationTest {
         var logs = new SimulatedLogs(() -> {});
         LogName early = SimulatedLogs.name("early", 0);
         LogName late = SimulatedLogs.name("late", 0);
-        var gap = new FinalGap(logs, FeatureLevel.WIDE_GAPS, 0);
+        var gap = new FinalGap(logs, 0);
         assertThat(gap.append(late, 0, new LostNumbers(0))).isTrue();
         Map<LogName, Long> ends = new HashMap<>();
         for (LogName log : List.of(early, late)) {
@@ -100,7 +99,7 @@ final class LostOffsetsSimulationTest {
 
     private void skip(MirrorSimulation world, List<StoredCut> cuts) {
         interruptedGaps++;
-        var gap = new FinalGap(world.target, FeatureLevel.WIDE_GAPS, 0);
+        var gap = new FinalGap(world.target, 0);
         cuts.stream()
                 .filter(PromotedNumbers::mayHaveLost)
                 .flatMap(cut -> PromotedNumbers.tails(cut, world.now()).stream())

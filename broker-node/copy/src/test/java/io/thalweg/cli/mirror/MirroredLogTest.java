@@ -10,6 +10,7 @@ import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.copy.schedule.StepResult;
+import io.thalweg.cli.mirror.staging.StagedLog;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RetriableException;
 import io.thalweg.client.api.ThalwegException;
@@ -32,6 +33,7 @@ final class MirroredLogTest {
 
     private final MemoryLog source = new MemoryLog();
     private final MemoryLog target = new MemoryLog();
+    private final SimulatedLogs hidden = new SimulatedLogs(() -> {});
     private final List<String> losses = new ArrayList<>();
 
     private Map<String, String> settings = Map.of();
@@ -44,16 +46,19 @@ final class MirroredLogTest {
 
         Checkpoint finish() {
             Cut cut = cuts.get();
-            for (StepResult result = log.copy(cut); result != StepResult.DONE; result = log.copy(cut)) {
+            boolean staged = false;
+            for (StepResult result = log.copy(cut); result != StepResult.DONE; ) {
                 cut = result == StepResult.OUTDATED ? cuts.get() : cut;
+                staged |= result == StepResult.STAGED;
+                result = staged ? log.publish() : log.copy(cut);
             }
             return copy.checkpoint();
         }
     }
 
     private Life start(Checkpoint from) {
-        var copy = new TargetLog(
-                target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true, false, new TransferSizes(() -> 0));
+        var copy =
+                new TargetLog(target, MemoryLog.NAME, MemoryLog.NAME.topicId(), from, true, new TransferSizes(() -> 0));
         var topic = new TopicShape("orders", MemoryLog.NAME.topicId(), 1, 1, settings);
         var rules = new MirroredLog.Rules(
                 new LossReport(skipLost, losses::add),
@@ -63,7 +68,10 @@ final class MirroredLogTest {
                 new TransferSizes(() -> 0),
                 false,
                 count -> {});
-        return new Life(copy, new MirroredLog(source, topic, 0, copy, null, rules), () -> Cut.request(++cuts, now));
+        return new Life(
+                copy,
+                new MirroredLog(source, topic, 0, copy, new StagedLog(hidden, hidden, copy), rules),
+                () -> source.cut(++cuts, now));
     }
 
     private Life start() {
@@ -476,23 +484,5 @@ final class MirroredLogTest {
         start().finish();
 
         assertThat(losses).isEmpty();
-    }
-
-    @Test
-    void shouldNotShiftWhereThatIsNotAllowed() {
-        source.produce(1);
-        target.elect();
-        var exact = new TargetLog(
-                target,
-                MemoryLog.NAME,
-                MemoryLog.NAME.topicId(),
-                Checkpoint.first("source"),
-                false,
-                false,
-                new TransferSizes(() -> 0));
-
-        assertThatThrownBy(() -> exact.write(source.read(MemoryLog.NAME, 0, -1)))
-                .hasMessageContaining("used offset 1");
-        assertThat(target.records()).isEmpty();
     }
 }

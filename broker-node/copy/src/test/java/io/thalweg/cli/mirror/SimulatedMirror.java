@@ -63,7 +63,7 @@ final class SimulatedMirror implements CopySource, CopyTarget {
         for (LogName log : world.source.present) {
             Checkpoint saved = world.checkpoints.getOrDefault(
                     log, Checkpoint.first(log.topicId().toString()));
-            var copy = new TargetLog(world.target, log, log.topicId(), saved, true, false, sizes);
+            var copy = new TargetLog(world.target, log, log.topicId(), saved, true, sizes);
             var staging = new StagedLog(world.target, world.target, copy);
             var topic = new TopicShape(
                     log.partition().topic(),

@@ -29,11 +29,6 @@ final class SimulatedReader implements TargetGroups.Positions {
     }
 
     @Override
-    public String kind() {
-        return "group";
-    }
-
-    @Override
     public Map<TopicPartition, CommittedOffset> get(String group, Map<String, UUID> topics) {
         return target.call(
                 () -> offset < 0 ? Map.of() : Map.of(SimulatedSource.DEBITS.partition(), CommittedOffset.of(offset)));

@@ -142,7 +142,11 @@ final class StagingTest {
     /** A new run stages everything. */
     private MirroredLog stage() {
         MirroredLog log = newRun(LOG);
-        assertThat(log.copy(Cut.request(1, 1))).isEqualTo(StepResult.STAGED);
+        SimulatedLogs.Partition ends = source.partition(LOG);
+        var decided = new ClusterCut(
+                0, Map.of(), Map.of(LOG, new ClusterCut.Log(ends.start, ends.end, ends.end, 1)), Map.of(), Map.of());
+        assertThat(log.copy(Cut.request(1, 1).with(ReaderPositions.NONE, decided)))
+                .isEqualTo(StepResult.STAGED);
         return log;
     }
 
@@ -161,8 +165,7 @@ final class StagingTest {
     }
 
     private TargetLog copy(LogName log) {
-        return new TargetLog(
-                target, log, log.topicId(), Checkpoint.first("source"), true, false, new TransferSizes(() -> 0));
+        return new TargetLog(target, log, log.topicId(), Checkpoint.first("source"), true, new TransferSizes(() -> 0));
     }
 
     /** A new run commits one cut, whose time is its number. */

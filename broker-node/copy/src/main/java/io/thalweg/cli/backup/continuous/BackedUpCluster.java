@@ -16,7 +16,7 @@ public interface BackedUpCluster {
     /** Returns all queues, with their progress in these topics. An exception of the consumer ends the call. */
     Map<String, QueueCopy> queues(List<TopicShape> topics, Consumer<QueueState> onState);
 
-    /** As {@code SourceCluster.cut}, with whole transactions. */
+    /** As {@code SourceCluster.cut}. */
     Cut cut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues);
 
     /** As {@link #cut}, without the logs of unavailable partitions. */

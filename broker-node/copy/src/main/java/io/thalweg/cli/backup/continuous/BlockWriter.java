@@ -23,7 +23,6 @@ final class BlockWriter {
     private final Supplier<String> names;
     private final Map<String, Edge> ends = new ConcurrentHashMap<>();
     private final AtomicLong addedBytes = new AtomicLong();
-    private volatile boolean enabled;
     private volatile BooleanSupplier packsAreFull = () -> false;
 
     BlockWriter(Blocks blocks, int blockBytes, Supplier<String> names) {
@@ -32,19 +31,14 @@ final class BlockWriter {
         this.names = names;
     }
 
-    /** Called once the feature level allows blocks. */
-    void enable(BooleanSupplier full) {
+    /** Sets the condition under which a log without blocks starts to use them. */
+    void useWhen(BooleanSupplier full) {
         packsAreFull = full;
-        enabled = true;
-    }
-
-    boolean isEnabled() {
-        return enabled;
     }
 
     /** Whether a log with these pieces should store its batches in blocks. */
     boolean isWantedFor(Pieces pieces) {
-        return enabled && (!pieces.runs().isEmpty() || packsAreFull.getAsBoolean());
+        return !pieces.runs().isEmpty() || packsAreFull.getAsBoolean();
     }
 
     /** The size from which batches are worth a block. */

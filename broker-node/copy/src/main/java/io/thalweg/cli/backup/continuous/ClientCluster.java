@@ -1,9 +1,7 @@
 package io.thalweg.cli.backup.continuous;
 
 import io.thalweg.cli.copy.Cut;
-import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.QueueCopy;
-import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
@@ -14,7 +12,6 @@ import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.client.api.copy.SourceRead;
 import java.util.List;
 import java.util.Map;
-import java.util.TreeMap;
 import java.util.function.Consumer;
 
 /** Reads a cluster with a client, which needs only the permissions to read and to describe. */
@@ -33,15 +30,12 @@ public final class ClientCluster implements BackedUpCluster {
 
     @Override
     public Cut cut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues) {
-        return source.cut(request, topics, queues, true);
+        return source.cut(request, topics, queues);
     }
 
     @Override
     public Cut partialCut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues) {
-        ClusterCut decided = source.logs().partialCut(TopicShape.ids(topics)).orElseThrow();
-        var groups = new TreeMap<>(decided.positions());
-        groups.keySet().removeIf(group -> group.startsWith(SourceCluster.CHECKPOINT_GROUPS));
-        return request.with(new ReaderPositions(groups, queues, GroupSettings.NONE), decided);
+        return source.partialCut(request, topics, queues);
     }
 
     @Override

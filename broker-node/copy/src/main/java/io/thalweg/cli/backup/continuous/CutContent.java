@@ -19,7 +19,6 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
 import java.util.ArrayList;
@@ -52,6 +51,7 @@ final class CutContent {
     private static final long REWRITE_MILLIS = 4_000;
 
     private static final int WARNING_PERCENT = 50;
+    private static final String REMEDY = "let large topics upload, or increase the brokers' heap";
     private static final int REWRITTEN_PACKS = 4;
     private static final int REWRITTEN_BYTES_PER_NEW_BYTE = 3;
 
@@ -176,28 +176,21 @@ final class CutContent {
         return tails().stream().flatMap(tail -> tail.pieces().runs().stream()).toList();
     }
 
-    /** Lets large logs use blocks as soon as the pieces exceed their limit, if the feature level allows it. */
-    void planBlocks(ClusterImage image) {
-        if (image.counters().featureLevel() >= FeatureLevel.BACKUP_BLOCKS) {
-            long fullAtBytes = packs.addedBytes()
-                    + settings.maxPackedBytes()
-                    - pieces().mapToLong(Piece::length).sum();
-            blocks.enable(() -> packs.addedBytes() > fullAtBytes);
-        }
+    /** Lets large logs use blocks as soon as the pieces exceed their limit. */
+    void planBlocks() {
+        long fullAtBytes = packs.addedBytes()
+                + settings.maxPackedBytes()
+                - pieces().mapToLong(Piece::length).sum();
+        blocks.useWhen(() -> packs.addedBytes() > fullAtBytes);
     }
 
     private long indexBytes() {
         return tails().stream().mapToLong(TailCopy::heapBytes).sum();
     }
 
-    /** A backup that has stopped at the limit without blocks needs some room to continue with them. */
+    /** A backup that has reached the limit without blocks needs some room to continue with them. */
     private long maxIndexBytes() {
-        return settings.maxStateBytes() + (blocks.isEnabled() ? settings.maxStateBytes() / 4 : 0);
-    }
-
-    private String remedy() {
-        return (blocks.isEnabled() ? "" : "finalize feature level " + FeatureLevel.BACKUP_BLOCKS + ", ")
-                + "let large topics upload, or increase the brokers' heap";
+        return settings.maxStateBytes() + settings.maxStateBytes() / 4;
     }
 
     /** Present if the index has half of its limit. */
@@ -206,7 +199,7 @@ final class CutContent {
         return percent < WARNING_PERCENT
                 ? Optional.empty()
                 : Optional.of("its index of the records outside the tier has " + percent
-                        + "% of the size at which it stops; " + remedy());
+                        + "% of the size at which it stops; " + REMEDY);
     }
 
     /** Fails before a cut can exhaust the broker's heap. */
@@ -227,7 +220,7 @@ final class CutContent {
                     Collections.max(tails(), Comparator.comparingLong(TailCopy::heapBytes))
                                     .subject()
                             + "this and other partitions have more records outside the tier than the backup can index; "
-                            + remedy());
+                            + REMEDY);
         }
     }
 
@@ -307,9 +300,7 @@ final class CutContent {
                 + REWRITTEN_BYTES_PER_NEW_BYTE * (addedBytes() - rewrittenToBytes);
         eachTail(cleaningTurns, cleanable, budget(bytes), (tail, budget) -> tail.followCleaning(completed, budget));
         eachTail(mergeTurns, topic -> true, budget(bytes), (tail, budget) -> tail.mergePieces(completed));
-        if (blocks.isEnabled()) {
-            eachTail(tidyTurns, topic -> true, budget(bytes), (tail, budget) -> tail.tidyBlocks(completed, budget));
-        }
+        eachTail(tidyTurns, topic -> true, budget(bytes), (tail, budget) -> tail.tidyBlocks(completed, budget));
         BooleanSupplier hasBudget = budget(bytes);
         packsToRewrite().stream().takeWhile(pack -> hasBudget.getAsBoolean()).forEach(pack -> rewrite(pack, damaged));
         rewrittenToBytes = addedBytes();

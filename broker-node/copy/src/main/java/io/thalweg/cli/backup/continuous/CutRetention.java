@@ -8,7 +8,6 @@ import io.thalweg.cli.backup.Manifest;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -30,7 +29,7 @@ record CutRetention(@Nullable StoredCut previous, boolean rolledBack) {
 
     /** @param roots the next cut's image */
     List<Retained> next(Collection<TailCopy> tails, ClusterImage roots, Instant now, long retainMillis) {
-        if (previous == null || roots.counters().featureLevel() < FeatureLevel.PARTIAL_CUTS) {
+        if (previous == null) {
             return List.of();
         }
         long enabledMillis = requireNonNull(roots.tiering()).backup().sinceMillis();

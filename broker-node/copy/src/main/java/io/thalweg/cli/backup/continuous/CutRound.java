@@ -26,7 +26,6 @@ import io.thalweg.client.api.copy.LogName;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Topic;
 import java.time.Instant;
@@ -120,7 +119,7 @@ final class CutRound implements CopySource {
                 return giveUp(tail.subject() + "the reads from its leader time out");
             }
             try {
-                tail.skipUploads(recentImage(), requireNonNull(cut.transactions()));
+                tail.skipUploads(recentImage(), cut.decided());
                 StepResult result = tail.isComplete() ? StepResult.DONE : tail.copy(cut);
                 emptyReads = result == StepResult.IDLE ? emptyReads + 1 : 0;
                 if (emptyReads == MAX_EMPTY_READS) {
@@ -155,7 +154,7 @@ final class CutRound implements CopySource {
         }
 
         private boolean mayGiveUp() {
-            return allowsPartialCuts() && content.failsAgain(tail.name());
+            return content.failsAgain(tail.name());
         }
 
         private StepResult giveUp(String cause) {
@@ -163,10 +162,6 @@ final class CutRound implements CopySource {
             held.add(tail.name(), cause);
             return StepResult.DONE;
         }
-    }
-
-    private boolean allowsPartialCuts() {
-        return before.counters().featureLevel() >= FeatureLevel.PARTIAL_CUTS;
     }
 
     private ClusterImage recentImage() {
@@ -230,7 +225,7 @@ final class CutRound implements CopySource {
         Map<String, UUID> ids = TopicShape.ids(topics);
         Cut cut = cut(
                 request, QueueCopy.select(queues, name -> Objects.equals(ids.get(name), queueTopics.get(name)), true));
-        ClusterCut decided = requireNonNull(cut.transactions());
+        ClusterCut decided = cut.decided();
         Set<LogName> logs =
                 topics.stream().flatMap(topic -> topic.logs().stream()).collect(Collectors.toSet());
         if (!decided.topics().equals(visibleTopics())
@@ -239,7 +234,7 @@ final class CutRound implements CopySource {
         }
         content.tails().removeIf(tail -> !logs.contains(tail.name()));
         begin(decided);
-        content.planBlocks(before);
+        content.planBlocks();
         content.requireRoom(cut.positions());
         Map<LogName, Instant> wasBehind = lastCoverage().behind();
         lanes = content.tails().stream()
@@ -258,9 +253,6 @@ final class CutRound implements CopySource {
 
     /** The client retries a complete cut until its timeout, so an election does not make a cut partial. */
     private Cut cut(Cut request, Map<String, QueueCopy> selected) {
-        if (!allowsPartialCuts()) {
-            return cluster.cut(request, topics, selected);
-        }
         if (!lastCoverage().isPartial()) {
             try {
                 return cluster.cut(request, topics, selected);

@@ -15,7 +15,6 @@ import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.RetryNotes;
 import io.thalweg.cli.copy.schedule.CopyMode;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.security.SecureRandom;
 import java.time.Instant;
 import java.util.List;
@@ -79,11 +78,10 @@ public final class CutWriter {
         }
         var round = new CutRound(cluster, host, current, image);
         Cut cut = copy(round);
-        Instant time = Instant.ofEpochMilli(requireNonNull(cut.transactions()).timeMillis());
+        Instant time = Instant.ofEpochMilli(cut.decided().timeMillis());
         ClusterImage roots = round.roots();
-        CutCoverage coverage = roots.counters().featureLevel() < FeatureLevel.PARTIAL_CUTS
-                ? CutCoverage.COMPLETE
-                : round.held().coverage(retention.next(current.tails(), roots, time, settings.retainMillis()));
+        CutCoverage coverage =
+                round.held().coverage(retention.next(current.tails(), roots, time, settings.retainMillis()));
         long keptFrom = garbage.keptFrom(sequence + 1);
         long keptIndex = round.held().imageIndex();
         for (CutCoverage.Retained retained : coverage.retainedCuts()) {

@@ -84,7 +84,7 @@ record TailReader(BackedUpCluster cluster, int pieceBytes, Runnable onRead) {
         try {
             SourceRead read = cluster.read(decided, log, offset, maxBytes);
             onRead.run();
-            return CutScan.of(decided, log).accepts(read) ? read : null;
+            return new CutScan(decided, log).accepts(read) ? read : null;
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.OFFSET_OUT_OF_RANGE) {
                 throw e;

@@ -44,7 +44,7 @@ final class KafkaBatches {
     private static final int DEFAULT_BATCH_BYTES = 256 << 10;
     private static final int MAX_BATCH_OFFSETS = 1 << 20;
 
-    /** What a target below feature level 6 accepts. */
+    /** A larger batch is compressed again, as far as gzip can. */
     private static final int PREFERRED_MAX_BYTES = 15 << 20;
 
     /** The largest batch of a Kafka producer, with our header in place of Kafka's. */

@@ -56,8 +56,6 @@ import org.jspecify.annotations.Nullable;
  * positions, and the ends that are read after them. Runs once, on one thread.
  */
 public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
-    /** Below this level, elections and trims use offsets of the target. */
-    private static final int FEATURE_LEVEL = 3;
 
     private static final Duration ROUND_INTERVAL = Duration.ofSeconds(2);
 
@@ -123,7 +121,6 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
     private long surveyNanos = System.nanoTime();
     private long rounds;
 
-    /** Fails if the target cannot keep Kafka's offsets. */
     public KafkaMirror(
             KafkaCluster source,
             ThalwegClient writer,
@@ -140,7 +137,6 @@ public final class KafkaMirror implements CopySource, CopyLane, AutoCloseable {
         this.offline = new OfflineTopics(terminal::note);
         this.rules = rules;
         this.tally = tally;
-        target.requireFeatureLevel(FEATURE_LEVEL, "to keep Kafka's offsets");
         var logRules = new KafkaLog.Rules(
                 rules.losses(), Words.of(rules.compression()), source::countRecords, System::currentTimeMillis);
         var settings = new TargetSettings(writer.admin(), rules.target(), rules.followsDeletions(), report::note);

@@ -65,7 +65,7 @@ final class TargetSettings {
             validate(topic, Map.of(name, value));
             return Optional.empty();
         } catch (ThalwegException e) {
-            if (e.reason() != ErrorReason.INVALID_CONFIG && e.reason() != ErrorReason.FEATURE_LEVEL_UNSUPPORTED) {
+            if (e.reason() != ErrorReason.INVALID_CONFIG) {
                 throw e;
             }
             return Optional.of(String.valueOf(e.getMessage()));

@@ -29,7 +29,7 @@ import java.util.concurrent.ConcurrentHashMap;
 import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
-/** {@link HiddenTopics} in a cluster at feature level 5. */
+/** {@link HiddenTopics} in a running cluster. */
 final class ClusterHiddenTopics implements HiddenTopics {
     private static final Map<String, String> SETTINGS = Map.of("retention.ms", "-1", "retention.bytes", "-1");
 

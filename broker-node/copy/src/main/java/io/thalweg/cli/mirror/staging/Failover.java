@@ -1,6 +1,7 @@
 package io.thalweg.cli.mirror.staging;
 
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.LevelCheck;
 import io.thalweg.cli.copy.Numbering;
 import io.thalweg.cli.copy.TransferSizes;
 import io.thalweg.cli.mirror.standby.MirrorFence;
@@ -20,6 +21,7 @@ public final class Failover {
 
     /** @param force whether to promote even if topics have no complete cut, or a part of the cut cannot be applied */
     public Failover(ThalwegClient client, CopyReport report, boolean force) {
+        LevelCheck.require(client.admin(), "cluster");
         this.client = client;
         this.report = report;
         this.force = force;

@@ -1,7 +1,5 @@
 package io.thalweg.cli.mirror.staging;
 
-import static java.util.Objects.requireNonNull;
-
 import io.thalweg.cli.copy.CopyFailures;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.CopyTarget;
@@ -9,7 +7,6 @@ import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.ReaderPositions;
-import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TargetCluster;
 import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetLog;
@@ -26,7 +23,6 @@ import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.copy.LogName;
 import java.util.HashMap;
 import java.util.HashSet;
-import java.util.List;
 import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
@@ -36,9 +32,8 @@ import java.util.function.Consumer;
 import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
-import org.jspecify.annotations.Nullable;
 
-/** The cluster that a mirror writes, whatever its source. Below feature level 5, it neither stages nor stores cuts. */
+/** The cluster that a mirror writes, whatever its source. */
 public final class MirrorTarget implements CopyTarget {
     public static final String JOB = "mirror";
 
@@ -49,7 +44,7 @@ public final class MirrorTarget implements CopyTarget {
     private final TargetGroups groups;
     private final TargetQueues queues;
     private final HiddenTopics hidden;
-    private final @Nullable CutLedger ledger;
+    private final CutLedger ledger;
     private final Map<TargetLog, StagedLog> staged = new HashMap<>();
     private GroupSettings copiedSettings = GroupSettings.NONE;
     private boolean checkpointsSaved;
@@ -71,18 +66,14 @@ public final class MirrorTarget implements CopyTarget {
         groups = new TargetGroups(client.copying(), cluster.logs(), TargetGroups.History.CONFIRMED, report);
         queues = new TargetQueues(client, cluster.logs(), true, report);
         hidden = new ClusterHiddenTopics(client, topic -> cluster.logs().containsKey(new TopicPartition(topic, 0)));
-        ledger = new SourceCluster(client).hasCuts()
-                ? new CutLedger(
-                        new CutRegister(client.copying(), hidden, System::currentTimeMillis),
-                        hidden,
-                        cluster.logs(),
-                        choice::has,
-                        report,
-                        UUID.randomUUID().getLeastSignificantBits())
-                : null;
-        if (ledger != null) {
-            new MirrorFence(client).requireLowered();
-        }
+        ledger = new CutLedger(
+                new CutRegister(client.copying(), hidden, System::currentTimeMillis),
+                hidden,
+                cluster.logs(),
+                choice::has,
+                report,
+                UUID.randomUUID().getLeastSignificantBits());
+        new MirrorFence(client).requireLowered();
     }
 
     public TargetCluster cluster() {
@@ -101,11 +92,7 @@ public final class MirrorTarget implements CopyTarget {
 
     /** Returns the topics of all stored cuts. */
     public Set<String> copiedTopics() {
-        return ledger == null ? Set.of() : ledger.storedTopics();
-    }
-
-    public boolean storesCuts() {
-        return ledger != null;
+        return ledger.storedTopics();
     }
 
     /** Returns the staging of a log. Its topic is created with its first batch. */
@@ -129,27 +116,21 @@ public final class MirrorTarget implements CopyTarget {
 
     @Override
     public Optional<Cut> begin(Supplier<Optional<Cut>> take) {
-        return ledger == null ? take.get() : ledger.begin(take);
+        return ledger.begin(take);
     }
 
     @Override
     public boolean commit(Cut cut) {
-        if (ledger == null) {
-            report.requireSameHistory(topic -> true);
-        } else if (!ledger.commit(cut, before -> rewinds.follow(before, cut))) {
+        if (!ledger.commit(cut, before -> rewinds.follow(before, cut))) {
             return false;
         }
-        if (isEmptied(cut)) {
+        if (ledger.isEmptied(cut)) {
             CommandFailure empty = CopyFailures.emptySource();
             report.fail(empty.reason() + " (" + empty.remedy() + ")", empty);
         } else {
             completions.accept(cut);
         }
         return true;
-    }
-
-    private boolean isEmptied(Cut cut) {
-        return ledger != null && ledger.isEmptied(cut);
     }
 
     private Set<String> takeBack(ReaderPositions before, ReaderPositions after) {
@@ -170,7 +151,7 @@ public final class MirrorTarget implements CopyTarget {
         if (!visibleGroups.test(name)) {
             return false;
         }
-        Set<String> mirrored = requireNonNull(ledger).followedTopics();
+        Set<String> mirrored = ledger.followedTopics();
         try {
             if (partitions.apply(name).stream()
                     .allMatch(each -> cluster.logs().containsKey(each) || mirrored.contains(each.topic()))) {
@@ -207,7 +188,7 @@ public final class MirrorTarget implements CopyTarget {
 
     @Override
     public void place(Cut cut) {
-        if (isEmptied(cut)) {
+        if (ledger.isEmptied(cut)) {
             return;
         }
         // A topic may have been replaced since the cut.
@@ -218,9 +199,7 @@ public final class MirrorTarget implements CopyTarget {
                 topics.add(partition.topic());
             }
         });
-        ReaderPositions positions = rewinds.current(cut)
-                .only(topics::contains)
-                .without(ledger == null ? Set.of() : ledger.foreignQueues(cut));
+        ReaderPositions positions = rewinds.current(cut).only(topics::contains).without(ledger.foreignQueues(cut));
         groups.place(positions.groups());
         queues.place(positions.queues());
         cluster.checkRetention(positions.queues(), report);
@@ -249,9 +228,7 @@ public final class MirrorTarget implements CopyTarget {
     private void forgetDeleted() {
         var standby = new ClusterStandby(client, report, false);
         try {
-            if (ledger != null) {
-                ledger.forgetDeleted(standby::existing);
-            }
+            ledger.forgetDeleted(standby::existing);
         } catch (RejectedException e) {
             report.note("cannot check whether the copies of deleted topics still exist: " + e.getMessage());
         }
@@ -265,7 +242,7 @@ public final class MirrorTarget implements CopyTarget {
     }
 
     private void reportAbandoned() {
-        Set<String> others = new HashSet<>(ledger == null ? List.of() : ledger.announced());
+        Set<String> others = new HashSet<>(ledger.announced());
         cluster.logs().keySet().forEach(partition -> others.remove(partition.topic()));
         if (!others.isEmpty()) {
             client.copying().topics().stream()
@@ -280,11 +257,9 @@ public final class MirrorTarget implements CopyTarget {
         cluster.saveCheckpoints();
         cluster.retrySettings(report);
         staged.keySet().retainAll(new HashSet<>(cluster.logs().values()));
-        if (ledger != null) {
-            new MirrorFence(client).requireLowered();
-            ledger.collectGarbage();
-            StagedLog.trim(staged.values(), hidden);
-        }
+        new MirrorFence(client).requireLowered();
+        ledger.collectGarbage();
+        StagedLog.trim(staged.values(), hidden);
     }
 
     @Override
@@ -295,7 +270,7 @@ public final class MirrorTarget implements CopyTarget {
             report.note(
                     "the source is still committing transactions, so parts of the latest ones are only staged; before applications"
                             + " use the target, stop the producers and run the command again, or run `thalweg cluster promote` there");
-        } else if (ledger != null && report.isComplete()) {
+        } else if (report.isComplete()) {
             ledger.applied(cut);
         }
     }

@@ -118,7 +118,7 @@ public final class Promotion {
 
     private TargetLog rollForward(StoredCut.Log log) {
         Checkpoint from = log.checkpoint();
-        var copy = new TargetLog(logs, log.name(), UUID.fromString(from.source()), from, true, true, sizes);
+        var copy = new TargetLog(logs, log.name(), UUID.fromString(from.source()), from, true, sizes);
         long end = log.content().end();
         if (from.done() < end) {
             copy.catchUp();

@@ -26,7 +26,6 @@ public final class ClusterAccessSync implements AccessSync {
     private final AtomicBoolean disconnected = new AtomicBoolean();
 
     private Set<String> reportedAsKept = Set.of();
-    private String reportedOmission = "";
     private final Set<String> reportedOnce = new HashSet<>();
 
     /** The export that the target is known to have. */
@@ -52,8 +51,7 @@ public final class ClusterAccessSync implements AccessSync {
         }
         applied = null;
         TargetAccess.check(target, exported, OTHERWISE);
-        ExportAccessResponse original =
-                TargetAccess.decode(TargetAccess.supportedPart(target, exported, this::reportOmission));
+        ExportAccessResponse original = TargetAccess.decode(exported);
         ExportAccessResponse present = TargetAccess.decode(target.copying().exportAccess());
         Set<String> kept = new HashSet<>(keptUsers);
         String self = Workers.await(target.access().whoAmI()).user();
@@ -89,12 +87,5 @@ public final class ClusterAccessSync implements AccessSync {
         if (reportedOnce.size() < MAX_REMEMBERED_NOTES && reportedOnce.add(note)) {
             notes.accept(note);
         }
-    }
-
-    private void reportOmission(String note) {
-        if (!note.equals(reportedOmission)) {
-            notes.accept(note);
-        }
-        reportedOmission = note;
     }
 }

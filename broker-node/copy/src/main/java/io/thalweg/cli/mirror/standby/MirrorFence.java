@@ -38,7 +38,7 @@ public final class MirrorFence {
         }
     }
 
-    /** Brokers of an earlier release have no fence, and apply topic ACLs to its name. */
+    /** False for a user who may not see the fence. The brokers enforce it anyway. */
     public boolean isRaised() {
         return succeeds(target.admin().describeTopic(TOPIC), ErrorReason.TOPIC_NOT_FOUND, ErrorReason.FORBIDDEN);
     }

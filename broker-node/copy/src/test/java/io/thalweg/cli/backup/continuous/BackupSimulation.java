@@ -14,7 +14,6 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
-import io.thalweg.metadata.model.FeatureLevel;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -47,7 +46,6 @@ final class BackupSimulation {
     private final Map<Long, Expected> expected = new HashMap<>();
     private final Deque<CutWriter> idle = new ArrayDeque<>();
     private final Map<CutId, List<String>> checked = new HashMap<>();
-    private final int finalizedInRound;
     private long outageEndMillis;
 
     /** Ends a writer at any call. */
@@ -55,13 +53,12 @@ final class BackupSimulation {
         private static final long serialVersionUID = 1L;
     }
 
-    /** @param blocks whether blocks have a few batches, and are used once level 6 is finalized during the run */
+    /** @param blocks whether blocks have a few batches */
     BackupSimulation(long seed, Set<String> seen, boolean blocks) {
         this.random = new Random(new SplittableRandom(seed).nextLong());
         this.seen = seen;
         int packBytes = blocks ? 400 << random.nextInt(3) : 1_600 << random.nextInt(5);
         long maxPackedBytes = blocks ? random.nextInt(3) * 2_000L : 1 << 30;
-        finalizedInRound = blocks ? random.nextInt(3) * 8 : 0;
         cluster = new ModelCluster(
                 new CutSettings(seed % 3 * 120_000, 100_000, packBytes, 1, 1 << 30, maxPackedBytes, 300_000), random);
         cluster.create("events", 2, false);
@@ -111,12 +108,6 @@ final class BackupSimulation {
             }
         };
         for (int round = 0; round < rounds; round++) {
-            if (round < finalizedInRound) {
-                assertThat(cluster.bucket.keys(cluster.cuts.blocks().prefix())).isEmpty();
-            }
-            if (finalizedInRound > 0 && round <= finalizedInRound) {
-                cluster.setLevel(round < finalizedInRound ? 5 : 6);
-            }
             cluster.nowMillis += ModelCluster.INTERVAL_MILLIS;
             IntStream.range(0, 12).forEach(unused -> change());
             cluster.runTier();
@@ -144,9 +135,7 @@ final class BackupSimulation {
         } else if (random.nextInt(4) == 0) {
             cluster.offline.clear();
             cluster.unreadable.clear();
-        } else if (random.nextInt(8) == 0
-                && cluster.allowsPartialCuts()
-                && log.name.partition().topic().equals(PLAIN)) {
+        } else if (random.nextInt(8) == 0 && log.name.partition().topic().equals(PLAIN)) {
             cluster.configure(log, "backup.enable", Boolean.toString(random.nextBoolean()));
         }
     }
@@ -166,7 +155,7 @@ final class BackupSimulation {
             writer.sweep();
         } catch (TierFailure | ThalwegException e) {
             assertThat(e.getMessage()).containsAnyOf("simulated", "before the backup has read them");
-            assertThat(String.valueOf(e.getMessage()).contains("without a leader") && cluster.allowsPartialCuts())
+            assertThat(String.valueOf(e.getMessage()).contains("without a leader"))
                     .as("D4: an offline partition has stopped the backup")
                     .isFalse();
         } catch (Killed e) {
@@ -276,7 +265,7 @@ final class BackupSimulation {
                 assertThat(ids).extracting(CutId::sequence).contains(sequence);
                 seen.add("retained cut");
             }
-        } else if (cut.catalog().image().counters().featureLevel() >= FeatureLevel.PARTIAL_CUTS) {
+        } else {
             CutId.parse(cluster.commits.get(cluster.commits.size() - 2).cut())
                     .filter(ids::contains)
                     .ifPresent(previous -> requireNoShorterLog(cut, cluster.cuts.read(previous)));

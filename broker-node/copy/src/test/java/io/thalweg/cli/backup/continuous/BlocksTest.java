@@ -13,7 +13,6 @@ import io.thalweg.cli.backup.Piece;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
 import java.lang.management.ManagementFactory;
-import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
@@ -37,12 +36,12 @@ final class BlocksTest {
         final ModelLog log;
         CutWriter writer;
 
-        Backup(int level, long keepMillis, long maxStateBytes) {
-            cluster = new ModelCluster(
-                    new CutSettings(
-                            keepMillis, DAY_MILLIS, PACK_BYTES, 1, maxStateBytes, 2 * PACK_BYTES, 3 * DAY_MILLIS),
-                    new Random(1));
-            cluster.setLevel(level);
+        Backup(long keepMillis, long maxStateBytes) {
+            this(settings(keepMillis, maxStateBytes, 2 * PACK_BYTES));
+        }
+
+        Backup(CutSettings settings) {
+            cluster = new ModelCluster(settings, new Random(1));
             cluster.create("t", 1, true);
             bucket = cluster.bucket;
             log = cluster.logs.values().iterator().next();
@@ -70,23 +69,21 @@ final class BlocksTest {
             return bucket.keys(cluster.cuts.blocks().prefix());
         }
 
-        int newestFormat() {
-            return ByteBuffer.wrap(bucket.get(cluster.cuts.cutPrefix()
-                            + cluster.newest().manifest().id()))
-                    .getInt(Integer.BYTES);
-        }
-
         void assertRestorable() {
             StoredCut cut = cluster.newest();
             assertThat(cluster.restore(cut, cut.manifest().logs().get(0))).isEqualTo(log.survivors());
         }
     }
 
+    private static CutSettings settings(long keepMillis, long maxStateBytes, long maxPackedBytes) {
+        return new CutSettings(keepMillis, DAY_MILLIS, PACK_BYTES, 1, maxStateBytes, maxPackedBytes, 3 * DAY_MILLIS);
+    }
+
     /** Of 20 cuts with the same load, the first of them by a new writer. */
     private record Cost(long cutBytes, long dataBytes, long puts, long gets, long lists, long allocatedBytes) {}
 
     private static Cost cost(int storedBatches) throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         backup.run(1, storedBatches);
         backup.run(10, 0);
         backup.writer = backup.cluster.writer();
@@ -120,7 +117,7 @@ final class BlocksTest {
 
     @Test
     void shouldStoreAFirstCopyOnceAndWithASmallIndex() throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 16 << 10);
+        var backup = new Backup(DAY_MILLIS, 16 << 10);
         backup.run(1, 4_000);
         backup.run(3, 0);
 
@@ -133,34 +130,30 @@ final class BlocksTest {
 
     @Test
     void shouldUseNoBlocksForSmallTails() throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         backup.run(3, 10);
 
         assertThat(backup.blocks()).isEmpty();
-        assertThat(backup.newestFormat()).isOne();
     }
 
     @Test
-    void shouldWarnAndStopAtLevel5AndContinueIncrementallyAtLevel6() throws InterruptedException {
-        var backup = new Backup(5, DAY_MILLIS, 256 * 1_000);
+    void shouldWarnAndStopWithoutBlocksAndContinueIncrementallyWithThem() throws InterruptedException {
+        var backup = new Backup(settings(DAY_MILLIS, 256 * 800, 1 << 30));
         backup.run(1, 900);
         assertThat(backup.writer.warning()).isEmpty();
         backup.run(1, 300);
-        assertThat(backup.writer.warning().orElseThrow()).contains("60%", "finalize feature level 6");
+        assertThat(backup.writer.warning().orElseThrow()).contains("60%", "heap");
         backup.run(1, 810);
-        assertThatThrownBy(backup.writer::write).hasMessageContainingAll("partition t/0", "finalize feature level 6");
+        assertThatThrownBy(backup.writer::write).hasMessageContainingAll("partition t/0", "heap");
         assertThat(backup.blocks()).isEmpty();
-        assertThat(backup.newestFormat()).isOne();
 
-        backup.cluster.setLevel(6);
-        backup.writer = backup.cluster.writer();
+        backup.writer = backup.cluster.writer(settings(DAY_MILLIS, 256 * 1_000, 2 * PACK_BYTES));
         backup.bucket.counts.clear();
         backup.run(1, 100);
         assertThat(backup.bucket.count("block bytes")).isLessThan(600 * ModelLog.BATCH_BYTES);
         backup.assertRestorable();
         backup.run(30, 5);
 
-        assertThat(backup.newestFormat()).isEqualTo(2);
         assertThat(backup.writer.warning()).isEmpty();
         assertThat(backup.tail().pieces()).hasSizeLessThan(2 * BLOCK_BATCHES);
         assertThat(backup.tail().runs()).hasSizeLessThanOrEqualTo(2);
@@ -169,7 +162,7 @@ final class BlocksTest {
 
     @Test
     void shouldKeepOneRunAndFewExclusionsUnderTransactionsThatAbort() throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         backup.run(1, 100);
         backup.run(2, 0);
         int runs = backup.tail().runs().size();
@@ -193,7 +186,7 @@ final class BlocksTest {
 
     @Test
     void shouldReplaceTheBlocksOfACleanedLogOverSeveralCutsWithOneRun() throws InterruptedException {
-        var backup = new Backup(6, 0, 1 << 30);
+        var backup = new Backup(0, 1 << 30);
         backup.run(1, 1_000);
         backup.run(2, 0);
         for (int key = 0; key < 1_000; key += 50) {
@@ -214,7 +207,7 @@ final class BlocksTest {
 
     @Test
     void shouldDeleteTheCleanedBlocksOfALogWhileOtherLogsExhaustTheBudget() throws InterruptedException {
-        var backup = new Backup(6, 0, 1 << 30);
+        var backup = new Backup(0, 1 << 30);
         ModelCluster cluster = backup.cluster;
         cluster.create("events", 20, false);
         List<ModelLog> others =
@@ -240,7 +233,7 @@ final class BlocksTest {
 
     @Test
     void shouldMergeTheRunsOfManyWriters() throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         for (int term = 0; term < 150; term++) {
             backup.writer = backup.cluster.writer();
             backup.run(2, 10);
@@ -254,7 +247,7 @@ final class BlocksTest {
 
     @Test
     void shouldTrimARunToAnyRangeOfOffsets() {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         StoredCuts cuts = backup.cluster.cuts;
         var packs = new PackWriter(cuts, PACK_BYTES, () -> 0, backup.cluster.random::nextLong);
         var blocks = new BlockWriter(cuts.blocks(), PACK_BYTES / 2, packs::newName);
@@ -285,7 +278,7 @@ final class BlocksTest {
 
     @Test
     void shouldDeleteExactlyTheRecordsBelowTheLogStart() throws InterruptedException {
-        var backup = new Backup(6, 0, 1 << 30);
+        var backup = new Backup(0, 1 << 30);
         backup.run(1, 20_000);
         backup.cluster.expire(backup.log, 9_003 * ModelLog.BATCH_OFFSETS);
         backup.run(1, 0);
@@ -306,7 +299,7 @@ final class BlocksTest {
 
     @Test
     void shouldKeepTheBlocksOfACutWhoseRivalHasDroppedThem() throws InterruptedException {
-        var backup = new Backup(6, 10 * ModelCluster.INTERVAL_MILLIS, 1 << 30);
+        var backup = new Backup(10 * ModelCluster.INTERVAL_MILLIS, 1 << 30);
         ModelCluster cluster = backup.cluster;
         backup.run(1, 400);
         cluster.expire(backup.log, 200 * ModelLog.BATCH_OFFSETS);
@@ -329,7 +322,7 @@ final class BlocksTest {
 
     @Test
     void shouldResumeARestoreWithFewRequests() throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         backup.run(1, 8_000);
         CutReads reads = backup.reads();
         backup.bucket.counts.clear();
@@ -342,7 +335,7 @@ final class BlocksTest {
     @ParameterizedTest
     @ValueSource(strings = {"missing", "header", "batches", "misplaced"})
     void shouldReportADamagedBlockAndSkipOnlyItsRecords(String damage) throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         backup.run(1, 200);
         List<String> blocks = backup.blocks();
         String key = blocks.get(blocks.size() - 5);
@@ -362,7 +355,7 @@ final class BlocksTest {
 
     @Test
     void shouldReplaceALostBlock() throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         backup.run(2, 100);
         backup.bucket.delete(backup.blocks().get(3));
 
@@ -373,7 +366,7 @@ final class BlocksTest {
 
     @Test
     void shouldNotReuseTheKeyOfABlockWhoseRequestHasFailed() throws InterruptedException {
-        var backup = new Backup(6, DAY_MILLIS, 1 << 30);
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
         backup.run(1, 200);
         backup.run(2, 0);
         backup.bucket.delays = key -> key.contains("/runs/");

@@ -279,10 +279,6 @@ final class CutWriterTest {
             firstLog().append(0, 1, null);
         };
 
-        cluster.setLevel(5);
-        assertThatThrownBy(writer::write).hasMessageStartingWith("partition t/0: records are deleted");
-
-        cluster.setLevel(6);
         cluster.cycle(writer);
         assertThat(writer.defect().orElseThrow()).contains("partition t/0: records are deleted");
     }

@@ -128,14 +128,6 @@ final class DisasterRulesTest {
     }
 
     @Test
-    void shouldStoreNoPartialCutBelowLevel6() {
-        cluster.setLevel(5);
-        cluster.offline.add(log("scratch").name);
-
-        assertThatThrownBy(writer::write).hasMessageContaining("without a leader");
-    }
-
-    @Test
     void shouldKeepTransactionsWholeAndTheirSegmentsWhilePlainRecordsContinue() throws InterruptedException {
         commit("orders", "invoices");
         cluster.upload(log("orders"));

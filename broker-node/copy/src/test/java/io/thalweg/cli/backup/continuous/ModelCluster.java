@@ -146,8 +146,12 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
     }
 
     CutWriter writer() {
+        return writer(settings);
+    }
+
+    CutWriter writer(CutSettings own) {
         var faulty = new StoredCuts(bucket.withFaults(() -> fault.getAsBoolean()), cuts.tierId());
-        return new CutWriter(this, this, faulty, settings, random::nextLong);
+        return new CutWriter(this, this, faulty, own, random::nextLong);
     }
 
     /** Waits for an interval, and writes a cut, which must succeed. */
@@ -172,14 +176,6 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         var edit = new ImageEdit(image, image.index() + 1);
         change.accept(edit);
         image = edit.image();
-    }
-
-    boolean allowsPartialCuts() {
-        return image.counters().featureLevel() >= FeatureLevel.PARTIAL_CUTS;
-    }
-
-    void setLevel(int level) {
-        edit(edit -> edit.counters(edit.counters().withFeatureLevel(level)));
     }
 
     void create(String name, int partitions, boolean compacted) {

@@ -15,8 +15,8 @@ import org.junit.jupiter.api.Test;
 
 final class TargetSettingsTest {
     @Test
-    void shouldCopyATieredTopicToATargetBelowTheLevelOfTiering() {
-        var rejection = ThalwegException.of(ErrorReason.FEATURE_LEVEL_UNSUPPORTED, "needs feature level 4");
+    void shouldOmitASettingThatTheTargetRejects() {
+        var rejection = ThalwegException.of(ErrorReason.INVALID_CONFIG, "not supported");
         Admin target = (Admin) Proxy.newProxyInstance(
                 Admin.class.getClassLoader(),
                 new Class<?>[] {Admin.class},

@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup.command;
 
+import io.thalweg.cli.copy.LevelCheck;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
@@ -12,7 +13,6 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.cli.terminal.TieringView;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.TieringState;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TopicConfig;
 import java.time.Instant;
@@ -61,9 +61,8 @@ final class BackupEnable implements Callable<Integer> {
         }
         try (var client = cluster.connect("backup")) {
             Admin admin = client.admin();
-            // Tiering is permanent, so it stays off if the backup is going to be rejected.
-            if (location != null
-                    && cluster.await(admin.describeFeatures()).finalised() >= FeatureLevel.CONTINUOUS_BACKUP) {
+            LevelCheck.require(admin, "cluster");
+            if (location != null) {
                 cluster.await(admin.enableTiering(location, tier.endpoint(location), tier.region(location)))
                         .warnings()
                         .forEach(terminal::note);

@@ -11,6 +11,7 @@ import io.thalweg.cli.backup.RestoredNumbers;
 import io.thalweg.cli.backup.SourceFinder;
 import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.copy.CopyReport;
+import io.thalweg.cli.copy.LevelCheck;
 import io.thalweg.cli.copy.Numbering;
 import io.thalweg.cli.copy.SchemaIndex;
 import io.thalweg.cli.copy.TargetAccess;
@@ -179,6 +180,7 @@ final class BackupRestore implements Callable<Integer> {
                 expired.heldIn(manifest).stream().map(prefix::concat).toList();
         try (var client = cluster.connect("restore");
                 var report = new CopyReport(terminal::note, false)) {
+            LevelCheck.require(client.admin(), "target");
             if (access != null) {
                 TargetAccess.check(client, access, "add --without-access");
             }

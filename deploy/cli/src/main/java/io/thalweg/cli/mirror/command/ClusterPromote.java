@@ -2,7 +2,6 @@ package io.thalweg.cli.mirror.command;
 
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.Numbering;
-import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.command.NumberingOptions;
 import io.thalweg.cli.mirror.staging.Failover;
 import io.thalweg.cli.mirror.staging.PromotedNumbers;
@@ -11,8 +10,6 @@ import io.thalweg.cli.mirror.staging.StoredCut;
 import io.thalweg.cli.option.ClusterOptions;
 import io.thalweg.cli.option.OutputOptions;
 import io.thalweg.cli.terminal.Amount;
-import io.thalweg.cli.terminal.CommandFailure;
-import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
@@ -63,13 +60,6 @@ public final class ClusterPromote implements Callable<Integer> {
         Numbering numbering = numberingOptions.numbering(undo);
         try (var client = cluster.connect("promote");
                 var report = new CopyReport(terminal::note, false)) {
-            if (!new SourceCluster(client).hasCuts()) {
-                throw new CommandFailure(
-                        ExitCode.REFUSED,
-                        "FEATURE_LEVEL_UNSUPPORTED",
-                        "this cluster is below feature level 5, so it stores no cuts and cannot lock out mirrors",
-                        "stop the mirror, and run `thalweg schema config --mode READWRITE` if it has copied schemas");
-            }
             var failover = new Failover(client, report, force);
             if (undo) {
                 failover.undo();

@@ -115,7 +115,6 @@ final class KafkaLogIT {
                         original.topicId(),
                         Checkpoint.first("source"),
                         false,
-                        true,
                         new TransferSizes(() -> 0))
                 .write(stored);
 
@@ -223,13 +222,7 @@ final class KafkaLogIT {
         }
         var source = new TopicShape(topic, new UUID(1, 2), 1, 1, config);
         var target = new TargetLog(
-                client.copying(),
-                copy(),
-                source.id(),
-                Checkpoint.first("source"),
-                false,
-                true,
-                new TransferSizes(() -> 0));
+                client.copying(), copy(), source.id(), Checkpoint.first("source"), false, new TransferSizes(() -> 0));
         var rules = new KafkaLog.Rules(new Recorded(), codec, (log, from, to) -> countInKafka, () -> now);
         var log = new KafkaLog(source, 0, target, rules);
         log.locate(new Bounds(start, end, end));
