@@ -77,6 +77,7 @@ final class LogBackup implements CopyLane {
     private boolean hasRecords;
     private boolean cleaned;
     private boolean hasLateHole;
+    private boolean cutHasLateHole;
     private int rereads;
 
     /** @param stored hears the size of each new segment */
@@ -134,6 +135,7 @@ final class LogBackup implements CopyLane {
                 takeOver(previous, present, previous.end() < scan.end());
             }
         }
+        cutHasLateHole = false;
         while (next < scan.end() && !scan.isOutdated()) {
             if (!isInRange(() -> reads.run(maxBytes -> addNext(scan, maxBytes)))) {
                 // Retention has passed the reader, or a recovery has truncated the log.
@@ -151,7 +153,8 @@ final class LogBackup implements CopyLane {
         if (cuts == 1) {
             scan.requireStart(ends.logStart());
         }
-        if (scan.isOutdated()) {
+        // The offsets of a cleaning are beyond this cut, so only the next one shows whether a cleaning made the hole.
+        if (scan.isOutdated() || cutHasLateHole) {
             SourceCluster.requireAheadOfCompaction(name, ++outdatedCuts - restarts);
             return StepResult.OUTDATED;
         }
@@ -265,7 +268,8 @@ final class LogBackup implements CopyLane {
             StoredBatch batch = each.batch();
             if (next < scan.end()) {
                 boolean hole = batch.isCompactedFrom(next);
-                hasLateHole |= late && hole;
+                cutHasLateHole |= late && hole;
+                hasLateHole |= cutHasLateHole;
                 cleaned |= batch.nextOffset() > beganEnd && (hole || (batch.control() && batch.sourceOffset() >= 0));
                 hasRecords |= !batch.control();
                 add(batch);
