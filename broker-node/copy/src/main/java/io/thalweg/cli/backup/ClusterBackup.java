@@ -159,9 +159,7 @@ public final class ClusterBackup {
         schemas.read(part -> {
             byte[] content = SchemaParts.encode(part);
             files.add(stored.computeIfAbsent(ManifestJson.sha256(content), sha256 -> {
-                var extras = part.extras();
-                int count = extras.guids().size() + extras.normalize().size();
-                var file = new Manifest.SchemaFile(id, content.length, sha256, count > 0);
+                var file = new Manifest.SchemaFile(id, content.length, sha256);
                 backups.store().put(file.key(), content);
                 return file;
             }));

@@ -43,9 +43,8 @@ public record Manifest(
      * One object with a part of the schema registry.
      *
      * @param backup id of the backup that wrote it
-     * @param hasExtras whether it has GUIDs or the setting {@code normalize}, which release 0.4.0 would ignore
      */
-    public record SchemaFile(String backup, long bytes, String sha256, boolean hasExtras) {
+    public record SchemaFile(String backup, long bytes, String sha256) {
 
         String key() {
             return Backups.DATA + backup + "/" + sha256 + ".schemas";

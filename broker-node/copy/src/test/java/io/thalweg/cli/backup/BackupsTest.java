@@ -115,13 +115,11 @@ final class BackupsTest {
         assertThat(tail.newBytes()).isLessThan(tail.bytes());
         assertThat(backups.manifest(null).needsTier()).isTrue();
         assertThat(source.text()).endsWith(text(tail)).isNotEqualTo(text(tail));
-        assertThat(ManifestJson.write(tail)).asString(UTF_8).contains("\"format\":2");
 
         tierEnd = 0;
         Manifest complete = growAndBackUp();
 
         assertThat(text(complete)).isEqualTo(source.text());
-        assertThat(ManifestJson.write(complete)).asString(UTF_8).contains("\"format\":1");
     }
 
     @Test

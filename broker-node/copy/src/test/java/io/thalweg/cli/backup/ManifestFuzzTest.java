@@ -40,7 +40,7 @@ final class ManifestFuzzTest implements FuzzRules {
                                 Map.of(log.name().partition(), new QueueState(4, 5, 0, "AQAFBQA=")))),
                 ExportedAccess.NONE,
                 new GroupSettings(Map.of("g", Map.of("consumer.session.timeout.ms", "9000"))),
-                List.of(new Manifest.SchemaFile(id, 7, "a".repeat(64), true)),
+                List.of(new Manifest.SchemaFile(id, 7, "a".repeat(64))),
                 TopicDefaults.NONE));
     }
 
