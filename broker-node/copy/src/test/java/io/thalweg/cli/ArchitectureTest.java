@@ -1,5 +1,7 @@
 package io.thalweg.cli;
 
+import static io.thalweg.architecture.ImportTable.REST;
+
 import io.thalweg.architecture.ArchitectureRules;
 import io.thalweg.architecture.ImportTable;
 
@@ -7,7 +9,7 @@ final class ArchitectureTest implements ArchitectureRules {
 
     /** A restore reads the catalog and the segments of a lost cluster with the brokers' own code. */
     private static final String[] BACKUP = {
-        "terminal",
+        REST,
         "copy",
         "io.thalweg.client",
         "io.thalweg.client.api..",
@@ -27,7 +29,7 @@ final class ArchitectureTest implements ArchitectureRules {
     };
 
     private static final String[] MIRROR = {
-        "terminal",
+        REST,
         "copy",
         "io.thalweg.client",
         "io.thalweg.client.api..",
@@ -44,11 +46,11 @@ final class ArchitectureTest implements ArchitectureRules {
     @Override
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.cli")
-                // A module of its own, below the same root.
-                .row("terminal", "io.thalweg.client.api..", "io.thalweg.objectstore")
+                // The packages of the terminal's module, which have the same root.
+                .row(REST, "io.thalweg.codec..", "io.thalweg.client.api..", "io.thalweg.objectstore")
                 .row(
                         "copy",
-                        "terminal",
+                        REST,
                         "io.thalweg.client",
                         "io.thalweg.client.api..",
                         "io.thalweg.broker.record",

@@ -59,13 +59,23 @@ record ManifestDocument(
 
     record Range(long from, long to) {}
 
-    record Queue(Map<String, String> config, List<Start> startOffsets, @JsonSetter(nulls = AS_EMPTY) List<State> states) {
+    record Queue(
+            Map<String, String> config,
+            List<Start> startOffsets,
+            @JsonSetter(nulls = AS_EMPTY) List<State> states) {
 
         static Queue of(QueueCopy queue) {
             return new Queue(
                     queue.settings(),
                     rows(queue.startOffsets(), (at, offset) -> new Start(at.topic(), at.partition(), offset)),
-                    rows(queue.states(), (at, state) -> new State(at.topic(), at.partition(), state.startOffset(), state.readPosition(), state.encoded())));
+                    rows(
+                            queue.states(),
+                            (at, state) -> new State(
+                                    at.topic(),
+                                    at.partition(),
+                                    state.startOffset(),
+                                    state.readPosition(),
+                                    state.encoded())));
         }
 
         QueueCopy toQueue() {
@@ -110,7 +120,13 @@ record ManifestDocument(
             List<Manifest.Segment> segments) {
 
         static Log of(Manifest.Log log) {
-            return new Log(log.tieredFrom(), log.start(), log.end(), log.lastEpoch(), rows(log.excluded(), Range::new), log.segments());
+            return new Log(
+                    log.tieredFrom(),
+                    log.start(),
+                    log.end(),
+                    log.lastEpoch(),
+                    rows(log.excluded(), Range::new),
+                    log.segments());
         }
 
         Manifest.Log toLog(LogName name) {
@@ -128,7 +144,9 @@ record ManifestDocument(
             NavigableMap<Long, Long> ranges = new TreeMap<>();
             for (Range range : excluded) {
                 long previous = ranges.isEmpty() ? 0 : ranges.lastEntry().getValue();
-                require(previous <= range.from() && range.from() < range.to(), "the excluded ranges of a log are not in order");
+                require(
+                        previous <= range.from() && range.from() < range.to(),
+                        "the excluded ranges of a log are not in order");
                 ranges.put(range.from(), range.to());
             }
             return new Manifest.Log(name, from, start, end, lastEpoch, segments, ranges);
@@ -143,7 +161,12 @@ record ManifestDocument(
                 manifest.clusterId(),
                 manifest.began().toEpochMilli(),
                 manifest.topics().stream().map(Topic::of).toList(),
-                mapValues(manifest.groups(), positions -> rows(positions, (at, position) -> new Position(at.topic(), at.partition(), position.offset(), position.metadata()))),
+                mapValues(
+                        manifest.groups(),
+                        positions -> rows(
+                                positions,
+                                (at, position) -> new Position(
+                                        at.topic(), at.partition(), position.offset(), position.metadata()))),
                 mapValues(manifest.queues(), Queue::of),
                 mapValues(manifest.groupSettings().byGroup(), Settings::new),
                 new Settings(manifest.topicDefaults().values()),
@@ -174,7 +197,8 @@ record ManifestDocument(
     private static Map<TopicPartition, CommittedOffset> toPositions(List<Position> rows) {
         Map<TopicPartition, CommittedOffset> positions = new HashMap<>();
         rows.forEach(row -> positions.put(
-                new TopicPartition(row.topic(), row.partition()), new CommittedOffset(row.offset(), -1, row.metadata())));
+                new TopicPartition(row.topic(), row.partition()),
+                new CommittedOffset(row.offset(), -1, row.metadata())));
         return positions;
     }
 

@@ -2,37 +2,15 @@ package io.thalweg.cli.backup;
 
 import static io.thalweg.cli.backup.ManifestDocument.require;
 import static java.nio.charset.StandardCharsets.UTF_8;
-import static java.util.Objects.requireNonNull;
 
 import com.fasterxml.jackson.annotation.JsonSetter;
 import com.fasterxml.jackson.annotation.Nulls;
-import io.thalweg.cli.copy.GroupSettings;
-import io.thalweg.cli.copy.QueueCopy;
-import io.thalweg.cli.copy.TopicShape;
-import io.thalweg.cli.terminal.Json;
-import io.thalweg.client.api.TopicPartition;
-import io.thalweg.client.api.access.AccessMode;
-import io.thalweg.client.api.consumer.CommittedOffset;
-import io.thalweg.client.api.copy.ExportedAccess;
-import io.thalweg.client.api.copy.LogName;
-import io.thalweg.client.api.copy.QueueState;
-import io.thalweg.metadata.model.TopicDefaults;
 import java.nio.ByteBuffer;
 import java.security.MessageDigest;
 import java.security.NoSuchAlgorithmException;
-import java.time.Instant;
-import java.util.ArrayList;
 import java.util.Arrays;
-import java.util.HashMap;
 import java.util.HexFormat;
-import java.util.List;
-import java.util.Map;
-import java.util.NavigableMap;
-import java.util.TreeMap;
-import java.util.UUID;
-import java.util.stream.IntStream;
 import java.util.stream.Stream;
-import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
 import tools.jackson.core.StreamReadFeature;
 import tools.jackson.databind.DatabindException;
@@ -60,7 +38,6 @@ final class ManifestJson {
     private record Header(long format) {}
 
     private ManifestJson() {}
-
 
     static byte[] write(Manifest manifest) {
         byte[] content = content(manifest);

@@ -12,12 +12,12 @@ public final class LevelCheck {
     /** @param role names the cluster in the message, such as {@code target} */
     public static void require(Admin admin, String role) {
         int level = Workers.await(admin.describeFeatures()).finalised();
-        if (level < FeatureLevel.KEY_INDEX) {
+        if (level < FeatureLevel.OLDEST_SERVED) {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "FEATURE_LEVEL_UNSUPPORTED",
                     "the " + role + " is at feature level " + level + ", and this command requires level "
-                            + FeatureLevel.KEY_INDEX,
+                            + FeatureLevel.OLDEST_SERVED,
                     "upgrade it (docs/operations/upgrade.md), or use the thalweg command of its own release");
         }
     }

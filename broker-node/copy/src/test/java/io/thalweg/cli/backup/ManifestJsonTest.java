@@ -55,7 +55,24 @@ final class ManifestJsonTest {
     }
 
     @ParameterizedTest
-    @ValueSource(strings = {"format", "id", "began", "topics", "replicas", "config", "start", "segments", "bytes", "groups", "offset", "metadata", "startOffsets", "state", "entries"})
+    @ValueSource(
+            strings = {
+                "format",
+                "id",
+                "began",
+                "topics",
+                "replicas",
+                "config",
+                "start",
+                "segments",
+                "bytes",
+                "groups",
+                "offset",
+                "metadata",
+                "startOffsets",
+                "state",
+                "entries"
+            })
     void shouldRejectAMissingField(String name) {
         assertThatIllegalArgumentException()
                 .isThrownBy(() -> parse(CONTENT.replaceFirst("\"" + name + "\":", "\"unknown\":")))

@@ -3,6 +3,7 @@ package io.thalweg.cli.mirror.kafka;
 import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.StateCopies;
 import io.thalweg.client.api.copy.QueueState;
+import io.thalweg.codec.varint.Varints;
 import java.nio.BufferUnderflowException;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -66,7 +67,7 @@ final class ShareStateLog {
     private static void read(int type, ByteBuffer in, Progress progress) {
         require((type == SNAPSHOT || type == UPDATE) && in.getShort() == 0);
         in.position(in.position() + (type == SNAPSHOT ? SNAPSHOT_HEADER_BYTES : UPDATE_HEADER_BYTES));
-        for (int left = varint(in) - 1; left > 0; left--) {
+        for (long left = Varints.read(in) - 1; left > 0; left--) {
             long from = Math.max(0, in.getLong() - progress.start());
             long to = Math.min(MAX_SPAN, in.getLong() + 1 - progress.start());
             int state = in.get();
@@ -76,18 +77,6 @@ final class ShareStateLog {
                 progress.finished().set((int) from, (int) to);
             }
         }
-    }
-
-    private static int varint(ByteBuffer in) {
-        int value = 0;
-        for (int shift = 0; shift < Integer.SIZE; shift += 7) {
-            byte next = in.get();
-            value |= (next & 0x7f) << shift;
-            if (next >= 0) {
-                break;
-            }
-        }
-        return value;
     }
 
     private static void require(boolean known) {

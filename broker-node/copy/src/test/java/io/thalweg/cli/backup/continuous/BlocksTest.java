@@ -13,11 +13,13 @@ import io.thalweg.cli.backup.Piece;
 import io.thalweg.cli.backup.StoredCut;
 import io.thalweg.cli.backup.StoredCuts;
 import java.lang.management.ManagementFactory;
+import java.nio.ByteBuffer;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Random;
 import java.util.stream.IntStream;
+import java.util.zip.CRC32C;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.ValueSource;
@@ -125,6 +127,24 @@ final class BlocksTest {
                 .isLessThan(4_100 * ModelLog.BATCH_BYTES + 4_100 / BLOCK_BATCHES * Blocks.HEADER_BYTES);
         assertThat(backup.reads().bytes()).isEqualTo(4_000 * ModelLog.BATCH_BYTES);
         assertThat(backup.writer.warning()).isEmpty();
+        backup.assertRestorable();
+    }
+
+    @ParameterizedTest
+    @ValueSource(ints = {2, 3})
+    void shouldReadACutWithBlocksInEitherFormat(int format) throws InterruptedException {
+        var backup = new Backup(DAY_MILLIS, 1 << 30);
+        backup.run(1, 100);
+        String key = backup.cluster.cuts.cutPrefix()
+                + backup.cluster.newest().manifest().id();
+        ByteBuffer cut = ByteBuffer.wrap(backup.bucket.get(key));
+        assertThat(cut.getInt(Integer.BYTES)).isEqualTo(3);
+
+        var crc = new CRC32C();
+        crc.update(cut.putInt(Integer.BYTES, format).slice(Integer.BYTES, cut.limit() - Integer.BYTES));
+        backup.bucket.put(key, cut.putInt(0, (int) crc.getValue()).array());
+
+        assertThat(backup.tail().runs()).isNotEmpty();
         backup.assertRestorable();
     }
 
