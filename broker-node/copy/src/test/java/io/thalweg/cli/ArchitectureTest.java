@@ -20,7 +20,6 @@ final class ArchitectureTest implements ArchitectureRules {
         "io.thalweg.broker.rpc.access",
         "io.thalweg.broker.rpc.cluster",
         "io.thalweg.broker.tier",
-        "io.thalweg.codec..",
         "io.thalweg.metadata.codec",
         "io.thalweg.metadata.image..",
         "io.thalweg.metadata.model..",
@@ -36,7 +35,6 @@ final class ArchitectureTest implements ArchitectureRules {
         "io.thalweg.broker.net.http",
         "io.thalweg.broker.record",
         "io.thalweg.broker.share",
-        "io.thalweg.codec..",
         "io.thalweg.metadata.model",
         "io.thalweg.metadata.model.access",
         "io.thalweg.proto..",
@@ -47,7 +45,7 @@ final class ArchitectureTest implements ArchitectureRules {
     public ImportTable imports() {
         return ImportTable.of("io.thalweg.cli")
                 // The packages of the terminal's module, which have the same root.
-                .row(REST, "io.thalweg.codec..", "io.thalweg.client.api..", "io.thalweg.objectstore")
+                .row(REST)
                 .row(
                         "copy",
                         REST,

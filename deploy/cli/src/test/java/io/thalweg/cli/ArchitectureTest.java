@@ -7,23 +7,9 @@ import io.thalweg.architecture.ImportTable;
 
 final class ArchitectureTest implements ArchitectureRules {
 
-    /** A restore reads the catalog and the segments of a lost cluster with the brokers' own code. */
+    /** The commands of backups. The code that reads them is in a module of its own. */
     private static final String[] BACKUP = {
-        REST,
-        "io.thalweg.client",
-        "io.thalweg.client.api..",
-        "io.thalweg.broker.app",
-        "io.thalweg.broker.bucket",
-        "io.thalweg.broker.config",
-        "io.thalweg.broker.record",
-        "io.thalweg.broker.rpc.access",
-        "io.thalweg.broker.rpc.cluster",
-        "io.thalweg.broker.tier",
-        "io.thalweg.metadata.codec",
-        "io.thalweg.metadata.image..",
-        "io.thalweg.metadata.model..",
-        "io.thalweg.objectstore",
-        "io.thalweg.proto.."
+        REST, "io.thalweg.client", "io.thalweg.client.api..", "io.thalweg.metadata.model", "io.thalweg.objectstore"
     };
 
     /** A login asks for the identity provider before it has a credential. */

@@ -13,7 +13,6 @@ import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.Identity;
 import io.thalweg.client.api.access.Quota;
 import io.thalweg.client.api.access.rule.AccessRule;
-import io.thalweg.client.api.access.rule.RoleRule;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.proto.v1.ExportAccessResponse;
 import io.thalweg.proto.v1.Permission;
@@ -81,10 +80,6 @@ public final class TargetAccess {
 
     public static ExportedAccess encode(AccessMode mode, ExportAccessResponse entries) {
         return new ExportedAccess(mode, Base64.getEncoder().encodeToString(entries.toByteArray()));
-    }
-
-    public static boolean supportsRoles(ThalwegClient target) {
-        return Workers.await(target.admin().describeFeatures()).finalised() >= RoleRule.FEATURE_LEVEL;
     }
 
     /** Returns the quotas if the caller may manage them. In an open cluster without users and ACLs, anyone may. */
