@@ -39,7 +39,7 @@ record TopicGuard(
         implements TopicRules.Guard {
     private static final int MAX_WARNINGS = 20;
 
-    /** A mirror postpones a rejected change only if the message has the word "queue". */
+    /** The mirror of release 0.6.0 postpones a rejected change only if the message has the word "queue". */
     private static final Risk LOST_LETTERS = new Risk(
             true,
             "it looks like a dead-letter topic with records, and compaction (cleanup.policy) would remove all but the"
