@@ -4,6 +4,7 @@ import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationReader;
 import io.thalweg.cli.apply.file.Problems;
 import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.LevelCheck;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.cli.option.ClusterOptions;
@@ -94,6 +95,7 @@ public final class ApplyCommand implements Callable<Integer> {
         Prune.requireComplete(prune, file, problems);
         problems.check();
         try (ThalwegClient client = cluster.connect("apply")) {
+            LevelCheck.require(client.admin(), "cluster");
             var plan = new Plan();
             if (!accessOnly) {
                 planResources(client, file, plan, problems);

@@ -4,6 +4,7 @@ import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.apply.file.DeclarationWriter;
 import io.thalweg.cli.copy.ClusterSchemas;
 import io.thalweg.cli.copy.GroupSettings;
+import io.thalweg.cli.copy.LevelCheck;
 import io.thalweg.cli.copy.StoredQueues;
 import io.thalweg.cli.copy.TargetDefaults;
 import io.thalweg.cli.copy.Workers;
@@ -58,6 +59,7 @@ public final class ExportCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         try (ThalwegClient client = cluster.connect("export")) {
+            LevelCheck.require(client.admin(), "cluster");
             List<Declaration.Schema> schemas = ExistingSchemas.read(client.schemas());
             new ClusterSchemas(client.schemas()).reportHiddenSubjects(terminal::note);
             var defaults = new TopicDefaults(TargetDefaults.read(client.admin()).stored());
