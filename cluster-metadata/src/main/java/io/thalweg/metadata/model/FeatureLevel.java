@@ -9,9 +9,6 @@ public final class FeatureLevel {
     /** Users, tokens, rules, quotas, the access mode, and how brokers are secured. */
     public static final int ACCESS = 2;
 
-    /** Gaps of a copy that have an append time, and count toward the end offset that Kafka clients see. */
-    public static final int TIMED_GAPS = 3;
-
     /** Reassignments with a throttle. */
     public static final int THROTTLE = 2;
 
@@ -78,9 +75,6 @@ public final class FeatureLevel {
     /** Batches above 15 MiB, and a {@code max.message.bytes} above the limit that takes effect. */
     public static final int DECLARED_SIZES = 6;
 
-    /** The continuous backup stores large tails in runs of blocks. */
-    public static final int BACKUP_BLOCKS = 6;
-
     /** The image stores the level of a new cluster, in which ACLs can permit listing ACLs and quotas. */
     public static final int ACL_LISTING = 6;
 
@@ -92,9 +86,6 @@ public final class FeatureLevel {
 
     /** After a quorum recovery, new and altered partitions accept writes with the brokers that are left. */
     public static final int LONE_SURVIVOR = 6;
-
-    /** The continuous backup stores partial cuts, and retains the last cut before a loss of records. */
-    public static final int PARTIAL_CUTS = 6;
 
     /** The topic setting {@code backup.enable}. */
     public static final int BACKUP_EXCLUSION = 6;

@@ -38,11 +38,8 @@ public record LostNumbers(long ageMillis) {
         return new LostNumbers(ageMillis + UNKNOWN_AGE_MILLIS);
     }
 
-    /** The offsets to skip in each partition. Without wide gaps, a growing range would take too many batches. */
-    public long offsets(int featureLevel) {
-        if (featureLevel < FeatureLevel.WIDE_GAPS) {
-            return MIN_OFFSETS;
-        }
+    /** The offsets to skip in each partition. */
+    public long offsets() {
         long peakMillis = Math.min(ageMillis, PEAK_MILLIS);
         return MIN_OFFSETS + peakMillis * OFFSETS_PER_MILLI + (ageMillis - peakMillis) * SUSTAINED_OFFSETS_PER_MILLI;
     }

@@ -1,7 +1,6 @@
 package io.thalweg.metadata.planning;
 
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RecoveryEvidence;
@@ -40,6 +39,6 @@ public final class SkippedOffsets {
     public static long after(Partition partition, long logEnd, LostNumbers lost) {
         long known = Math.max(
                 Math.max(logEnd, partition.tier().endOffset()), Math.max(partition.trimmedTo(), partition.skipTo()));
-        return known + lost.offsets(FeatureLevel.WIDE_GAPS);
+        return known + lost.offsets();
     }
 }

@@ -13,7 +13,6 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.schema.SchemaVersion;
 import io.thalweg.client.api.serde.Serdes;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.proto.v1.AckOutcome;
 import java.nio.file.Path;
@@ -93,9 +92,7 @@ final class LostNumbersIT {
                             cluster,
                             "workers",
                             job,
-                            job.getOffset() == 2 + lost.offsets(FeatureLevel.WIDE_GAPS)
-                                    ? AckOutcome.ACCEPT
-                                    : AckOutcome.RELEASE));
+                            job.getOffset() == 2 + lost.offsets() ? AckOutcome.ACCEPT : AckOutcome.RELEASE));
             await().atMost(PATIENCE).until(() -> cluster.records("table", 0).size() == 1);
             CommandRun.withInput(
                             ("x".repeat(1_000) + "\n").repeat(40), cluster.command("produce orders --compression none"))

@@ -6,7 +6,6 @@ import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.StoredBatch;
 import io.thalweg.client.api.copy.StoredLogs;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LostNumbers;
 import java.time.Duration;
 import java.util.List;
@@ -27,7 +26,7 @@ public record FinalGap(StoredLogs logs, long nowMillis) {
      * @param knownEnd an end offset that the source had at the beginning of the lost time
      */
     public boolean append(LogName log, long knownEnd, LostNumbers lost) {
-        long to = knownEnd + lost.offsets(FeatureLevel.WIDE_GAPS);
+        long to = knownEnd + lost.offsets();
         for (int waits = 0; waits < MAX_WAITS; ) {
             ListedOffset ends = logs.ends(log);
             if (ends.highWatermark() >= to) {
