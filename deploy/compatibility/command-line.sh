@@ -13,7 +13,8 @@ mix_classpath() {
   done
 }
 
-json_members() { grep -o '"[A-Za-z][A-Za-z0-9]*":' "$1" | sort -u; }
+# Each build lists the changes of its own newest feature level, which may be none.
+json_members() { sed 's/"changes":\[.*\],"pendingChanges"/"changes":[],"pendingChanges"/' "$1" | grep -o '"[A-Za-z][A-Za-z0-9]*":' | sort -u; }
 
 # The command succeeds. If BUILD is the release, this build prints every JSON member that the release prints.
 check_query() { # BUILD COMMAND...
