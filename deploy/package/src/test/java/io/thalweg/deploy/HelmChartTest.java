@@ -47,9 +47,9 @@ final class HelmChartTest {
                 """);
         List<JsonNode> chart = render("thalweg", "--set=settings.upgrade=true");
 
-        assertThat(comparable(chart)).containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(overlay)));
         assertThat(new RenderedOverlay(folder, chart).settings(1).node().upgrade())
                 .isTrue();
+        assertThat(comparable(chart)).containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(overlay)));
     }
 
     @Test
