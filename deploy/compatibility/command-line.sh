@@ -13,8 +13,8 @@ mix_classpath() {
   done
 }
 
-# Each build lists the changes of its own newest feature level, which may be none.
-json_members() { sed 's/"changes":\[.*\],"pendingChanges"/"changes":[],"pendingChanges"/' "$1" | grep -o '"[A-Za-z][A-Za-z0-9]*":' | sort -u; }
+# The release lists a placeholder as the pending change of a feature level that it does not know. This build may list none.
+json_members() { sed 's/\("pendingChanges":\).*/\1/' "$1" | grep -o '"[A-Za-z][A-Za-z0-9]*":' | sort -u; }
 
 # The command succeeds. If BUILD is the release, this build prints every JSON member that the release prints.
 check_query() { # BUILD COMMAND...
