@@ -70,11 +70,7 @@ final class SimSession {
                         .map(log -> new PartitionUid(log.owner()))
                         .distinct()
                         .toList(),
-                Math.max(
-                        simulation.metadata().image().counters().featureLevel(),
-                        simulation.tiering() != null
-                                ? simulation.tiering().featureLevel()
-                                : supervised ? FeatureLevel.DEMOTION : 1));
+                FeatureLevel.SUPPORTED);
     }
 
     private void connect(long life) {

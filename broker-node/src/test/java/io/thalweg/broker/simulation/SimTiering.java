@@ -10,7 +10,6 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.model.BrokerId;
-import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.TopicId;
@@ -75,7 +74,6 @@ final class SimTiering {
     }
 
     private void enable() {
-        simulation.metadata().apply(new Command.FinaliseFeatures(featureLevel()));
         Command command = new TierChange.Enable(new TierLocation("s3://bucket/path", "", ""), TIER_ID).command();
         CommandReply reply = simulation.metadata().apply(command);
         require(reply.accepted(), "L", reply::toString);
@@ -133,10 +131,6 @@ final class SimTiering {
                 clock.now() + skippedMillis,
                 wallMillis,
                 wallMillis + Duration.ofHours(1).toMillis());
-    }
-
-    int featureLevel() {
-        return attachWithinMillis > 0 ? FeatureLevel.ATTACHED_TOPICS : FeatureLevel.TIERING;
     }
 
     boolean isResting() {

@@ -5,7 +5,7 @@ import java.util.SplittableRandom;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The feature level and the kind of load of one run.
+ * The start of dense offsets and the kind of load of one run.
  *
  * @param denseFromIndex index of the first image in which epochs begin by adoption
  * @param idling whether the producers pause for long periods, so that epochs pass without a record
@@ -16,7 +16,7 @@ record SimVariant(
     /** Every epoch begins with an EpochStart. */
     static final long NEVER = Long.MAX_VALUE;
 
-    /** Most runs are at feature level 3; the others are below it, or finalise it on the way. */
+    /** Some runs have epochs with an EpochStart, as internal topics and old logs do. */
     static SimVariant of(long seed) {
         SplittableRandom random = new SplittableRandom(seed);
         int dice = random.nextInt(10);
