@@ -37,6 +37,43 @@
       <groupId>org.jspecify</groupId>
       <artifactId>jspecify</artifactId>
     </dependency>
+    <!-- For io.thalweg.spring.test, which only an application with the starter loads. -->
+    <dependency>
+      <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-spring-boot-starter</artifactId>
+      <version>${project.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework.boot</groupId>
+      <artifactId>spring-boot-autoconfigure</artifactId>
+      <version>${spring-boot3.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
+    <dependency>
+      <groupId>org.springframework</groupId>
+      <artifactId>spring-context</artifactId>
+      <version>${spring6.version}</version>
+      <scope>provided</scope>
+      <exclusions>
+        <exclusion>
+          <groupId>*</groupId>
+          <artifactId>*</artifactId>
+        </exclusion>
+      </exclusions>
+    </dependency>
     <!-- What the broker needs and is not shaded: the installed pom no longer names the broker. -->
     <dependency>
       <groupId>io.thalweg</groupId>
@@ -271,7 +308,9 @@
             <exclude>io.thalweg:thalweg-codec</exclude>
             <exclude>io.thalweg:thalweg-object-store</exclude>
             <exclude>io.thalweg:thalweg-proto</exclude>
+            <exclude>io.thalweg:thalweg-spring-boot-starter</exclude>
             <exclude>io.thalweg:thalweg-streams</exclude>
+            <exclude>org.springframework*:*</exclude>
             <exclude>io.grpc:*</exclude>
             <exclude>io.netty:*</exclude>
             <exclude>io.prometheus:*</exclude>

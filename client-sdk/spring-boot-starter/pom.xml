@@ -158,17 +158,6 @@
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
-      <artifactId>thalweg-testkit</artifactId>
-      <scope>provided</scope>
-      <exclusions>
-        <exclusion>
-          <groupId>*</groupId>
-          <artifactId>*</artifactId>
-        </exclusion>
-      </exclusions>
-    </dependency>
-    <dependency>
-      <groupId>io.thalweg</groupId>
       <artifactId>thalweg-test-harness</artifactId>
       <scope>test</scope>
     </dependency>

@@ -16,7 +16,6 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row(ROOT, CLIENT, API)
                 .row("autoconfigure", ABOVE, CLIENT, API, "io.thalweg.serde..")
                 .shell("health", ABOVE, CLIENT, API)
-                .shell("metrics", ABOVE, CLIENT, API, "io.thalweg.client.metrics")
-                .shell("test", ABOVE, CLIENT, "io.thalweg.testkit");
+                .shell("metrics", ABOVE, CLIENT, API, "io.thalweg.client.metrics");
     }
 }

@@ -11,7 +11,7 @@ import org.springframework.context.annotation.Bean;
 
 /** Connects the application to its {@link ThalwegCluster} bean, regardless of the brokers in its properties. */
 @AutoConfiguration(before = ThalwegAutoConfiguration.class)
-@ConditionalOnClass(ThalwegCluster.class)
+@ConditionalOnClass(ThalwegConnectionDetails.class)
 @ConditionalOnBean(ThalwegCluster.class)
 public final class TestClusterAutoConfiguration {
     @Bean

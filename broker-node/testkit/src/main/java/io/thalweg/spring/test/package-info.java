@@ -1,4 +1,4 @@
-/** The service connection for tests. It needs {@code thalweg-testkit} on the class path of the tests. */
+/** The service connection for tests. It needs {@code thalweg-spring-boot-starter} on the class path. */
 @NullMarked
 package io.thalweg.spring.test;
 
