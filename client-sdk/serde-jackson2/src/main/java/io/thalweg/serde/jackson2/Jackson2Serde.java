@@ -31,6 +31,7 @@ public final class Jackson2Serde<T> implements Serde<T> {
     private static final ObjectMapper DEFAULT = JsonMapper.builder()
             .findAndAddModules()
             .addModule(EmptyObjectCheck.module())
+            .addModule(AbsentPrimitives.module())
             .addModule(NumberCheck.module())
             .disable(DeserializationFeature.FAIL_ON_UNKNOWN_PROPERTIES)
             .enable(DeserializationFeature.FAIL_ON_NULL_FOR_PRIMITIVES)

@@ -2,7 +2,6 @@ package io.thalweg.serde.json;
 
 import com.fasterxml.jackson.annotation.JsonCreator;
 import java.util.ArrayList;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
 import tools.jackson.databind.BeanDescription;
@@ -46,11 +45,7 @@ final class FieldRestorer extends ValueDeserializerModifier {
         if (bean.getBeanClass().isRecord() || bean.findJsonValueAccessor() != null) {
             return found;
         }
-        Set<String> handled = new HashSet<>(bean.getIgnoredPropertyNames());
-        var ignorals = config.getDefaultPropertyIgnorals(bean.getBeanClass(), bean.getClassInfo());
-        if (ignorals != null) {
-            handled.addAll(ignorals.findIgnoredForDeserialization());
-        }
+        Set<String> handled = JacksonApi.ignoredProperties(config, bean);
         for (BeanPropertyDefinition property : bean.findProperties()) {
             // Jackson has removed the properties that annotations exclude from those that it found.
             if (property.couldDeserialize() || !found.contains(property)) {

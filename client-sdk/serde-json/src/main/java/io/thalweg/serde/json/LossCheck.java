@@ -18,7 +18,8 @@ final class LossCheck {
     /** An unknown property counts as lost, because the writer may also omit a property that has kept its default. */
     private static boolean contains(JsonNode rewritten, JsonNode read) {
         if (read.isObject() && rewritten.isObject()) {
-            return read.propertyNames().stream().allMatch(name -> contains(rewritten.path(name), read.get(name)));
+            return JacksonApi.propertyNames(read).stream()
+                    .allMatch(name -> contains(rewritten.path(name), read.get(name)));
         }
         if (read.isArray() && rewritten.isArray()) {
             return read.size() == rewritten.size()

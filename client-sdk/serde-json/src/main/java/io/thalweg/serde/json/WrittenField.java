@@ -12,9 +12,7 @@ import tools.jackson.databind.JavaType;
 import tools.jackson.databind.SerializationConfig;
 import tools.jackson.databind.introspect.AnnotatedClass;
 import tools.jackson.databind.introspect.AnnotatedField;
-import tools.jackson.databind.introspect.AnnotationMap;
 import tools.jackson.databind.introspect.BeanPropertyDefinition;
-import tools.jackson.databind.introspect.ClassIntrospector;
 import tools.jackson.databind.util.ClassUtil;
 
 /** A property that Jackson writes, and the field that stores it. A property without a field is computed. */
@@ -28,8 +26,7 @@ record WrittenField(BeanPropertyDefinition property, AnnotatedField field) {
         BeanDescription bean;
         List<BeanPropertyDefinition> written;
         try {
-            ClassIntrospector introspector = config.classIntrospectorInstance().forOperation(config);
-            bean = introspector.introspectForSerialization(type, introspector.introspectClassAnnotations(type));
+            bean = JacksonApi.describe(config, type);
             written = bean.findProperties().stream()
                     .filter(property -> property.getAccessor() != null)
                     .toList();
@@ -98,9 +95,6 @@ record WrittenField(BeanPropertyDefinition property, AnnotatedField field) {
 
     /** Returns the field with the annotations of the whole property, which Jackson has merged into the accessor. */
     AnnotatedField annotatedField() {
-        return property.hasField()
-                ? field.withAnnotations(
-                        AnnotationMap.of(property.getAccessor().annotations().toList()))
-                : field;
+        return property.hasField() ? field.withAnnotations(JacksonApi.annotationsOf(property.getAccessor())) : field;
     }
 }

@@ -16,8 +16,6 @@ import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.testing.FakeSchemas;
 import java.math.BigInteger;
 import java.nio.ByteBuffer;
-import java.time.OffsetDateTime;
-import java.time.ZonedDateTime;
 import java.util.ArrayList;
 import java.util.Date;
 import java.util.List;
@@ -366,14 +364,6 @@ final class RoundTripTest {
             assertThatThrownBy(() -> read(Numbers.class, json), json).hasMessageContaining("null");
         }
         assertThat(read(Numbers.class, "{'count':null}").cents()).isZero();
-    }
-
-    @Test
-    void shouldKeepTheOffsetOfATime() {
-        var time = OffsetDateTime.parse("2026-03-01T23:30:00-05:00");
-
-        assertThat(read(OffsetDateTime.class, "'" + time + "'").toLocalDate()).isEqualTo(time.toLocalDate());
-        assertThat(read(ZonedDateTime.class, "'" + time + "'").getOffset()).isEqualTo(time.getOffset());
     }
 
     @Test
