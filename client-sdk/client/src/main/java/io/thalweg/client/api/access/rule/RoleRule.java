@@ -10,9 +10,6 @@ import java.util.Objects;
  */
 public record RoleRule(String role, Operation operation, Resource resource) implements AclEntry {
 
-    /** The lowest feature level that has roles. */
-    public static final int FEATURE_LEVEL = 5;
-
     public RoleRule {
         Objects.requireNonNull(role, "the role of an ACL must not be null");
         Objects.requireNonNull(operation, "the operation of an ACL must not be null");
