@@ -1,7 +1,5 @@
 package io.thalweg.metadata.model;
 
-import java.math.BigDecimal;
-
 /**
  * The settings of a topic that apply if it {@linkplain CleanupPolicy#compacts is compacted}.
  *
@@ -23,7 +21,6 @@ public record CompactionConfig(long deleteRetentionMillis, long minLagMillis, lo
     /** A time that never passes. Each of the three may be that, so compare ages with them, and add nothing to them. */
     public static final long UNBOUNDED = Long.MAX_VALUE;
 
-    private static final int RATIO_PLACES = 6;
     private static final double RATIO_STEPS = 1e6;
     private static final long DAY_MILLIS = 24 * 60 * 60 * 1000L;
 
@@ -39,10 +36,12 @@ public record CompactionConfig(long deleteRetentionMillis, long minLagMillis, lo
         minDirtyRatio = Math.round(minDirtyRatio * RATIO_STEPS) / RATIO_STEPS;
     }
 
-    /** The text goes into the image's digest, and Double.toString differs between releases of Java. */
+    /**
+     * The text goes into the image's digest, and Double.toString differs between releases of Java. BigDecimal would
+     * create the common pool before a starting broker has sized it.
+     */
     static String ratioText(double ratio) {
-        return BigDecimal.valueOf(Math.round(ratio * RATIO_STEPS), RATIO_PLACES)
-                .stripTrailingZeros()
-                .toPlainString();
+        String digits = Long.toString(Math.round(ratio * RATIO_STEPS) + 10_000_000);
+        return (digits.charAt(1) + "." + digits.substring(2)).replaceFirst("\\.?0*$", "");
     }
 }
