@@ -4,10 +4,10 @@ import static java.util.Objects.requireNonNullElse;
 
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
+import io.thalweg.codec.file.TextFiles;
 import io.thalweg.stream.deadline.BoundedCall;
 import java.io.IOException;
-import java.io.InputStream;
-import java.nio.file.Files;
+import java.io.StringReader;
 import java.nio.file.NoSuchFileException;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -26,6 +26,7 @@ import org.jspecify.annotations.Nullable;
  * The file may be that of any application, so it may name a group, deserializers or an offset reset.
  */
 final class KafkaProperties {
+    static final int MAX_FILE_BYTES = 1 << 20;
     private static final Duration DEFAULT_CONNECT_TIMEOUT = Duration.ofSeconds(10);
     static final Duration DEFAULT_REQUEST_TIMEOUT = Duration.ofSeconds(30);
 
@@ -71,8 +72,8 @@ final class KafkaProperties {
     static KafkaProperties of(String bootstrap, @Nullable Path file, @Nullable Duration timeout) {
         var given = new Properties();
         if (file != null) {
-            try (InputStream in = Files.newInputStream(file)) {
-                given.load(in);
+            try {
+                given.load(new StringReader(TextFiles.read(file, MAX_FILE_BYTES)));
             } catch (NoSuchFileException e) {
                 throw new IllegalArgumentException("--kafka-config: the file " + file + " does not exist", e);
             } catch (IOException | IllegalArgumentException e) {

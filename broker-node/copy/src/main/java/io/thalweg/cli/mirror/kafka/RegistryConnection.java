@@ -8,13 +8,13 @@ import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.FileFailure;
 import io.thalweg.cli.terminal.Json;
 import io.thalweg.client.api.ErrorReason;
+import io.thalweg.codec.file.TextFiles;
 import io.thalweg.stream.deadline.BoundedCall;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.StringReader;
 import java.net.HttpURLConnection;
 import java.net.URI;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.cert.CertificateException;
 import java.time.Duration;
@@ -65,7 +65,7 @@ public final class RegistryConnection {
     private static Map<String, String> load(Path file) {
         var given = new Properties();
         try {
-            given.load(new StringReader(new String(Files.readAllBytes(file), UTF_8).replaceFirst("^\\x{FEFF}", "")));
+            given.load(new StringReader(TextFiles.read(file, KafkaProperties.MAX_FILE_BYTES)));
         } catch (IOException e) {
             throw FileFailure.reading(file, e);
         }

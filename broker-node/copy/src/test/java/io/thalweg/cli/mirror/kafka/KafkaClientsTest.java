@@ -28,6 +28,14 @@ import org.junit.jupiter.api.io.TempDir;
 
 final class KafkaClientsTest {
     @Test
+    void shouldReadTheFirstSettingAfterAByteOrderMark(@TempDir Path directory) throws IOException {
+        Path file = Files.writeString(directory.resolve("kafka.properties"), "\uFEFFsecurity.protocol=SSL\r\n");
+
+        assertThat(KafkaProperties.of("127.0.0.1:1", file, null).forConsumer())
+                .containsEntry("security.protocol", "SSL");
+    }
+
+    @Test
     void shouldAllow8MibPerRoundTrip() {
         assertThat(KafkaProperties.of("127.0.0.1:1", null, null).forConsumer())
                 .containsEntry("receive.buffer.bytes", -1)
