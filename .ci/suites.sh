@@ -4,9 +4,9 @@
 build() { mvn -B -ntp package -DskipTests "-P$profiles"; }
 
 # Maven looks for the jars of an earlier build only in its local repository, which other checkouts share.
-# This makes a repository of links: to that repository for libraries, and to the target directories for modules.
+# This makes a repository of links: to that repository for libraries, and to the built jars for modules.
 link_repository() { # DIRECTORY
-  local libraries=~/.m2/repository version pom artifact
+  local libraries=~/.m2/repository version pom artifact jar
   if [ ! -d "$libraries/io" ] || grep -qs localRepository ~/.m2/settings.xml || [[ ${MAVEN_OPTS:-} = *repo.local* ]]; then
     libraries=$(mvn -B -X -N validate | sed -n 's/.*Using local repository at //p')
   fi
@@ -17,8 +17,8 @@ link_repository() { # DIRECTORY
   find "$libraries/io/" -mindepth 1 -maxdepth 1 ! -name thalweg -exec ln -s {} "$1/io" \;
   for pom in $(git ls-files --cached --others --exclude-standard '*/pom.xml'); do
     artifact=$(sed -n 's|^  <artifactId>\(.*\)</artifactId>|\1|p' "$pom")
-    mkdir -p "$1/io/thalweg/$artifact"
-    ln -s "$PWD/${pom%/*}/target" "$1/io/thalweg/$artifact/$version"
+    mkdir -p "$1/io/thalweg/$artifact/$version"
+    for jar in "${pom%/*}"/target/*.jar; do [ ! -f "$jar" ] || ln "$jar" "$1/io/thalweg/$artifact/$version"; done
   done
 }
 
