@@ -29,12 +29,11 @@ public final class ServerMain {
     public static final int REFUSED = 4;
 
     /**
-     * Ratis appends to its log in the common pool of the JVM, which has one thread on two processors. Before Java 25
-     * each task had a thread of its own there; since then one that waits would hold up all others.
+     * Ratis appends to its log in the common pool of the JVM, which has one thread on two processors. A task that
+     * waits would hold up all others.
      */
     private static final String POOL_PROPERTY = "java.util.concurrent.ForkJoinPool.common.parallelism";
 
-    private static final int SHARED_SINCE = 25;
     private static final int LEAST_POOL_THREADS = 4;
 
     /** The prefixes of the system properties of Netty, and of the copy that Ratis shades. */
@@ -56,10 +55,7 @@ public final class ServerMain {
         if (System.getProperty(LOGGING_PROPERTY) == null) {
             System.setProperty(LOGGING_PROPERTY, LOGGING_RESOURCE);
         }
-        widenCommonPool(
-                System.getProperties(),
-                Runtime.version().feature(),
-                Runtime.getRuntime().availableProcessors());
+        widenCommonPool(System.getProperties(), Runtime.getRuntime().availableProcessors());
         // gRPC logs by java.util.logging; only what is wrong is of interest, and belongs into the same log.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
@@ -106,8 +102,8 @@ public final class ServerMain {
      * Unless the operator has; by itself the pool has a thread less than there are processors. To be called before it
      * is used.
      */
-    static void widenCommonPool(Properties properties, int javaFeature, int processors) {
-        if (javaFeature >= SHARED_SINCE && processors <= LEAST_POOL_THREADS) {
+    static void widenCommonPool(Properties properties, int processors) {
+        if (processors <= LEAST_POOL_THREADS) {
             properties.putIfAbsent(POOL_PROPERTY, Integer.toString(LEAST_POOL_THREADS));
         }
     }

@@ -25,15 +25,14 @@ final class ServerMainTest {
 
     @Test
     void shouldWidenASmallCommonPoolWhereItIsShared() {
-        ServerMain.widenCommonPool(properties, 25, 2);
+        ServerMain.widenCommonPool(properties, 2);
 
         assertThat(properties).containsEntry(POOL_PROPERTY, "4");
     }
 
     @Test
-    void shouldLeaveThePoolOfAnOlderJavaAndOfManyProcessors() {
-        ServerMain.widenCommonPool(properties, 17, 2);
-        ServerMain.widenCommonPool(properties, 25, 5);
+    void shouldLeaveThePoolOfManyProcessors() {
+        ServerMain.widenCommonPool(properties, 5);
 
         assertThat(properties).isEmpty();
     }
@@ -42,7 +41,7 @@ final class ServerMainTest {
     void shouldLeaveWhatTheOperatorHasSet() {
         properties.setProperty(POOL_PROPERTY, "2");
 
-        ServerMain.widenCommonPool(properties, 25, 2);
+        ServerMain.widenCommonPool(properties, 2);
 
         assertThat(properties).containsEntry(POOL_PROPERTY, "2");
     }
