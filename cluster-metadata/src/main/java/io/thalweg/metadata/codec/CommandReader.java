@@ -32,10 +32,7 @@ final class CommandReader {
             case ACTIVATE_BROKER ->
                 new Command.ActivateBroker(
                         ModelReader.identity(message.getActivateBroker().getBroker()));
-            case FENCE_BROKERS ->
-                new Command.FenceBrokers(message.getFenceBrokers().getBrokersList().stream()
-                        .map(ModelReader::identity)
-                        .toList());
+            case FENCE_BROKERS -> fenceBrokers(message.getFenceBrokers());
             case ONCE -> CallCodec.read(message.getOnce());
             case ATTEMPT -> attempt(message.getAttempt());
             case DRAIN_BROKER -> drainBroker(message.getDrainBroker());
@@ -87,6 +84,11 @@ final class CommandReader {
                         ModelReader.identity(message.getRemoveBroker().getBroker()));
             case COMMAND_NOT_SET -> new Command.Undecodable("no command that this version knows");
         };
+    }
+
+    private static Command fenceBrokers(io.thalweg.proto.v1.FenceBrokers message) {
+        return new Command.FenceBrokers(
+                message.getBrokersList().stream().map(ModelReader::identity).toList());
     }
 
     private static Command drainBroker(io.thalweg.proto.v1.DrainBroker message) {

@@ -134,9 +134,11 @@ public final class RandomCommands {
                     random.nextBoolean() ? Map.of(key, image.index() % 9 + "s") : Map.of(),
                     List.of(key));
         }
-        return random.nextBoolean()
-                ? new Command.FinaliseFeatures(random.nextInt(3))
-                : new Command.Undecodable("noise");
+        if (!random.nextBoolean()) {
+            return new Command.Undecodable("noise");
+        }
+        int level = random.nextInt(3);
+        return image.index() % 2 == 0 ? new Command.FinaliseFeatures(level) : new Command.RaiseFeatureLevel(level);
     }
 
     private Command demotion(ClusterImage image) {
