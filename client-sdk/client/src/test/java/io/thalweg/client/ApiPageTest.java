@@ -49,7 +49,9 @@ final class ApiPageTest {
                             idempotent.set(settings.delivery().idempotent());
                             return FakeProducer.of(Serdes.string(), Serdes.string());
                         },
-                        null)
+                        (_, _, _) -> {
+                            throw new AssertionError("not transactional");
+                        })
                 .build();
         return idempotent.get();
     }

@@ -10,6 +10,7 @@ import io.thalweg.broker.rpc.admin.TopicPlanning;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
@@ -23,7 +24,7 @@ import org.junit.jupiter.api.Test;
 import org.slf4j.LoggerFactory;
 
 final class CoordinatorTopicTest {
-    private final LaggingMetadata metadata = new LaggingMetadata(1, 1);
+    private final LaggingMetadata metadata = new LaggingMetadata(1, FeatureLevel.SUPPORTED);
     private final CoordinatorTopic topic = new CoordinatorTopic(metadata.changes, image -> plan());
     private int replica = 1;
     private final ListAppender<ILoggingEvent> log = new ListAppender<>();

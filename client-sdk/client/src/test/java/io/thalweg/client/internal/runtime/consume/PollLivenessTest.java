@@ -9,6 +9,7 @@ import io.thalweg.client.api.consumer.GroupSettings;
 import java.time.Duration;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 
 final class PollLivenessTest {
@@ -17,7 +18,7 @@ final class PollLivenessTest {
 
     private final PollLiveness liveness = withInterval(null);
 
-    private static PollLiveness withInterval(Duration maxPollInterval) {
+    private static PollLiveness withInterval(@Nullable Duration maxPollInterval) {
         return new PollLiveness(new GroupSettings(
                 "billing", "", Duration.ofSeconds(10), Assignor.UNIFORM_STICKY, Duration.ZERO, maxPollInterval, true));
     }

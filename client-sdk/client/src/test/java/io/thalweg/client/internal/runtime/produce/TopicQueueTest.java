@@ -85,7 +85,9 @@ final class TopicQueueTest {
                             built.add(settings);
                             return FakeProducer.of(Serdes.string(), Serdes.string());
                         },
-                        null)
+                        (_, _, _) -> {
+                            throw new AssertionError("not transactional");
+                        })
                 .keyless(keyless)
                 .build();
         return built.get(0);
