@@ -17,6 +17,7 @@ import java.util.TreeMap;
 /** The committed records of a partition. The gaps between batches stand for markers and aborted records. */
 final class ModelLog {
     static final int NO_KEY = -1;
+    static final int LEADER_EPOCH = 1;
 
     /** Records with this delay stay scheduled until the end of the run. */
     static final long DISTANT_MILLIS = 3_600_000;
@@ -107,7 +108,7 @@ final class ModelLog {
     }
 
     private void put(RecordBatch batch, long offset) {
-        batch.stamp(offset, 1, world.wallMillis());
+        batch.stamp(offset, LEADER_EPOCH, world.wallMillis());
         batchesByLastOffset.put(batch.lastOffset(), batch);
         end = Math.max(end, batch.nextOffset());
     }

@@ -41,7 +41,7 @@ final class ModelPartition {
         clock = world.clock;
         key = new ShareKey(World.GROUP, id);
         log = new ModelLog(world, id.topic());
-        oracle = new ShareOracle(world, log, mustReadAll);
+        oracle = new ShareOracle(world, key, log, mustReadAll);
         leader = world.cluster.any(world.brokers);
         lead();
         for (int index = 0; index < WORKERS; index++) {

@@ -2,6 +2,7 @@ package io.thalweg.broker.simulation.share;
 
 import io.thalweg.broker.runtime.share.Acquired;
 import io.thalweg.broker.share.ResetFilter;
+import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareOutcome;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.broker.share.ShareState;
@@ -12,7 +13,6 @@ import io.thalweg.broker.simulation.share.ModelLog.Job;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.Collection;
-import java.util.Collections;
 import java.util.HashMap;
 import java.util.HashSet;
 import java.util.List;
@@ -60,12 +60,17 @@ final class ShareOracle {
 
     private static final class Epoch {
         final Map<Long, History> records = new HashMap<>();
+        final DeadLetterIds letterIds;
         long startOffset = Long.MAX_VALUE;
         boolean ordered;
         int owners;
 
         @Nullable
         ResetFilter filter;
+
+        Epoch(DeadLetterIds letterIds) {
+            this.letterIds = letterIds;
+        }
 
         boolean skips(Job job, boolean scheduled) {
             return filter != null
@@ -80,6 +85,7 @@ final class ShareOracle {
 
     private final World world;
     private final SimClock clock;
+    private final ShareKey key;
     private final ModelLog log;
     private final SettingHistory settings;
     private final boolean mustReadAll;
@@ -92,8 +98,9 @@ final class ShareOracle {
     private @Nullable Receipt lastReceipt;
     private @Nullable ShareWrite lastWrite;
 
-    ShareOracle(World world, ModelLog log, boolean mustReadAll) {
+    ShareOracle(World world, ShareKey key, ModelLog log, boolean mustReadAll) {
         this.world = world;
+        this.key = key;
         this.log = log;
         this.mustReadAll = mustReadAll;
         clock = world.clock;
@@ -101,7 +108,7 @@ final class ShareOracle {
     }
 
     private Epoch epoch(long stateEpoch) {
-        return epochs.computeIfAbsent(stateEpoch, unused -> new Epoch());
+        return epochs.computeIfAbsent(stateEpoch, unused -> new Epoch(DeadLetterIds.of(key, stateEpoch)));
     }
 
     private History history(Receipt receipt) {
@@ -334,7 +341,10 @@ final class ShareOracle {
         return stateEpoch -> epoch(stateEpoch).of(job.offset()).acceptAnswered = true;
     }
 
-    /** A dead letter names no state epoch, so it counts in each one in which it has a cause. */
+    /**
+     * The topic stores one letter for each id. A job has one id in each state epoch, and may use it only if the reason
+     * holds in that epoch. The job counts as finished in each epoch in which the reason holds.
+     */
     void deadLetter(long id, long offset, String reason) {
         clock.note("dead letter of %d: %s", offset, reason);
         Job job = log.job(offset);
@@ -349,10 +359,10 @@ final class ShareOracle {
         require(!causing.isEmpty(), "Q1", job, "is a dead letter without a cause: " + reason);
         require(deadLetters.computeIfAbsent(id, first -> offset) == offset, "Q1", job, "has the id of another letter");
         require(
-                Collections.frequency(deadLetters.values(), offset) <= causing.size(),
+                causing.stream().anyMatch(epoch -> epoch.letterIds.at(offset) == id),
                 "Q1",
                 job,
-                "has two dead letters");
+                "may get two dead letters: the id belongs to no state epoch with the cause " + reason);
         world.reachIf(causing.get(0).of(offset).deadLetter, Situation.DEAD_LETTER_REPEATED);
         world.reachIf(reason.equals("retention"), Situation.DUE_AFTER_RETENTION);
         world.reachIf(reason.equals("delivery_limit"), Situation.DELIVERY_LIMIT_REACHED);
