@@ -134,11 +134,12 @@ public final class RandomCommands {
                     random.nextBoolean() ? Map.of(key, image.index() % 9 + "s") : Map.of(),
                     List.of(key));
         }
-        if (!random.nextBoolean()) {
-            return new Command.Undecodable("noise");
+        if (random.nextBoolean()) {
+            return new Command.FinaliseFeatures(random.nextInt(3));
         }
-        int level = random.nextInt(3);
-        return image.index() % 2 == 0 ? new Command.FinaliseFeatures(level) : new Command.RaiseFeatureLevel(level);
+        return image.index() % 2 == 0
+                ? new Command.RaiseFeatureLevel((int) (image.index() % 7))
+                : new Command.Undecodable("noise");
     }
 
     private Command demotion(ClusterImage image) {
