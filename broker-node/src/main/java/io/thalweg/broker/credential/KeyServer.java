@@ -7,18 +7,18 @@ import io.thalweg.codec.hash.HashFunction;
 import io.thalweg.stream.deadline.BoundedCall;
 import io.thalweg.stream.tls.Pem;
 import io.thalweg.stream.tls.TlsFileException;
-import java.io.ByteArrayInputStream;
 import java.io.ByteArrayOutputStream;
+import java.io.FileNotFoundException;
 import java.io.IOException;
 import java.io.InputStream;
 import java.net.HttpURLConnection;
 import java.net.URI;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.Files;
 import java.nio.file.Path;
 import java.security.GeneralSecurityException;
 import java.security.KeyStore;
 import java.security.cert.Certificate;
-import java.security.cert.CertificateFactory;
 import java.text.ParseException;
 import java.time.Duration;
 import java.util.HexFormat;
@@ -136,35 +136,23 @@ final class KeyServer {
     }
 
     private SSLContext trusting(Path authorities) throws IOException {
-        byte[] pem = SmallFile.read(authorities, authoritiesSetting).getBytes(StandardCharsets.UTF_8);
         try {
             KeyStore store = KeyStore.getInstance(KeyStore.getDefaultType());
             store.load(null, null);
-            for (Certificate authority :
-                    CertificateFactory.getInstance("X.509").generateCertificates(new ByteArrayInputStream(pem))) {
+            for (Certificate authority : Pem.certificates(authorities)) {
                 store.setCertificateEntry("authority-" + store.size(), authority);
-            }
-            if (store.size() == 0) {
-                throw unusable(authorities);
             }
             TrustManagerFactory trust = TrustManagerFactory.getInstance(TrustManagerFactory.getDefaultAlgorithm());
             trust.init(store);
             SSLContext context = SSLContext.getInstance("TLS");
             context.init(null, trust.getTrustManagers(), null);
             return context;
-        } catch (GeneralSecurityException e) {
-            throw unusable(authorities);
-        }
-    }
-
-    /** The file exists, so its path is not a secret that was set by mistake, and the error may contain it. */
-    private IOException unusable(Path file) {
-        String message = "The file specified by " + authoritiesSetting + " must contain PEM certificates.";
-        try {
-            Pem.certificates(file);
-            return new IOException(message);
-        } catch (TlsFileException e) {
-            return new IOException(message + " " + e.getMessage(), e);
+        } catch (TlsFileException | GeneralSecurityException e) {
+            String file = "The file specified by " + authoritiesSetting;
+            // A path that names no file may be a secret that was set by mistake, so the error must not contain it.
+            throw Files.exists(authorities)
+                    ? new IOException(file + " must contain PEM certificates. " + e.getMessage(), e)
+                    : new FileNotFoundException(file + " does not exist.");
         }
     }
 
