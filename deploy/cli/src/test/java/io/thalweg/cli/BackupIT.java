@@ -313,6 +313,21 @@ final class BackupIT {
     }
 
     @Test
+    void shouldRestoreNothingIntoATopicThatRejectsItsSettings(@TempDir Path other) {
+        fresh.run("topic create typo --partitions 2").ended(0);
+        fresh.produce("typo", 0, 5, Compression.NONE);
+        fresh.run("backup create --topic typo", other).ended(0);
+        fresh.run("topic delete typo").ended(0);
+        fresh.run("topic create typo --partitions 2").ended(0);
+
+        CommandRun restore = fresh.run("backup restore --topic typo --config retention.byte=-1", other);
+
+        assertThat(restore.err()).contains("retention.byte");
+        assertThat(fresh.records("typo", 0)).isEmpty();
+        fresh.run("topic delete typo").ended(0);
+    }
+
+    @Test
     void shouldFailIfNoTopicIsSelected(@TempDir Path other) {
         fresh.run("backup create --exclude *", other).ended(3, "NOTHING_SELECTED");
         fresh.run("backup create --topic moved --exclude mov*", other).ended(3, "NOTHING_SELECTED");

@@ -338,13 +338,15 @@ public final class TargetCluster {
             if (Boolean.parseBoolean(settings.get(TopicConfig.KEY_INDEX))) {
                 grow(source, found);
             }
+            var change = new TopicAlteration(found.name(), settings, reset, source.partitions());
             try {
-                Workers.await(client.admin()
-                        .alterTopic(new TopicAlteration(found.name(), settings, reset, source.partitions())));
+                Workers.await(client.admin().alterTopic(change));
             } catch (RejectedException e) {
                 if (e.reason() != ErrorReason.INVALID_CONFIG) {
                     throw e;
                 }
+                // Force overrides only the objections of queues, so this fails if the change is invalid in itself.
+                Workers.await(client.admin().validateForcedAlteration(change));
                 postponed.put(source.name(), new Postponed(source, e));
                 grow(source, found);
             }
