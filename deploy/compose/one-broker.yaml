@@ -13,7 +13,7 @@ services:
     pull_policy: never
     command: [server, --dev]
     environment:
-      THALWEG_UPGRADE: "${THALWEG_UPGRADE:-false}"
+      THALWEG_UPGRADE: # passed on only if your shell sets it
       THALWEG_LISTENER_EXTERNAL_BIND: 0.0.0.0:7403
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: thalweg:7403
       THALWEG_LISTENER_KAFKA_INTERNAL_BIND: 0.0.0.0:19092

@@ -24,16 +24,17 @@ final class ComposeFilesTest {
     void shouldAdvertiseAReachableKafkaAddressInEachNetwork(String file, boolean registry) throws Exception {
         JsonNode project = new StrictYaml()
                 .tree(Files.readString(Path.of("../compose", file))
-                        .replaceAll("\\$\\{WITH_SCHEMA_REGISTRY:\\+(.*?)}", registry ? "$1" : "")
-                        .replace("${THALWEG_UPGRADE:-false}", "false"));
+                        .replaceAll("\\$\\{WITH_SCHEMA_REGISTRY:\\+(.*?)}", registry ? "$1" : ""));
 
         for (var service : project.get("services").properties()) {
             Map<String, String> environment = new HashMap<>();
             Stream.of(project.path("x-environment"), service.getValue().get("environment"))
                     .flatMap(node -> node.properties().stream())
-                    .filter(variable -> !variable.getKey().equals("<<"))
+                    .filter(variable -> !variable.getKey().equals("<<")
+                            && !variable.getValue().isNull())
                     .forEach(variable -> environment.put(
                             variable.getKey(), variable.getValue().asString()));
+            assertThat(environment).as("0.6.0 must start after a rollback").doesNotContainKey("THALWEG_UPGRADE");
             ServerSettings settings =
                     service.getValue().path("command").toString().contains("--dev")
                             ? new DevDefaults(new UUID(1, 1), Path.of("/data"), true)
