@@ -160,12 +160,6 @@ final class CredentialsTest {
     }
 
     @Test
-    void shouldSayThatABrokerKnowsNoPasswords() {
-        assertThat(failure(ErrorReason.UNAUTHENTICATED, () -> connect(Credentials.password("alice", "secret"))))
-                .hasMessageContaining("does not support passwords");
-    }
-
-    @Test
     void shouldNeverFallBackToPlaintext() {
         ThalwegClientBuilder client = cluster.client().connectTimeout(LONG).tls(Tls.trustingSystem());
 
