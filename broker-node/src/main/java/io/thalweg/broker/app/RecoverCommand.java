@@ -51,7 +51,7 @@ final class RecoverCommand {
               --reuse-offsets
                           leave no gap, so that new records can get the offsets of lost ones
               --rejoin    on any other broker that still has its data: let it join the recovered cluster
-              --upgrade   first upgrade a data directory below format 6, even in a dry run
+              --upgrade   first upgrade a data directory below format 6, for good; such data has no dry run
             """;
 
     static final Set<String> FLAGS = Set.of("--dry-run", "--yes", "--reuse-offsets", "--rejoin");
@@ -62,6 +62,7 @@ final class RecoverCommand {
     private final List<String> flags;
     private final BufferedReader in;
     private final PrintStream out;
+    private final boolean isOldDirectory;
 
     RecoverCommand(ServerSettings settings, List<String> flags, InputStream in, PrintStream out) {
         this.settings = settings;
@@ -70,12 +71,16 @@ final class RecoverCommand {
         this.flags = flags;
         this.in = new BufferedReader(new InputStreamReader(in, StandardCharsets.UTF_8));
         this.out = out;
+        this.isOldDirectory = DataFolder.needsUpgrade(directory);
     }
 
     void run() throws StartRefusal {
         try {
             requireOwnDirectory();
-            NodeStorage storage = NodeStorage.open(settings.node(), UUID::randomUUID, fault -> {});
+            if (isOldDirectory) {
+                confirmUpgrade();
+            }
+            NodeStorage storage = open();
             try {
                 var voter = new StoppedVoter(settings.node().clusterId(), storage.metadata());
                 if (flags.contains("--rejoin")) {
@@ -111,6 +116,40 @@ final class RecoverCommand {
                     "The data in " + directory + " belongs to the user " + owner,
                     "The broker could not use files that root writes.",
                     "Run the command with `sudo -u " + owner + "`.");
+        }
+    }
+
+    /** Opening an old directory upgrades it, and only an open directory shows what may be lost. */
+    private void confirmUpgrade() throws StartRefusal, IOException {
+        if (flags.contains("--dry-run")) {
+            throw new StartRefusal(
+                    "Cannot make a dry run on the old data in " + directory,
+                    "This version must first upgrade it, which cannot be undone. Nothing was changed.",
+                    "Make the dry run with the release that wrote the data. Or, on a copy of the directory, use"
+                            + " --upgrade without --dry-run and --yes: confirm the upgrade, and decline the recovery.");
+        }
+        if (!settings.node().upgrade()) {
+            throw new StartRefusal(
+                    "Cannot use the data directory " + directory + " (UPGRADE_NEEDED)",
+                    "It has a format below 6. Nothing was changed.",
+                    "Stop all brokers of earlier releases, and add --upgrade. That cannot be undone; see"
+                            + " docs/operations/upgrade.md#older-data.");
+        }
+        out.println("The data in " + directory + " is first upgraded to format 6. It cannot return to an earlier");
+        out.println("release, even if the recovery is then declined, refused or unnecessary.");
+        if (!agrees()) {
+            throw new StartRefusal("Nothing was changed", "The upgrade was not confirmed.", "Type yes, or add --yes.");
+        }
+    }
+
+    private NodeStorage open() throws StartRefusal {
+        try {
+            return NodeStorage.open(settings.node(), UUID::randomUUID, fault -> {});
+        } finally {
+            // Opening can fail before or after it has changed the format.
+            if (isOldDirectory && !DataFolder.needsUpgrade(directory)) {
+                out.println("Upgraded " + directory + " to format 6. Start no earlier release on it.");
+            }
         }
     }
 
@@ -252,14 +291,21 @@ final class RecoverCommand {
             out.println("Dry run: nothing was changed.");
             return false;
         }
-        if (!flags.contains("--yes")) {
-            out.print("This cannot be undone. Type 'yes' to continue: ");
-            out.flush();
-            if (!Objects.requireNonNullElse(in.readLine(), "").strip().equals("yes")) {
-                throw new StartRefusal(
-                        "Nothing was changed", "The recovery was not confirmed.", "Type yes, or add --yes.");
-            }
+        if (!agrees()) {
+            throw new StartRefusal(
+                    isOldDirectory ? "The data directory was upgraded, but not recovered" : "Nothing was changed",
+                    "The recovery was not confirmed.",
+                    "Type yes, or add --yes.");
         }
         return true;
+    }
+
+    private boolean agrees() throws IOException {
+        if (flags.contains("--yes")) {
+            return true;
+        }
+        out.print("This cannot be undone. Type 'yes' to continue: ");
+        out.flush();
+        return Objects.requireNonNullElse(in.readLine(), "").strip().equals("yes");
     }
 }

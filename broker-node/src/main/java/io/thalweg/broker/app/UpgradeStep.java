@@ -18,8 +18,9 @@ import org.slf4j.LoggerFactory;
  * {@code thalweg server --upgrade}, which takes the data of any earlier release to feature level 6:
  *
  * <ol>
- *   <li>One atomic write gives the data directory format 6, and marks it as upgrading. From then on, older releases
- *       reject it, and a restart continues the step without the flag.
+ *   <li>One atomic write gives the data directory format 6, and marks it as upgrading. From then on, a restart
+ *       continues the step without the flag, and releases up to 0.5.0 reject the directory. 0.6.0 accepts it, but
+ *       its voter halts at {@link Command.RaiseFeatureLevel}, so there is no rollback to that release either.
  *   <li>The voter's snapshots are audited. Like any other start, this one then replays the Raft log and registers.
  *   <li>The metadata leader raises the level through the log ({@code UpgradeDuty}). Voters cannot do that offline,
  *       because their logs have different uncommitted tails.

@@ -13,10 +13,15 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.Voter;
+import java.io.ByteArrayInputStream;
+import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.PrintStream;
+import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Duration;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Random;
@@ -40,6 +45,7 @@ final class UpgradeStepIT {
 
     private final Path folder;
     private final TestCluster cluster;
+    private final ByteArrayOutputStream printed = new ByteArrayOutputStream();
 
     UpgradeStepIT(@TempDir Path folder) {
         this.folder = folder;
@@ -131,6 +137,71 @@ final class UpgradeStepIT {
         assertThat(level(3)).isEqualTo(6);
     }
 
+    @Test
+    void shouldRestoreASnapshotThatAnOldReleaseSetAside() throws Exception {
+        lower(5, 5);
+        Path snapshot;
+        try (var files = Files.list(data(1).resolve("metadata", TestCluster.CLUSTER_ID, "sm"))) {
+            snapshot = files.filter(file -> !file.toString().endsWith(".md5"))
+                    .findFirst()
+                    .orElseThrow();
+        }
+        Files.move(snapshot, snapshot.resolveSibling(snapshot.getFileName() + ".corrupt"));
+        assertThat(stoppedVoter().read(_ -> true).image().brokers()).isEmpty();
+
+        UpgradeStep.open(settings(true).node(), UUID::randomUUID).close();
+
+        assertThat(stoppedVoter().read(_ -> true).image().brokers()).hasSize(2);
+    }
+
+    @Test
+    void shouldRecoverOldDataToLevel6WithItsRecords() throws Exception {
+        lower(5, 5, 2);
+
+        recover(true, "", "--yes");
+
+        assertThat(printed.toString(StandardCharsets.UTF_8)).contains("Upgraded " + data(1), "Recovered.");
+        assertThat(stoppedVoter().read(_ -> true).image().counters().featureLevel())
+                .isEqualTo(6);
+        assertThat(new OldDirectory(data(1)).format()).isEqualTo(6);
+        begin(1, false);
+        cluster.awaitReady(1);
+        TestCluster.soon(() -> assertThat(leaderClient().values("kept", 0, 0)).containsExactly("a", "b"));
+    }
+
+    @Test
+    void shouldUpgradeForARecoveryOnlyWhenConfirmedAndThenSaySo() throws Exception {
+        lower(5, 5, 2);
+        Map<Path, String> before = files();
+
+        assertThatThrownBy(() -> recover(true, "", "--dry-run", "--yes")).hasMessageContaining("Cannot make a dry run");
+        assertThatThrownBy(() -> recover(false, "", "--yes")).hasMessageContaining("UPGRADE_NEEDED");
+        assertThatThrownBy(() -> recover(true, "no\n")).hasMessage("Nothing was changed");
+        assertThat(files()).isEqualTo(before);
+        assertThat(printed.toString(StandardCharsets.UTF_8)).doesNotContain("Upgraded");
+
+        assertThatThrownBy(() -> recover(true, "yes\nno\n")).hasMessageContaining("upgraded, but not recovered");
+        assertThat(new OldDirectory(data(1)).format()).isEqualTo(6);
+        assertThat(stoppedVoter().read(_ -> true).image().counters().featureLevel())
+                .isEqualTo(5);
+    }
+
+    private void recover(boolean upgrade, String input, String... flags) throws Exception {
+        var in = new ByteArrayInputStream(input.getBytes(StandardCharsets.UTF_8));
+        var out = new PrintStream(printed, true, StandardCharsets.UTF_8);
+        new RecoverCommand(settings(upgrade), List.of(flags), in, out).run();
+    }
+
+    private ServerSettings settings(boolean upgrade) throws Exception {
+        Map<String, String> values = new HashMap<>(cluster.settings(1));
+        values.put("upgrade", Boolean.toString(upgrade));
+        return ServerSettings.of(values);
+    }
+
+    private StoppedVoter stoppedVoter() {
+        return new StoppedVoter(UUID.fromString(TestCluster.CLUSTER_ID), data(1).resolve("metadata"));
+    }
+
     private void assertUpgraded() throws IOException {
         for (int id : OLD_BROKERS) {
             cluster.awaitReady(id);
@@ -160,9 +231,17 @@ final class UpgradeStepIT {
         return folder.resolve("broker-" + id);
     }
 
-    /** Leaves the brokers active, as after a crash of the whole cluster. */
     private void lower(int format, int level) throws IOException {
-        var voter = new StoppedVoter(UUID.fromString(TestCluster.CLUSTER_ID), data(1).resolve("metadata"));
+        lower(format, level, 1);
+    }
+
+    /**
+     * Leaves the brokers active, as after a crash of the whole cluster.
+     *
+     * @param voterId the voter that broker 1 has stored; with another id, broker 1 lacks a majority
+     */
+    private void lower(int format, int level, int voterId) throws IOException {
+        StoppedVoter voter = stoppedVoter();
         ClusterImage image = voter.read(_ -> true).image();
         var edit = new ImageEdit(image, image.index() + 1);
         ImageCounters old = image.counters();
@@ -171,8 +250,8 @@ final class UpgradeStepIT {
             edit.put(Broker.registered(atLevel(broker.registration(), level), broker.epoch())
                     .withState(broker.state()));
         }
-        TestCluster.Ports ports = cluster.portsOf(1);
-        voter.restartFrom(edit.restored(), new Voter(1, "127.0.0.1", ports.peer(), ports.raft()));
+        TestCluster.Ports ports = cluster.portsOf(voterId);
+        voter.restartFrom(edit.restored(), new Voter(voterId, "127.0.0.1", ports.peer(), ports.raft()));
         for (int id : OLD_BROKERS) {
             OldDirectory.lower(data(id), format);
         }
