@@ -28,6 +28,11 @@
     </dependency>
     <dependency>
       <groupId>io.thalweg</groupId>
+      <artifactId>thalweg-copy</artifactId>
+      <scope>test</scope>
+    </dependency>
+    <dependency>
+      <groupId>io.thalweg</groupId>
       <artifactId>thalweg-client</artifactId>
       <classifier>unshaded</classifier>
       <scope>test</scope>

@@ -92,8 +92,7 @@ final class BasketSplitterIT {
         Path password = Files.writeString(folder.resolve("password"), PASSWORD);
         ApplicationContextRunner trusting = application()
                 .withPropertyValues(
-                        "thalweg.bootstrap=" + cluster.bootstrap(),
-                        "thalweg.security.authorities=" + cluster.ca());
+                        "thalweg.bootstrap=" + cluster.bootstrap(), "thalweg.security.authorities=" + cluster.ca());
 
         assertGetsIn(trusting, "token-file=" + token);
         assertGetsIn(trusting, "token=" + Files.readString(token).strip());
