@@ -113,8 +113,6 @@
     <errorprone.version>2.42.0</errorprone.version>
     <!-- What the libraries were compiled with; the annotations, unlike the compiler plugin, still run on 17. -->
     <errorprone-annotations.version>2.53.0</errorprone-annotations.version>
-    <!-- Bundles the web console, whose libraries are Preact and uPlot. -->
-    <esbuild.version>0.25.10</esbuild.version>
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -167,8 +165,6 @@
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
-    <!-- CVE-2026-22028 begins with 10.26.5. Update only to a WebJar with the fix: 10.26.10, 10.27.3, 10.28.2 or later. -->
-    <preact.version>10.26.4</preact.version>
     <progressbar.version>0.10.2</progressbar.version>
     <!-- The one that Micrometer brings. -->
     <prometheus.version>1.10.0</prometheus.version>
@@ -185,7 +181,6 @@
     <spring-boot4.version>4.2.0</spring-boot4.version>
     <spring6.version>6.2.19</spring6.version>
     <surefire.version>3.6.1</surefire.version>
-    <uplot.version>1.6.30</uplot.version>
     <wire.version>7.2.2</wire.version>
     <zstd.version>1.6.0-1</zstd.version>
   </properties>

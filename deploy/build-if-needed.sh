@@ -12,7 +12,7 @@ is_current() { # TARGET JAR
   # Maven leaves a jar untouched if its content is the same.
   [ "$built" -nt "$1/built" ] || built=$1/built
   [ -z "$(find . \( -name '.?*' -o -name target -o -name node_modules -o -path ./deploy/tests \) -prune -o -type f \
-    \( -name pom.xml -o -path '*/src/main/*' -o -path '*/web/src/*' ! -name protos.d.ts \) \
+    \( -name pom.xml -o -path '*/src/main/*' -o -path '*/web/package-lock.json' -o -path '*/web/src/*' ! -name protos.d.ts \) \
     -newer "$built" -print -quit)" ]
 }
 

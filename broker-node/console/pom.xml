@@ -15,13 +15,6 @@
   <name>Thalweg :: console</name>
   <description>The web console and single sign-on, and what they share with the commands.</description>
 
-  <properties>
-    <!-- The machine that builds, for the bundler of the web console; see the profiles. -->
-    <esbuild.os>linux</esbuild.os>
-    <esbuild.arch>x64</esbuild.arch>
-    <console.packages>${project.build.directory}/console/META-INF/resources</console.packages>
-  </properties>
-
   <dependencies>
     <dependency>
       <groupId>io.thalweg</groupId>
@@ -136,39 +129,6 @@
   <build>
     <plugins>
       <plugin>
-        <groupId>org.apache.maven.plugins</groupId>
-        <artifactId>maven-dependency-plugin</artifactId>
-        <executions>
-          <execution>
-            <id>console-packages</id>
-            <phase>generate-resources</phase>
-            <goals>
-              <goal>unpack</goal>
-            </goals>
-            <configuration>
-              <artifactItems>
-                <artifactItem>
-                  <groupId>org.mvnpm.at.esbuild</groupId>
-                  <artifactId>${esbuild.os}-${esbuild.arch}</artifactId>
-                  <version>${esbuild.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>preact</artifactId>
-                  <version>${preact.version}</version>
-                </artifactItem>
-                <artifactItem>
-                  <groupId>org.webjars.npm</groupId>
-                  <artifactId>uplot</artifactId>
-                  <version>${uplot.version}</version>
-                </artifactItem>
-              </artifactItems>
-              <outputDirectory>${project.build.directory}/console</outputDirectory>
-            </configuration>
-          </execution>
-        </executions>
-      </plugin>
-      <plugin>
         <groupId>org.codehaus.mojo</groupId>
         <artifactId>exec-maven-plugin</artifactId>
         <executions>
@@ -183,9 +143,8 @@
               <executable>bash</executable>
               <arguments>
                 <argument>${project.basedir}/web/bundle.sh</argument>
-                <argument>${console.packages}/_static/${esbuild.os}-${esbuild.arch}/${esbuild.version}/bin/esbuild</argument>
-                <argument>${console.packages}/webjars/preact/${preact.version}</argument>
-                <argument>${console.packages}/webjars/uplot/${uplot.version}</argument>
+                <argument>--offline=${settings.offline}</argument>
+                <argument>${project.build.directory}/npm</argument>
                 <argument>${project.build.outputDirectory}/io/thalweg/cli/console</argument>
               </arguments>
             </configuration>
@@ -194,29 +153,4 @@
       </plugin>
     </plugins>
   </build>
-
-  <profiles>
-    <profile>
-      <id>on-mac</id>
-      <activation>
-        <os>
-          <family>mac</family>
-        </os>
-      </activation>
-      <properties>
-        <esbuild.os>darwin</esbuild.os>
-      </properties>
-    </profile>
-    <profile>
-      <id>on-arm</id>
-      <activation>
-        <os>
-          <arch>aarch64</arch>
-        </os>
-      </activation>
-      <properties>
-        <esbuild.arch>arm64</esbuild.arch>
-      </properties>
-    </profile>
-  </profiles>
 </project>

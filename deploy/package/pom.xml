@@ -583,8 +583,6 @@
                     <argument>-XX:TieredStopAtLevel=1</argument>
                     <argument>-Dmaven.offline=${settings.offline}</argument>
                     <argument>-Dkafka.version=${kafka.version}</argument>
-                    <argument>-Dpreact.version=${preact.version}</argument>
-                    <argument>-Duplot.version=${uplot.version}</argument>
                     <argument>-cp</argument>
                     <argument>${distribution.lib}/*</argument>
                     <argument>${project.basedir}/BillOfMaterials.java</argument>

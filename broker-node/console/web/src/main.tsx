@@ -6,11 +6,11 @@ import "./style/parts.css";
 import "./style/pages.css";
 import "./style/narrow.css";
 import { render } from "preact";
-import { SESSION_CHANGED } from "./core/api";
-import { resumeSignIn } from "./core/sign-in";
-import { App } from "./shell/app";
-import { followTheme } from "./shell/theme";
-import { Loading } from "./ui/parts";
+import { SESSION_CHANGED } from "./core/api.ts";
+import { resumeSignIn } from "./core/sign-in.ts";
+import { App } from "./shell/app.tsx";
+import { followTheme } from "./shell/theme.ts";
+import { Loading } from "./ui/parts.tsx";
 
 // With a new key, nothing that one user saw is left for the next.
 let sessions = 0;

@@ -1,10 +1,10 @@
 // Ending a person's access, on one broker with single sign-on. Each test continues the previous one.
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
-import type { AccessRule } from "../src/protos";
-import { NodeProvider } from "./support/node-provider";
-import { Site } from "./support/site";
-import { Visitor } from "./support/visitor";
+import type { AccessRule } from "../src/protos.d.ts";
+import { NodeProvider } from "./support/node-provider.ts";
+import { Site } from "./support/site.ts";
+import { Visitor } from "./support/visitor.ts";
 
 const ANA = "Ana@Example.com";
 const BLOCKED = "sso:ana@example.com";

@@ -2,13 +2,13 @@
 // tasks.test.ts, which has the topics `orders` and `odd`.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { CATALOGUE } from "../src/topics/catalogue";
-import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro";
-import { type Cluster, jsonLines } from "./support/cluster";
-import { flow } from "./support/flow";
-import { letterOf } from "./support/letters";
-import { soon } from "./support/soon";
-import type { Visitor } from "./support/visitor";
+import { CATALOGUE } from "../src/topics/catalogue.ts";
+import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro.ts";
+import { type Cluster, jsonLines } from "./support/cluster.ts";
+import { flow } from "./support/flow.ts";
+import { letterOf } from "./support/letters.ts";
+import { soon } from "./support/soon.ts";
+import type { Visitor } from "./support/visitor.ts";
 
 const TEXT = "Text in key, value or headers";
 const UUID = "123e4567-e89b-42d3-a456-426614174000";

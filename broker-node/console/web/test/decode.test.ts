@@ -3,10 +3,10 @@ import assert from "node:assert/strict";
 import { readdirSync, readFileSync } from "node:fs";
 import { test } from "node:test";
 import protobuf from "protobufjs";
-import { avroDecoder } from "../src/decode/avro";
-import { parseProto } from "../src/decode/proto-file";
-import { protobufByNumbers, protobufDecoder } from "../src/decode/protobuf";
-import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro";
+import { avroDecoder } from "../src/decode/avro.ts";
+import { parseProto } from "../src/decode/proto-file.ts";
+import { protobufByNumbers, protobufDecoder } from "../src/decode/protobuf.ts";
+import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro.ts";
 
 const AVRO = Buffer.from(AVRO_BASE64, "base64");
 const AVRO_JSON =

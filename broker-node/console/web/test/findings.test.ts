@@ -8,8 +8,8 @@ import {
   letterFinding,
   queueFinding,
   withLagSample,
-} from "../src/overview/findings";
-import type { DescribeTieringResponse, GroupLag, QueueSummary } from "../src/protos";
+} from "../src/overview/findings.ts";
+import type { DescribeTieringResponse, GroupLag, QueueSummary } from "../src/protos.d.ts";
 
 /** A negative sample stands for one with a missing leader. */
 function trend(samples: number[], group = "billing") {

@@ -1,15 +1,15 @@
 // Key and value formats, conditions on decoded values, and the rates of topics, without a browser.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { setting } from "../src/core/format";
-import { reveal } from "../src/core/invisible";
-import type { FoundRecord, TopicUsage } from "../src/protos";
-import { encoded } from "../src/records/bytes";
-import { decodingOf, textOf } from "../src/records/decoding";
-import { documentOf, fieldText, pathsOf } from "../src/records/fields";
-import { FORMATS } from "../src/records/formats";
-import { fieldMatch, textMatch } from "../src/records/match";
-import { sampleOf } from "../src/topics/rates";
+import { setting } from "../src/core/format.ts";
+import { reveal } from "../src/core/invisible.ts";
+import type { FoundRecord, TopicUsage } from "../src/protos.d.ts";
+import { encoded } from "../src/records/bytes.ts";
+import { decodingOf, textOf } from "../src/records/decoding.ts";
+import { documentOf, fieldText, pathsOf } from "../src/records/fields.ts";
+import { FORMATS } from "../src/records/formats.ts";
+import { fieldMatch, textMatch } from "../src/records/match.ts";
+import { sampleOf } from "../src/topics/rates.ts";
 
 const bytesOf = (hex: string) => Uint8Array.from(Buffer.from(hex, "hex"));
 const record = (value: string) => ({ value, valueSize: atob(value).length, headers: [] }) as unknown as FoundRecord;

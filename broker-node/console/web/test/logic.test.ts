@@ -1,10 +1,10 @@
 // What the page works out by itself, without a browser.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { trafficBetween } from "../src/overview/traffic";
-import type { BrokerStatistics, FoundRecord } from "../src/protos";
-import { jsonTokens, readable } from "../src/records/bytes";
-import { range, type Scan, Search } from "../src/records/search";
+import { trafficBetween } from "../src/overview/traffic.ts";
+import type { BrokerStatistics, FoundRecord } from "../src/protos.d.ts";
+import { jsonTokens, readable } from "../src/records/bytes.ts";
+import { range, type Scan, Search } from "../src/records/search.ts";
 
 /** Logs of append times. A step gets to two ranges and three records at most, as when its time is over. */
 const scanOf =

@@ -2,9 +2,9 @@
 import assert from "node:assert/strict";
 import { createHash } from "node:crypto";
 import { test } from "node:test";
-import type { Cluster } from "./support/cluster";
-import { flow } from "./support/flow";
-import type { Visitor } from "./support/visitor";
+import type { Cluster } from "./support/cluster.ts";
+import { flow } from "./support/flow.ts";
+import type { Visitor } from "./support/visitor.ts";
 
 const staff = (...more: object[]) =>
   JSON.stringify({ type: "record", name: "Staff", fields: [{ name: "badge", type: "int" }, ...more] });

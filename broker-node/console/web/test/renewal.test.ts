@@ -1,8 +1,8 @@
 import assert from "node:assert/strict";
 import { test } from "node:test";
 import { setImmediate } from "node:timers/promises";
-import { Renewal } from "../src/core/renewal";
-import type { SignInTokens } from "../src/protos";
+import { Renewal } from "../src/core/renewal.ts";
+import type { SignInTokens } from "../src/protos.d.ts";
 
 const tokens = (number: number) => ({ idToken: `id${number}`, refreshToken: `r${number}`, lifetimeMillis: "30000" });
 

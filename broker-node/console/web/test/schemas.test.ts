@@ -1,8 +1,8 @@
 // Records with registered schemas, and the differences between versions.
 import assert from "node:assert/strict";
 import { test } from "node:test";
-import { registeredSchema } from "../src/decode/registered";
-import { diff } from "../src/schemas/text";
+import { registeredSchema } from "../src/decode/registered.ts";
+import { diff } from "../src/schemas/text.ts";
 
 const version = (type: string, text: string) => ({
   subject: "",

@@ -1,10 +1,10 @@
 // One logs in and has one's own rights. Each test goes on from the one before.
 import assert from "node:assert/strict";
 import { after, afterEach, before, test } from "node:test";
-import { Cluster } from "./support/cluster";
-import { issuerSettings, jwt } from "./support/issuer";
-import { soon } from "./support/soon";
-import { OTHER_NAME, Visitor } from "./support/visitor";
+import { Cluster } from "./support/cluster.ts";
+import { issuerSettings, jwt } from "./support/issuer.ts";
+import { soon } from "./support/soon.ts";
+import { OTHER_NAME, Visitor } from "./support/visitor.ts";
 
 const ANA = { User: "ana", Password: "a long enough password" };
 const cluster = new Cluster();

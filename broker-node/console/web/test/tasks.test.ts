@@ -2,13 +2,13 @@
 import assert from "node:assert/strict";
 import { readFileSync } from "node:fs";
 import { after, afterEach, before, test } from "node:test";
-import { dailyUse } from "./daily-use";
-import { registry } from "./registry";
-import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro";
-import { Cluster, jsonLines } from "./support/cluster";
-import { flow } from "./support/flow";
-import { soon } from "./support/soon";
-import { OTHER_NAME, Visitor } from "./support/visitor";
+import { dailyUse } from "./daily-use.ts";
+import { registry } from "./registry.ts";
+import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro.ts";
+import { Cluster, jsonLines } from "./support/cluster.ts";
+import { flow } from "./support/flow.ts";
+import { soon } from "./support/soon.ts";
+import { OTHER_NAME, Visitor } from "./support/visitor.ts";
 
 const MARKUP = "<img src=x onerror=alert(1)><b id=injected>";
 const NEW_YEAR = Date.UTC(2026, 0, 1);

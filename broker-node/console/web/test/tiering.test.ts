@@ -2,10 +2,10 @@
 import assert from "node:assert/strict";
 import { existsSync } from "node:fs";
 import { after } from "node:test";
-import { Cluster } from "./support/cluster";
-import { flow } from "./support/flow";
-import { soon } from "./support/soon";
-import { Visitor } from "./support/visitor";
+import { Cluster } from "./support/cluster.ts";
+import { flow } from "./support/flow.ts";
+import { soon } from "./support/soon.ts";
+import { Visitor } from "./support/visitor.ts";
 
 let started: Cluster | undefined;
 let user: Visitor | undefined;

@@ -1,9 +1,9 @@
 // Pictures of every page of a small shop under load: light and dark at 1440 pixels, and 390 pixels wide, in
 // ../target/console/pictures.
 import { setTimeout } from "node:timers/promises";
-import { Cluster, jsonLines } from "../test/support/cluster";
-import { letterOf } from "../test/support/letters";
-import { Visitor } from "../test/support/visitor";
+import { Cluster, jsonLines } from "../test/support/cluster.ts";
+import { letterOf } from "../test/support/letters.ts";
+import { Visitor } from "../test/support/visitor.ts";
 
 const TOPICS = {
   orders: 6,

@@ -1,7 +1,7 @@
 // How long pages take on three brokers with 10 000 partitions and 1 000 groups. It needs an idle machine.
-import { Cluster } from "../test/support/cluster";
-import { soon } from "../test/support/soon";
-import { Visitor } from "../test/support/visitor";
+import { Cluster } from "../test/support/cluster.ts";
+import { soon } from "../test/support/soon.ts";
+import { Visitor } from "../test/support/visitor.ts";
 
 const PAGES = [
   ["", "Health", "ealthy"],

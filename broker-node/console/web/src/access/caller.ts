@@ -1,8 +1,8 @@
 // What the access page knows about its user and the cluster.
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import { call } from "../core/api";
-import type { WhoAmIResponse } from "../protos";
+import { call } from "../core/api.ts";
+import type { WhoAmIResponse } from "../protos.d.ts";
 
 export type Caller = WhoAmIResponse & { singleSignOn: boolean };
 

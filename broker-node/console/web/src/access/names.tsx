@@ -1,8 +1,8 @@
 // Names that miss the people who log in with single sign-on.
 import { useState } from "preact/hooks";
-import { Field } from "../ui/fields";
-import { Note } from "../ui/parts";
-import { useCaller } from "./caller";
+import { Field } from "../ui/fields.tsx";
+import { Note } from "../ui/parts.tsx";
+import { useCaller } from "./caller.ts";
 
 export const PREFIX = "sso:";
 

@@ -1,20 +1,20 @@
 // Users, ACLs, tokens and quotas. Other users than super users see their own tokens, and what they may list.
 import { useState } from "preact/hooks";
-import { allPages, call } from "../core/api";
-import { word } from "../core/format";
-import { isRestricted, onCluster, useMay } from "../core/permissions";
-import { usePoll } from "../core/poll";
-import { useSession } from "../core/session";
-import type { AccessRule, Operation, Permission, ResourceType } from "../protos";
-import { Change } from "../ui/change";
-import { Choice, Field, type Values } from "../ui/fields";
-import { Badge, Card, Empty, Heading, Loaded, Name } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { CallerContext, describeCaller } from "./caller";
-import { NameField } from "./names";
-import { Quotas } from "./quotas";
-import { Tokens } from "./tokens";
-import { Users } from "./users";
+import { allPages, call } from "../core/api.ts";
+import { word } from "../core/format.ts";
+import { isRestricted, onCluster, useMay } from "../core/permissions.ts";
+import { usePoll } from "../core/poll.ts";
+import { useSession } from "../core/session.ts";
+import type { AccessRule, Operation, Permission, ResourceType } from "../protos.d.ts";
+import { Change } from "../ui/change.tsx";
+import { Choice, Field, type Values } from "../ui/fields.tsx";
+import { Badge, Card, Empty, Heading, Loaded, Name } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { CallerContext, describeCaller } from "./caller.ts";
+import { NameField } from "./names.tsx";
+import { Quotas } from "./quotas.tsx";
+import { Tokens } from "./tokens.tsx";
+import { Users } from "./users.tsx";
 
 const OPERATIONS: Operation[] = [
   "OPERATION_READ",

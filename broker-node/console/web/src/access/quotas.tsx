@@ -1,12 +1,12 @@
-import { allPages, call } from "../core/api";
-import { count, exactSize, size } from "../core/format";
-import { usePoll } from "../core/poll";
-import type { UserQuota } from "../protos";
-import { Change } from "../ui/change";
-import { Field, type Values } from "../ui/fields";
-import { Card, Empty, Loaded } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { NameField } from "./names";
+import { allPages, call } from "../core/api.ts";
+import { count, exactSize, size } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import type { UserQuota } from "../protos.d.ts";
+import { Change } from "../ui/change.tsx";
+import { Field, type Values } from "../ui/fields.tsx";
+import { Card, Empty, Loaded } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { NameField } from "./names.tsx";
 
 const NO_LIMIT = <span class="faint">no limit</span>;
 

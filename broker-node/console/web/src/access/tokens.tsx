@@ -1,16 +1,16 @@
 // API tokens. A super user manages those of all users, and other users their own.
 import { useState } from "preact/hooks";
-import { allPages, call } from "../core/api";
-import { usePoll } from "../core/poll";
-import type { IssuedToken, TokenInfo } from "../protos";
-import { Copy } from "../records/payload";
-import { Change } from "../ui/change";
-import { Dialog } from "../ui/dialog";
-import { Choice, Field, type Values } from "../ui/fields";
-import { Badge, Card, Empty, Loaded, Name, Note, Time } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { mayCreateCredentials, useCaller } from "./caller";
-import { PREFIX } from "./names";
+import { allPages, call } from "../core/api.ts";
+import { usePoll } from "../core/poll.ts";
+import type { IssuedToken, TokenInfo } from "../protos.d.ts";
+import { Copy } from "../records/payload.tsx";
+import { Change } from "../ui/change.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { Choice, Field, type Values } from "../ui/fields.tsx";
+import { Badge, Card, Empty, Loaded, Name, Note, Time } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { mayCreateCredentials, useCaller } from "./caller.ts";
+import { PREFIX } from "./names.tsx";
 
 const LIFETIMES = {
   "12h": "12 hours",

@@ -1,13 +1,13 @@
 // The users that have an entry. Others, such as people with single sign-on, get one when they are disabled.
-import { call, Failure } from "../core/api";
-import { word } from "../core/format";
-import type { UserInfo } from "../protos";
-import { Change } from "../ui/change";
-import { Field } from "../ui/fields";
-import { Badge, Card, Empty, Name, Note } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { mayCreateCredentials, useCaller } from "./caller";
-import { isEmailAddress, isSamePerson, NameField, PREFIX, PrefixNote, withPrefix } from "./names";
+import { call, Failure } from "../core/api.ts";
+import { word } from "../core/format.ts";
+import type { UserInfo } from "../protos.d.ts";
+import { Change } from "../ui/change.tsx";
+import { Field } from "../ui/fields.tsx";
+import { Badge, Card, Empty, Name, Note } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { mayCreateCredentials, useCaller } from "./caller.ts";
+import { isEmailAddress, isSamePerson, NameField, PREFIX, PrefixNote, withPrefix } from "./names.tsx";
 
 /** The entries that block a name. */
 const blocking = (users: UserInfo[], name: string) =>

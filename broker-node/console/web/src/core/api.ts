@@ -1,17 +1,18 @@
 // Calls to the broker that served the page. Their types are generated from the protos.
-import type { Calls } from "../protos";
+import type { Calls } from "../protos.d.ts";
 
 export type Request<M extends keyof Calls> = Partial<Calls[M]["request"]>;
 export type Response<M extends keyof Calls> = Calls[M]["response"];
 
 /** What went wrong and what to try, as the command line reports it. */
 export class Failure extends Error {
-  constructor(
-    readonly reason: string,
-    message: string,
-    readonly remedy: string,
-  ) {
+  readonly reason: string;
+  readonly remedy: string;
+
+  constructor(reason: string, message: string, remedy: string) {
     super(message);
+    this.reason = reason;
+    this.remedy = remedy;
   }
 
   static of(thrown: unknown): Failure {

@@ -1,8 +1,8 @@
 // What the ACLs let the user do. This only decides what a page offers; the cluster checks every call.
-import type { PermissionQuestion, SessionInfo } from "../protos";
-import { call, SESSION_CHANGED } from "./api";
-import { usePoll } from "./poll";
-import { useSession } from "./session";
+import type { PermissionQuestion, SessionInfo } from "../protos.d.ts";
+import { call, SESSION_CHANGED } from "./api.ts";
+import { usePoll } from "./poll.ts";
+import { useSession } from "./session.ts";
 
 type Action = "READ" | "WRITE" | "CREATE" | "DELETE" | "ALTER" | "DESCRIBE" | "DESCRIBE_CONFIGS" | "ALTER_CONFIGS";
 

@@ -1,6 +1,6 @@
 // Keeps what a page shows fresh, and asks nothing while the page is hidden.
 import { useEffect, useState } from "preact/hooks";
-import { Failure } from "./api";
+import { Failure } from "./api.ts";
 
 /** Neither while it loads; both when the newest answer failed and the data are older. */
 export interface Polled<T> {

@@ -1,5 +1,5 @@
 // Keeps an ID token valid while the page makes calls. A hidden page makes none, so it prolongs no session.
-import type { SignInTokens } from "../protos";
+import type { SignInTokens } from "../protos.d.ts";
 
 const MAX_MARGIN_MILLIS = 120_000;
 /** A call needs this long to reach the cluster. */
@@ -15,14 +15,20 @@ export class Renewal {
   /** One at a time: a provider that rotates refresh tokens treats a second use as theft. */
   private running?: Promise<void>;
   private failure: unknown;
+  private tokens: SignInTokens;
+  private readonly renew: (refreshToken: string) => Promise<SignInTokens | null>;
+  private readonly now: () => number;
 
   /** `renew` returns null if the provider refuses, and throws if a retry may succeed. */
   constructor(
-    private tokens: SignInTokens,
-    private readonly renew: (refreshToken: string) => Promise<SignInTokens | null>,
+    tokens: SignInTokens,
+    renew: (refreshToken: string) => Promise<SignInTokens | null>,
     // Unlike performance.now, it advances while the computer sleeps.
-    private readonly now = Date.now,
+    now = Date.now,
   ) {
+    this.tokens = tokens;
+    this.renew = renew;
+    this.now = now;
     this.lastRenewalMillis = now() + MAX_SESSION_MILLIS;
     this.accept(tokens, now());
   }

@@ -1,6 +1,6 @@
 import { createContext } from "preact";
 import { useContext } from "preact/hooks";
-import type { SessionInfo } from "../protos";
+import type { SessionInfo } from "../protos.d.ts";
 
 export const Session = createContext<SessionInfo | null>(null);
 

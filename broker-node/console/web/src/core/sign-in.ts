@@ -1,8 +1,8 @@
 // Single sign-on. Tokens stay in this tab's memory, so a reload repeats the redirect to the provider.
 // There is no redirect loop: a page that loads after a redirect, or shows a failure, waits for the button.
-import type { SignInAttempt, SignInTokens } from "../protos";
-import { callWith, Failure, SESSION_CHANGED, sessionKey, setIdTokens, setSessionKey } from "./api";
-import { Renewal } from "./renewal";
+import type { SignInAttempt, SignInTokens } from "../protos.d.ts";
+import { callWith, Failure, SESSION_CHANGED, sessionKey, setIdTokens, setSessionKey } from "./api.ts";
+import { Renewal } from "./renewal.ts";
 
 /** In sessionStorage, while the tab is at the provider. */
 const ATTEMPT = "thalweg.sign-in.attempt";

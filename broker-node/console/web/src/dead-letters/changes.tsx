@@ -1,12 +1,12 @@
 // Redelivers or discards dead letters. The broker makes the plan as `thalweg dead-letter` does.
-import { call } from "../core/api";
-import { count, plural, sum } from "../core/format";
-import { onGroup, onTopic } from "../core/permissions";
-import type { Query } from "../core/route";
-import type { LetterOutcome, LetterRow, LetterSource } from "../protos";
-import { Change, type Plan } from "../ui/change";
-import { Field, type Values } from "../ui/fields";
-import { type Column, Table } from "../ui/table";
+import { call } from "../core/api.ts";
+import { count, plural, sum } from "../core/format.ts";
+import { onGroup, onTopic } from "../core/permissions.ts";
+import type { Query } from "../core/route.ts";
+import type { LetterOutcome, LetterRow, LetterSource } from "../protos.d.ts";
+import { Change, type Plan } from "../ui/change.tsx";
+import { Field, type Values } from "../ui/fields.tsx";
+import { type Column, Table } from "../ui/table.tsx";
 
 const SHOWN_REJECTIONS = 5;
 

@@ -1,15 +1,15 @@
 // One dead letter: the failure, and the record.
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { FoundRecord, LetterRow } from "../protos";
-import { readRecord } from "../records/export";
-import { Copy } from "../records/payload";
-import { Content } from "../records/record";
-import { loadSchemas } from "../records/registry";
-import { WithDecoding } from "../records/topic-decoding";
-import { describeTopic } from "../topics/topic";
-import { type Children, Loaded, Name, Note, Time } from "../ui/parts";
-import { splitHeaders } from "./letter";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { FoundRecord, LetterRow } from "../protos.d.ts";
+import { readRecord } from "../records/export.ts";
+import { Copy } from "../records/payload.tsx";
+import { Content } from "../records/record.tsx";
+import { loadSchemas } from "../records/registry.ts";
+import { WithDecoding } from "../records/topic-decoding.tsx";
+import { describeTopic } from "../topics/topic.ts";
+import { type Children, Loaded, Name, Note, Time } from "../ui/parts.tsx";
+import { splitHeaders } from "./letter.ts";
 
 export const SourceLink = ({ sourceTopic, sourcePartition, sourceOffset }: LetterRow) => (
   <a href={link(["topics", sourceTopic, "records", sourcePartition, sourceOffset])}>

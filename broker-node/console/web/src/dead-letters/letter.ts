@@ -1,6 +1,6 @@
 // The headers that a listener adds to a record that it gives up.
-import type { FoundRecord, LetterRow, NamedBytes, TopicRow } from "../protos";
-import { fromBase64 } from "../records/bytes";
+import type { FoundRecord, LetterRow, NamedBytes, TopicRow } from "../protos.d.ts";
+import { fromBase64 } from "../records/bytes.ts";
 
 const FIRST_HEADER = "thalweg.dead.topic";
 

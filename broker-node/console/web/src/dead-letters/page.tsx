@@ -1,19 +1,19 @@
 // The dead letters of one topic.
 import { useState } from "preact/hooks";
-import { call } from "../core/api";
-import { plural } from "../core/format";
-import { refresh, usePoll } from "../core/poll";
-import { go, link, type Query } from "../core/route";
-import type { LetterPage, LetterRow } from "../protos";
-import { loadSchemas } from "../records/registry";
-import { WithDecoding } from "../records/topic-decoding";
-import { Dialog } from "../ui/dialog";
-import { SearchField, Segments, valuesOf } from "../ui/fields";
-import { Empty, Heading, Loaded, Note } from "../ui/parts";
-import { ResolveLetters } from "./changes";
-import { LetterDetails } from "./details";
-import { idOf } from "./letter";
-import { LetterTable } from "./table";
+import { call } from "../core/api.ts";
+import { plural } from "../core/format.ts";
+import { refresh, usePoll } from "../core/poll.ts";
+import { go, link, type Query } from "../core/route.ts";
+import type { LetterPage, LetterRow } from "../protos.d.ts";
+import { loadSchemas } from "../records/registry.ts";
+import { WithDecoding } from "../records/topic-decoding.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { SearchField, Segments, valuesOf } from "../ui/fields.tsx";
+import { Empty, Heading, Loaded, Note } from "../ui/parts.tsx";
+import { ResolveLetters } from "./changes.tsx";
+import { LetterDetails } from "./details.tsx";
+import { idOf } from "./letter.ts";
+import { LetterTable } from "./table.tsx";
 
 const PAGE = 50;
 

@@ -1,10 +1,10 @@
-import type { LetterRow } from "../protos";
-import { Preview } from "../records/payload";
-import { useDecoding } from "../records/topic-decoding";
-import { Badge, Name, Time } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { SourceLink } from "./details";
-import { idOf } from "./letter";
+import type { LetterRow } from "../protos.d.ts";
+import { Preview } from "../records/payload.tsx";
+import { useDecoding } from "../records/topic-decoding.tsx";
+import { Badge, Name, Time } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { SourceLink } from "./details.tsx";
+import { idOf } from "./letter.ts";
 
 const KEY_CHARACTERS = 48;
 

@@ -1,12 +1,12 @@
 // Which topics hold dead letters? A listener can name any topic, so the page goes by the customary names.
-import { call } from "../core/api";
-import { usePoll } from "../core/poll";
-import { go, link } from "../core/route";
-import { recordsText, sizeText, useUsage, type WithUsage, withUsage } from "../topics/usage";
-import { Field, valuesOf } from "../ui/fields";
-import { Empty, Heading, Loaded, Name } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { holdsDeadLetters } from "./letter";
+import { call } from "../core/api.ts";
+import { usePoll } from "../core/poll.ts";
+import { go, link } from "../core/route.ts";
+import { recordsText, sizeText, useUsage, type WithUsage, withUsage } from "../topics/usage.ts";
+import { Field, valuesOf } from "../ui/fields.tsx";
+import { Empty, Heading, Loaded, Name } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { holdsDeadLetters } from "./letter.ts";
 
 const COLUMNS: Column<WithUsage>[] = [
   {

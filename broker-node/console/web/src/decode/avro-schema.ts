@@ -1,5 +1,5 @@
 // Avro schemas with their names resolved, and their fingerprints.
-import { fail } from "./reader";
+import { fail } from "./reader.ts";
 
 export interface AvroType {
   kind: string;

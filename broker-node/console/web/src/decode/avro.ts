@@ -1,8 +1,8 @@
 // Avro's binary encoding as JSON.
-import { exactTime } from "../core/format";
-import { toBase64, utf8 } from "../records/bytes";
-import { type AvroType, fingerprint, parseAvro } from "./avro-schema";
-import { DEEPEST, type Decode, fail, floatText, numberText, Reader, viewOf, zigzag } from "./reader";
+import { exactTime } from "../core/format.ts";
+import { toBase64, utf8 } from "../records/bytes.ts";
+import { type AvroType, fingerprint, parseAvro } from "./avro-schema.ts";
+import { DEEPEST, type Decode, fail, floatText, numberText, Reader, viewOf, zigzag } from "./reader.ts";
 
 /** A few bytes can claim any number of nulls. */
 const MOST_PARTS_PER_BYTE = 100;

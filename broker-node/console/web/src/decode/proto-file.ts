@@ -1,5 +1,5 @@
 // The messages and enums of .proto files, as far as reading records needs them. Several files may follow each other.
-import { fail } from "./reader";
+import { fail } from "./reader.ts";
 
 export interface ProtoField {
   name: string;

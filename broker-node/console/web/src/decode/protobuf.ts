@@ -1,8 +1,8 @@
 // Protobuf's binary format as JSON: by names where the schema has the field, else by numbers.
-import { exactTime } from "../core/format";
-import { readable, toBase64, utf8 } from "../records/bytes";
-import { findType, type ProtoField, type ProtoType, type ProtoTypes, parseProto } from "./proto-file";
-import { DEEPEST, type Decode, fail, floatText, numberText, Reader, viewOf, zigzag } from "./reader";
+import { exactTime } from "../core/format.ts";
+import { readable, toBase64, utf8 } from "../records/bytes.ts";
+import { findType, type ProtoField, type ProtoType, type ProtoTypes, parseProto } from "./proto-file.ts";
+import { DEEPEST, type Decode, fail, floatText, numberText, Reader, viewOf, zigzag } from "./reader.ts";
 
 const [VARINT, FIXED_64, SIZED, FIXED_32] = [0, 1, 2, 5];
 const NO_BYTES = new Uint8Array();

@@ -1,9 +1,9 @@
 // Keys and values in the registry's format: a zero, a schema id of four bytes, and the data.
-import type { GetSchemaResponse } from "../protos";
-import { fromBase64, hex, utf8 } from "../records/bytes";
-import { registeredAvro } from "./avro";
-import { registeredProtobuf } from "./protobuf";
-import { type Decode, fail, viewOf } from "./reader";
+import type { GetSchemaResponse } from "../protos.d.ts";
+import { fromBase64, hex, utf8 } from "../records/bytes.ts";
+import { registeredAvro } from "./avro.ts";
+import { registeredProtobuf } from "./protobuf.ts";
+import { type Decode, fail, viewOf } from "./reader.ts";
 
 export interface Schema {
   format: "Avro" | "Protobuf" | "JSON";

@@ -1,12 +1,12 @@
 import { useState } from "preact/hooks";
-import { call } from "../core/api";
-import { count, plural, sum } from "../core/format";
-import { onGroup, onTopic } from "../core/permissions";
-import { go } from "../core/route";
-import type { OffsetMove } from "../protos";
-import { Change, type Plan } from "../ui/change";
-import { Choice, Field, type Values } from "../ui/fields";
-import { type Column, Table } from "../ui/table";
+import { call } from "../core/api.ts";
+import { count, plural, sum } from "../core/format.ts";
+import { onGroup, onTopic } from "../core/permissions.ts";
+import { go } from "../core/route.ts";
+import type { OffsetMove } from "../protos.d.ts";
+import { Change, type Plan } from "../ui/change.tsx";
+import { Choice, Field, type Values } from "../ui/fields.tsx";
+import { type Column, Table } from "../ui/table.tsx";
 
 const nameOf = (move: OffsetMove) => `${move.topic}-${move.partition}`;
 const distance = (move: OffsetMove) => Number(move.to) - Number(move.from ?? move.to);

@@ -1,6 +1,6 @@
-import { allPages, call, type Request } from "../core/api";
-import { count } from "../core/format";
-import type { GroupLag } from "../protos";
+import { allPages, call, type Request } from "../core/api.ts";
+import { count } from "../core/format.ts";
+import type { GroupLag } from "../protos.d.ts";
 
 export async function describeLag(request: Request<"StatisticsService/DescribeLag">, signal: AbortSignal) {
   let incomplete = false;

@@ -1,11 +1,11 @@
 // Who reads, and is it keeping up?
-import { plural, word } from "../core/format";
-import { type Polled, usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { GroupLag, GroupState } from "../protos";
-import { Badge, Bar, Empty, Heading, Loaded, Name, Note, type Tone } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { describeLag, lagText } from "./lag";
+import { plural, word } from "../core/format.ts";
+import { type Polled, usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { GroupLag, GroupState } from "../protos.d.ts";
+import { Badge, Bar, Empty, Heading, Loaded, Name, Note, type Tone } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { describeLag, lagText } from "./lag.ts";
 
 const TONES: Record<GroupState, Tone> = {
   GROUP_STATE_STABLE: "good",

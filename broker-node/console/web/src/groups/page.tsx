@@ -1,14 +1,14 @@
 // One group: its lag with its course, its partitions and its members.
-import { call } from "../core/api";
-import { compact, count, duration, plural, sum, word } from "../core/format";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { DescribeGroupResponse, GroupMember, PartitionLag } from "../protos";
-import { Chart, extended } from "../ui/chart";
-import { Badge, Card, Empty, Heading, Loaded, Name, Note } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { DeleteGroup, RemoveMember, ResetOffsets } from "./changes";
-import { describeLag } from "./lag";
+import { call } from "../core/api.ts";
+import { compact, count, duration, plural, sum, word } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { DescribeGroupResponse, GroupMember, PartitionLag } from "../protos.d.ts";
+import { Chart, extended } from "../ui/chart.tsx";
+import { Badge, Card, Empty, Heading, Loaded, Name, Note } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { DeleteGroup, RemoveMember, ResetOffsets } from "./changes.tsx";
+import { describeLag } from "./lag.ts";
 
 const COURSE = 30;
 

@@ -1,13 +1,13 @@
 import type { ComponentChildren } from "preact";
-import { call, Failure } from "../core/api";
-import { count, duration, plural, size, word } from "../core/format";
-import { onCluster, useMay } from "../core/permissions";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { BrokerInfo, BrokerLoad, BrokerState, BrokerStatistics, StoreStatistics, VoterInfo } from "../protos";
-import { Change } from "../ui/change";
-import { Badge, Bar, Card, type Children, Loaded, type Tone } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
+import { call, Failure } from "../core/api.ts";
+import { count, duration, plural, size, word } from "../core/format.ts";
+import { onCluster, useMay } from "../core/permissions.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { BrokerInfo, BrokerLoad, BrokerState, BrokerStatistics, StoreStatistics, VoterInfo } from "../protos.d.ts";
+import { Change } from "../ui/change.tsx";
+import { Badge, Bar, Card, type Children, Loaded, type Tone } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
 
 type Broker = BrokerInfo & { leaders: number; replicas: number; figures?: BrokerStatistics };
 

@@ -1,6 +1,6 @@
 // What the readings of queues, dead letters, groups and the backup mean. Pure.
-import { count, duration, plural } from "../core/format";
-import type { DescribeTieringResponse, GroupLag, QueueSummary } from "../protos";
+import { count, duration, plural } from "../core/format.ts";
+import type { DescribeTieringResponse, GroupLag, QueueSummary } from "../protos.d.ts";
 
 export interface Finding {
   tone: "good" | "warn" | "bad" | "plain";

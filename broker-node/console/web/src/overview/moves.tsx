@@ -1,11 +1,11 @@
-import { call } from "../core/api";
-import { onCluster } from "../core/permissions";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { PartitionMove, ReassignmentInfo } from "../protos";
-import { Change } from "../ui/change";
-import { Badge, Card, Empty, Loaded, Name } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
+import { call } from "../core/api.ts";
+import { onCluster } from "../core/permissions.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { PartitionMove, ReassignmentInfo } from "../protos.d.ts";
+import { Change } from "../ui/change.tsx";
+import { Badge, Card, Empty, Loaded, Name } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
 
 type Move = PartitionMove & Omit<ReassignmentInfo, "move">;
 

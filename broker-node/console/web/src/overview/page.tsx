@@ -1,18 +1,18 @@
 // Is it well?
 import { useState } from "preact/hooks";
-import { call } from "../core/api";
-import { compact, duration, plural, size } from "../core/format";
-import { onCluster, useMay } from "../core/permissions";
-import { type Polled, usePoll } from "../core/poll";
-import type { BrokerStatistics, HealthSentences } from "../protos";
-import { TopicList } from "../topics/list";
-import { Chart, extended } from "../ui/chart";
-import { Heading, Icon, Loaded, Loading, Problem, Sentence, type Tone } from "../ui/parts";
-import { Brokers, Voters } from "./brokers";
-import { Moves } from "./moves";
-import { Tiering } from "./tiering";
-import { type Traffic, trafficBetween } from "./traffic";
-import { type Tile, Tiles, useBackup, useWorkload } from "./workload";
+import { call } from "../core/api.ts";
+import { compact, duration, plural, size } from "../core/format.ts";
+import { onCluster, useMay } from "../core/permissions.ts";
+import { type Polled, usePoll } from "../core/poll.ts";
+import type { BrokerStatistics, HealthSentences } from "../protos.d.ts";
+import { TopicList } from "../topics/list.tsx";
+import { Chart, extended } from "../ui/chart.tsx";
+import { Heading, Icon, Loaded, Loading, Problem, Sentence, type Tone } from "../ui/parts.tsx";
+import { Brokers, Voters } from "./brokers.tsx";
+import { Moves } from "./moves.tsx";
+import { Tiering } from "./tiering.tsx";
+import { type Traffic, trafficBetween } from "./traffic.ts";
+import { type Tile, Tiles, useBackup, useWorkload } from "./workload.tsx";
 
 interface Readings {
   brokers: BrokerStatistics[];

@@ -1,9 +1,9 @@
 // What a broker was started with, beside the other brokers.
-import { call, Failure } from "../core/api";
-import { usePoll } from "../core/poll";
-import type { BrokerSetting } from "../protos";
-import { Heading, Loaded, Name } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
+import { call, Failure } from "../core/api.ts";
+import { usePoll } from "../core/poll.ts";
+import type { BrokerSetting } from "../protos.d.ts";
+import { Heading, Loaded, Name } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
 
 type Row = BrokerSetting & { differing: number[] };
 

@@ -1,8 +1,8 @@
 // Each broker's share of tiered storage. Nothing is shown while tiering is off.
-import { count, size, sum } from "../core/format";
-import type { BrokerStatistics, TierStatistics } from "../protos";
-import { Card } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
+import { count, size, sum } from "../core/format.ts";
+import type { BrokerStatistics, TierStatistics } from "../protos.d.ts";
+import { Card } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
 
 type Row = TierStatistics & { brokerId: number; localBytes: string };
 

@@ -1,6 +1,6 @@
 // Rates and latency, from the difference of two readings of the brokers' counters.
-import { sum } from "../core/format";
-import type { BrokerStatistics } from "../protos";
+import { sum } from "../core/format.ts";
+import type { BrokerStatistics } from "../protos.d.ts";
 
 type Counter = "recordsIn" | "recordsOut" | "bytesIn" | "bytesOut";
 type Pair = [before: BrokerStatistics, now: BrokerStatistics];

@@ -1,12 +1,12 @@
 // Is the work getting done? Each user sees the queues, topics and groups that they may describe.
-import { call } from "../core/api";
-import { onGroup, onTopic, permitted } from "../core/permissions";
-import { type Polled, usePoll } from "../core/poll";
-import { link } from "../core/route";
-import { holdsDeadLetters } from "../dead-letters/letter";
-import { describeLag } from "../groups/lag";
-import { listQueues } from "../queues/figures";
-import { Name, Sentence } from "../ui/parts";
+import { call } from "../core/api.ts";
+import { onGroup, onTopic, permitted } from "../core/permissions.ts";
+import { type Polled, usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import { holdsDeadLetters } from "../dead-letters/letter.ts";
+import { describeLag } from "../groups/lag.ts";
+import { listQueues } from "../queues/figures.tsx";
+import { Name, Sentence } from "../ui/parts.tsx";
 import {
   backupFinding,
   type Finding,
@@ -17,7 +17,7 @@ import {
   type PendingLetters,
   queueFinding,
   withLagSample,
-} from "./findings";
+} from "./findings.ts";
 
 const MAX_LETTER_TOPICS = 10;
 const MAX_COUNTED_LETTERS = 100;

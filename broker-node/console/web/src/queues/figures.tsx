@@ -1,9 +1,9 @@
 // The figures of a queue or of one of its partitions, as table columns.
-import { allPages, call } from "../core/api";
-import { count, duration } from "../core/format";
-import type { QueueFigures } from "../protos";
-import { Badge } from "../ui/parts";
-import type { Column } from "../ui/table";
+import { allPages, call } from "../core/api.ts";
+import { count, duration } from "../core/format.ts";
+import type { QueueFigures } from "../protos.d.ts";
+import { Badge } from "../ui/parts.tsx";
+import type { Column } from "../ui/table.tsx";
 
 /** Without figures if no leader has responded. */
 interface Row {

@@ -1,11 +1,11 @@
 // All queues with their backlog.
-import { plural } from "../core/format";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { QueueSummary } from "../protos";
-import { Empty, Heading, Loaded, Name } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { FIGURES, listQueues } from "./figures";
+import { plural } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { QueueSummary } from "../protos.d.ts";
+import { Empty, Heading, Loaded, Name } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { FIGURES, listQueues } from "./figures.tsx";
 
 const COLUMNS: Column<QueueSummary>[] = [
   {

@@ -1,16 +1,16 @@
 // One queue: its progress in each partition, its settings and its members.
 import { useState } from "preact/hooks";
-import { call } from "../core/api";
-import { count, plural, sum, withUnit } from "../core/format";
-import { onGroup } from "../core/permissions";
-import { usePoll } from "../core/poll";
-import { go, link } from "../core/route";
-import type { DescribeQueueResponse, QueueMember, QueuePartition } from "../protos";
-import { Change } from "../ui/change";
-import { Field, type Values } from "../ui/fields";
-import { Card, Empty, Heading, Loaded, Name, Note, Time } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { FIGURES } from "./figures";
+import { call } from "../core/api.ts";
+import { count, plural, sum, withUnit } from "../core/format.ts";
+import { onGroup } from "../core/permissions.ts";
+import { usePoll } from "../core/poll.ts";
+import { go, link } from "../core/route.ts";
+import type { DescribeQueueResponse, QueueMember, QueuePartition } from "../protos.d.ts";
+import { Change } from "../ui/change.tsx";
+import { Field, type Values } from "../ui/fields.tsx";
+import { Card, Empty, Heading, Loaded, Name, Note, Time } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { FIGURES } from "./figures.tsx";
 
 const DEAD_LETTER_TOPIC = "errors.deadletterqueue.topic.name";
 

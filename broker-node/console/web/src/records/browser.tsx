@@ -1,20 +1,20 @@
 // What is in my topic?
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { Failure } from "../core/api";
-import { count, plural } from "../core/format";
-import { go, link, type Query } from "../core/route";
-import { isDeadLetter } from "../dead-letters/letter";
-import type { FoundRecord } from "../protos";
-import type { Topic } from "../topics/topic";
-import { Empty, Loading, Note, Problem } from "../ui/parts";
-import { completed, jsonLine, save } from "./export";
-import { pathsOf } from "./fields";
-import { CONDITIONS, Filters } from "./filters";
-import { RecordTable } from "./list";
-import { PRODUCED } from "./produce";
-import { Schemas } from "./schemas";
-import { type Found, following, NOTHING, type Source, searching } from "./source";
-import { useDecoding } from "./topic-decoding";
+import { Failure } from "../core/api.ts";
+import { count, plural } from "../core/format.ts";
+import { go, link, type Query } from "../core/route.ts";
+import { isDeadLetter } from "../dead-letters/letter.ts";
+import type { FoundRecord } from "../protos.d.ts";
+import type { Topic } from "../topics/topic.ts";
+import { Empty, Loading, Note, Problem } from "../ui/parts.tsx";
+import { completed, jsonLine, save } from "./export.ts";
+import { pathsOf } from "./fields.ts";
+import { CONDITIONS, Filters } from "./filters.tsx";
+import { RecordTable } from "./list.tsx";
+import { PRODUCED } from "./produce.tsx";
+import { Schemas } from "./schemas.tsx";
+import { type Found, following, NOTHING, type Source, searching } from "./source.ts";
+import { useDecoding } from "./topic-decoding.tsx";
 
 const PAGE = 50;
 

@@ -1,16 +1,16 @@
 // The cells of the record list that depend on the topic's schemas: the format, and chosen fields.
 import { useEffect, useMemo, useState } from "preact/hooks";
-import { usePoll } from "../core/poll";
-import type { FoundRecord } from "../protos";
-import type { Topic } from "../topics/topic";
-import { Revealed } from "../ui/parts";
-import type { Column } from "../ui/table";
-import { fromBase64 } from "./bytes";
-import { PARTS, type Part, readingFor, storedFormat } from "./decoding";
-import { completed } from "./export";
-import { documentOf, fieldText } from "./fields";
-import { hasSubject } from "./registry";
-import { useDecoding } from "./topic-decoding";
+import { usePoll } from "../core/poll.ts";
+import type { FoundRecord } from "../protos.d.ts";
+import type { Topic } from "../topics/topic.ts";
+import { Revealed } from "../ui/parts.tsx";
+import type { Column } from "../ui/table.tsx";
+import { fromBase64 } from "./bytes.ts";
+import { PARTS, type Part, readingFor, storedFormat } from "./decoding.ts";
+import { completed } from "./export.ts";
+import { documentOf, fieldText } from "./fields.ts";
+import { hasSubject } from "./registry.ts";
+import { useDecoding } from "./topic-decoding.tsx";
 
 const MAX_VALUE_BYTES = 256 << 10;
 const MAX_FIELD_CHARACTERS = 200;

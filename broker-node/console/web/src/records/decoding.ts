@@ -1,7 +1,7 @@
 // How the keys and values of a topic are turned into text.
-import { avroDecoder } from "../decode/avro";
-import { protobufDecoder } from "../decode/protobuf";
-import type { Decode } from "../decode/reader";
+import { avroDecoder } from "../decode/avro.ts";
+import { protobufDecoder } from "../decode/protobuf.ts";
+import type { Decode } from "../decode/reader.ts";
 import {
   type Headers,
   LOOKUPS,
@@ -10,9 +10,9 @@ import {
   schemaHeaderOf,
   schemaIdOf,
   withHeader,
-} from "../decode/registered";
-import { hex, readable } from "./bytes";
-import { type Format, fits, formatOf, guessFormat } from "./formats";
+} from "../decode/registered.ts";
+import { hex, readable } from "./bytes.ts";
+import { type Format, fits, formatOf, guessFormat } from "./formats.ts";
 
 export const PARTS = ["value", "key"] as const;
 export type Part = (typeof PARTS)[number];

@@ -1,10 +1,10 @@
 // Whole records, and the ways in which they leave the page.
-import { Failure } from "../core/api";
-import type { FoundRecord } from "../protos";
-import type { Topic } from "../topics/topic";
-import { fromBase64, utf8 } from "./bytes";
-import { scan } from "./scan";
-import { range, Search } from "./search";
+import { Failure } from "../core/api.ts";
+import type { FoundRecord } from "../protos.d.ts";
+import type { Topic } from "../topics/topic.ts";
+import { fromBase64, utf8 } from "./bytes.ts";
+import { scan } from "./scan.ts";
+import { range, Search } from "./search.ts";
 
 /** Whether only a beginning of its key, value or headers is here. */
 export const isCut = (record: FoundRecord) =>

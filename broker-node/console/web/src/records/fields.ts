@@ -1,7 +1,7 @@
 // The fields of a JSON, Avro or Protobuf value, for conditions and columns.
-import type { FoundRecord } from "../protos";
-import { fromBase64 } from "./bytes";
-import { type Reading, readingFor, textOf } from "./decoding";
+import type { FoundRecord } from "../protos.d.ts";
+import { fromBase64 } from "./bytes.ts";
+import { type Reading, readingFor, textOf } from "./decoding.ts";
 
 /** Parses JSON with its numbers as strings; undefined for other text. */
 function parseExactly(json: string): unknown {

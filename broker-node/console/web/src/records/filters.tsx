@@ -1,11 +1,11 @@
 // The conditions of a search. They are kept in the address.
 import { useEffect, useState } from "preact/hooks";
-import { fieldTime } from "../core/format";
-import { link, type Query } from "../core/route";
-import { Choice, Field, SearchField, Segments, valuesOf } from "../ui/fields";
-import type { Part } from "./decoding";
-import { FORMAT_NAMES } from "./formats";
-import { useDecoding } from "./topic-decoding";
+import { fieldTime } from "../core/format.ts";
+import { link, type Query } from "../core/route.ts";
+import { Choice, Field, SearchField, Segments, valuesOf } from "../ui/fields.tsx";
+import type { Part } from "./decoding.ts";
+import { FORMAT_NAMES } from "./formats.ts";
+import { useDecoding } from "./topic-decoding.tsx";
 
 export const CONDITIONS = ["text", "key", "field", "partition", "offset", "since", "until"];
 

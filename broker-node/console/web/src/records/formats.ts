@@ -1,6 +1,6 @@
 // The formats of `--key-format` and `--value-format`. Numbers and UUIDs have the bytes of the Java `Serdes`.
-import { viewOf } from "../decode/reader";
-import { fromBase64, fromHex, hex, readable, toBase64 } from "./bytes";
+import { viewOf } from "../decode/reader.ts";
+import { fromBase64, fromHex, hex, readable, toBase64 } from "./bytes.ts";
 
 export interface Format {
   name: string;

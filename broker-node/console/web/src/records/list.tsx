@@ -1,20 +1,20 @@
 // The records that a search has found.
 import { useMemo, useState } from "preact/hooks";
-import { localTime, size, sum } from "../core/format";
-import { reveal } from "../core/invisible";
-import { isSingleObject } from "../decode/avro";
-import type { FoundRecord } from "../protos";
-import type { Topic } from "../topics/topic";
-import { Dialog } from "../ui/dialog";
-import { Note, Time } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { fromBase64 } from "./bytes";
-import { useFieldColumns, useFormatColumn } from "./cells";
-import { type Decoding, PARTS, type Reading, readingFor, textOf } from "./decoding";
-import { completed } from "./export";
-import { Preview } from "./payload";
-import { permanentLink, RecordView } from "./record";
-import { useDecoding } from "./topic-decoding";
+import { localTime, size, sum } from "../core/format.ts";
+import { reveal } from "../core/invisible.ts";
+import { isSingleObject } from "../decode/avro.ts";
+import type { FoundRecord } from "../protos.d.ts";
+import type { Topic } from "../topics/topic.ts";
+import { Dialog } from "../ui/dialog.tsx";
+import { Note, Time } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { fromBase64 } from "./bytes.ts";
+import { useFieldColumns, useFormatColumn } from "./cells.tsx";
+import { type Decoding, PARTS, type Reading, readingFor, textOf } from "./decoding.ts";
+import { completed } from "./export.ts";
+import { Preview } from "./payload.tsx";
+import { permanentLink, RecordView } from "./record.tsx";
+import { useDecoding } from "./topic-decoding.tsx";
 
 const NOTABLE_DELAY_MILLIS = 60_000;
 const MAX_KEY_CHARACTERS = 200;

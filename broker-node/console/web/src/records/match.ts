@@ -1,10 +1,10 @@
 // The conditions of a search that only the browser can evaluate, because they apply to decoded keys and values.
-import { fail } from "../decode/reader";
-import type { FoundRecord } from "../protos";
-import { fromBase64 } from "./bytes";
-import { type Decoding, PARTS, type Reading, readingFor, schemaFor, textOf } from "./decoding";
-import { documentOf, valuesAt } from "./fields";
-import { FORMATS } from "./formats";
+import { fail } from "../decode/reader.ts";
+import type { FoundRecord } from "../protos.d.ts";
+import { fromBase64 } from "./bytes.ts";
+import { type Decoding, PARTS, type Reading, readingFor, schemaFor, textOf } from "./decoding.ts";
+import { documentOf, valuesAt } from "./fields.ts";
+import { FORMATS } from "./formats.ts";
 
 export type Match = (record: FoundRecord) => boolean;
 

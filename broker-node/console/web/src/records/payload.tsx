@@ -1,15 +1,15 @@
 // A key or a value, in a line or in full. It becomes text nodes, never markup.
 import { useMemo, useState } from "preact/hooks";
-import { size } from "../core/format";
-import { isSingleObject } from "../decode/avro";
-import { protobufByNumbers } from "../decode/protobuf";
-import type { Schema } from "../decode/registered";
-import { Segments } from "../ui/fields";
-import { Note, Revealed } from "../ui/parts";
-import { fromBase64, hexDump, jsonTokens, readable, type Token } from "./bytes";
-import { decoded, type Reading, schemaFor, textOf } from "./decoding";
-import { copy } from "./export";
-import { FORMATS, type Format, fits, guessFormat } from "./formats";
+import { size } from "../core/format.ts";
+import { isSingleObject } from "../decode/avro.ts";
+import { protobufByNumbers } from "../decode/protobuf.ts";
+import type { Schema } from "../decode/registered.ts";
+import { Segments } from "../ui/fields.tsx";
+import { Note, Revealed } from "../ui/parts.tsx";
+import { fromBase64, hexDump, jsonTokens, readable, type Token } from "./bytes.ts";
+import { decoded, type Reading, schemaFor, textOf } from "./decoding.ts";
+import { copy } from "./export.ts";
+import { FORMATS, type Format, fits, guessFormat } from "./formats.ts";
 
 const PREVIEW_CHARACTERS = 320;
 const SHOWN_BYTES = 1 << 20;

@@ -1,17 +1,17 @@
 import { useState } from "preact/hooks";
-import { call, Failure } from "../core/api";
-import { onTopic } from "../core/permissions";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { Encoding } from "../protos";
-import { TYPES } from "../schemas/text";
-import { Change } from "../ui/change";
-import { Choice, Field, Lines, type Values } from "../ui/fields";
-import { Note } from "../ui/parts";
-import { encoded, toBase64 } from "./bytes";
-import type { Part, Settings } from "./decoding";
-import { FORMAT_NAMES, FORMATS, formatOf } from "./formats";
-import { useDecoding } from "./topic-decoding";
+import { call, Failure } from "../core/api.ts";
+import { onTopic } from "../core/permissions.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { Encoding } from "../protos.d.ts";
+import { TYPES } from "../schemas/text.ts";
+import { Change } from "../ui/change.tsx";
+import { Choice, Field, Lines, type Values } from "../ui/fields.tsx";
+import { Note } from "../ui/parts.tsx";
+import { encoded, toBase64 } from "./bytes.ts";
+import type { Part, Settings } from "./decoding.ts";
+import { FORMAT_NAMES, FORMATS, formatOf } from "./formats.ts";
+import { useDecoding } from "./topic-decoding.tsx";
 
 export const PRODUCED = "thalweg-produced";
 

@@ -1,16 +1,16 @@
 // One record. Whatever is in it becomes text nodes, never markup.
-import { Failure } from "../core/api";
-import { exactTime, plural, size } from "../core/format";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { FoundRecord, NamedBytes } from "../protos";
-import { describeTopic, type Topic } from "../topics/topic";
-import { Card, Loaded, Note, Revealed, Time } from "../ui/parts";
-import { fromBase64, hex } from "./bytes";
-import { readingFor } from "./decoding";
-import { isCut, jsonLine, readRecord, save } from "./export";
-import { Copy, Payload, Preview } from "./payload";
-import { useDecoding } from "./topic-decoding";
+import { Failure } from "../core/api.ts";
+import { exactTime, plural, size } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { FoundRecord, NamedBytes } from "../protos.d.ts";
+import { describeTopic, type Topic } from "../topics/topic.ts";
+import { Card, Loaded, Note, Revealed, Time } from "../ui/parts.tsx";
+import { fromBase64, hex } from "./bytes.ts";
+import { readingFor } from "./decoding.ts";
+import { isCut, jsonLine, readRecord, save } from "./export.ts";
+import { Copy, Payload, Preview } from "./payload.tsx";
+import { useDecoding } from "./topic-decoding.tsx";
 
 const idOf = (topic: Topic) => hex(fromBase64(topic.topicId)).replaceAll(" ", "");
 

@@ -1,5 +1,5 @@
 // Fetches the schemas of records before they are shown or searched, because decoding is synchronous.
-import { call, Failure, SESSION_CHANGED } from "../core/api";
+import { call, Failure, SESSION_CHANGED } from "../core/api.ts";
 import {
   type Headers,
   LOOKUPS,
@@ -8,10 +8,10 @@ import {
   schemaHeaderOf,
   schemaIdOf,
   topicOf,
-} from "../decode/registered";
-import { listVersions } from "../schemas/calls";
-import { fromBase64 } from "./bytes";
-import { PARTS, type Part } from "./decoding";
+} from "../decode/registered.ts";
+import { listVersions } from "../schemas/calls.ts";
+import { fromBase64 } from "./bytes.ts";
+import { PARTS, type Part } from "./decoding.ts";
 
 const MAX_SUBJECTS = 200;
 const MAX_SCHEMAS = 2000;

@@ -1,8 +1,8 @@
 // One step of a search.
-import { call, Failure, type Request } from "../core/api";
-import { pause } from "../core/poll";
-import type { Topic } from "../topics/topic";
-import { loadSchemas } from "./registry";
+import { call, Failure, type Request } from "../core/api.ts";
+import { pause } from "../core/poll.ts";
+import type { Topic } from "../topics/topic.ts";
+import { loadSchemas } from "./registry.ts";
 
 /** Waits its turn while other searches keep the broker busy. */
 export async function scan(topic: Topic, request: Request<"ConsoleService/ScanRecords">, signal: AbortSignal) {

@@ -1,15 +1,15 @@
 // The dialog in which a user gives the schemas of a topic's keys and values.
 import { useState } from "preact/hooks";
-import { Failure } from "../core/api";
-import { onTopic, useMay } from "../core/permissions";
-import { refresh } from "../core/poll";
-import { useSession } from "../core/session";
-import { announce, Dialog } from "../ui/dialog";
-import { Field, Lines, valuesOf } from "../ui/fields";
-import { Problem } from "../ui/parts";
-import { PARTS, parseSchema, SETTING_NAMES, type Settings, whyOf } from "./decoding";
-import { SCHEMA_TOPIC, share } from "./shared-schemas";
-import { useDecoding } from "./topic-decoding";
+import { Failure } from "../core/api.ts";
+import { onTopic, useMay } from "../core/permissions.ts";
+import { refresh } from "../core/poll.ts";
+import { useSession } from "../core/session.ts";
+import { announce, Dialog } from "../ui/dialog.tsx";
+import { Field, Lines, valuesOf } from "../ui/fields.tsx";
+import { Problem } from "../ui/parts.tsx";
+import { PARTS, parseSchema, SETTING_NAMES, type Settings, whyOf } from "./decoding.ts";
+import { SCHEMA_TOPIC, share } from "./shared-schemas.ts";
+import { useDecoding } from "./topic-decoding.tsx";
 
 export function Schemas({ topic }: { topic: string }) {
   const [open, setOpen] = useState(false);

@@ -1,6 +1,6 @@
 // A search over partitions, in the order of append times. The broker makes bounded steps; all state is here.
-import { sum } from "../core/format";
-import type { FoundRecord, OffsetRange, ScanRequest, ScanResponse } from "../protos";
+import { sum } from "../core/format.ts";
+import type { FoundRecord, OffsetRange, ScanRequest, ScanResponse } from "../protos.d.ts";
 
 export type Scan = (
   step: Pick<ScanRequest, "ranges" | "limit" | "newestFirst">,
@@ -25,12 +25,12 @@ export class Search {
   /** No record in `rest` comes before `rank`. */
   private open: { rest: OffsetRange; rank: number }[];
   private readonly offsets: number;
+  private readonly newestFirst: boolean;
+  private readonly scan: Scan;
 
-  constructor(
-    ranges: OffsetRange[],
-    private readonly newestFirst: boolean,
-    private readonly scan: Scan,
-  ) {
+  constructor(ranges: OffsetRange[], newestFirst: boolean, scan: Scan) {
+    this.newestFirst = newestFirst;
+    this.scan = scan;
     this.open = ranges.filter(length).map((rest) => ({ rest, rank: -Number.MAX_VALUE }));
     this.offsets = sum(ranges, length);
   }

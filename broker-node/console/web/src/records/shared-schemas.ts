@@ -1,11 +1,11 @@
 // Schemas and formats that all users see. They are records in a compacted topic, so the user's ACLs apply to them.
-import { call, Failure } from "../core/api";
-import { describeTopic } from "../topics/topic";
-import { encoded, fromBase64, utf8 } from "./bytes";
-import { SETTING_NAMES, type Settings } from "./decoding";
-import { completed } from "./export";
-import { scan } from "./scan";
-import { range, Search } from "./search";
+import { call, Failure } from "../core/api.ts";
+import { describeTopic } from "../topics/topic.ts";
+import { encoded, fromBase64, utf8 } from "./bytes.ts";
+import { SETTING_NAMES, type Settings } from "./decoding.ts";
+import { completed } from "./export.ts";
+import { scan } from "./scan.ts";
+import { range, Search } from "./search.ts";
 
 export const SCHEMA_TOPIC = "_console.schemas";
 

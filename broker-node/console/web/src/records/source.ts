@@ -1,17 +1,17 @@
 // Where the list of records gets them from: a search that ends, or the end of the log as it grows.
-import { Failure } from "../core/api";
-import { plural } from "../core/format";
-import { pause } from "../core/poll";
-import type { Query } from "../core/route";
-import type { FoundRecord } from "../protos";
-import { describeTopic, type Topic } from "../topics/topic";
-import { type Decoding, type Reading, whyOf } from "./decoding";
-import { completed } from "./export";
-import { keysFor } from "./formats";
-import { fieldMatch, isDecoded, type Match, textMatch } from "./match";
-import { registryNotes, usesRegistry } from "./registry";
-import { scan } from "./scan";
-import { range, type Scan, Search } from "./search";
+import { Failure } from "../core/api.ts";
+import { plural } from "../core/format.ts";
+import { pause } from "../core/poll.ts";
+import type { Query } from "../core/route.ts";
+import type { FoundRecord } from "../protos.d.ts";
+import { describeTopic, type Topic } from "../topics/topic.ts";
+import { type Decoding, type Reading, whyOf } from "./decoding.ts";
+import { completed } from "./export.ts";
+import { keysFor } from "./formats.ts";
+import { fieldMatch, isDecoded, type Match, textMatch } from "./match.ts";
+import { registryNotes, usesRegistry } from "./registry.ts";
+import { scan } from "./scan.ts";
+import { range, type Scan, Search } from "./search.ts";
 
 export interface Found {
   records: FoundRecord[];

@@ -1,13 +1,13 @@
 // The schemas and formats in effect for a topic: those of the address, then of this browser, then the shared ones.
 import { createContext } from "preact";
 import { useContext, useMemo, useState } from "preact/hooks";
-import type { Failure } from "../core/api";
-import { usePoll } from "../core/poll";
-import type { Query } from "../core/route";
-import { useSession } from "../core/session";
-import type { Children } from "../ui/parts";
-import { type Decoding, decodingOf, SETTING_NAMES, type Settings } from "./decoding";
-import { readShared } from "./shared-schemas";
+import type { Failure } from "../core/api.ts";
+import { usePoll } from "../core/poll.ts";
+import type { Query } from "../core/route.ts";
+import { useSession } from "../core/session.ts";
+import type { Children } from "../ui/parts.tsx";
+import { type Decoding, decodingOf, SETTING_NAMES, type Settings } from "./decoding.ts";
+import { readShared } from "./shared-schemas.ts";
 
 export interface TopicDecoding {
   decoding: Decoding;

@@ -1,5 +1,5 @@
 // The paged lists of the schema registry. Both include soft-deleted entries.
-import { allPages, call, type Request } from "../core/api";
+import { allPages, call, type Request } from "../core/api.ts";
 
 export const listSubjects = (signal: AbortSignal) =>
   allPages(async (pageToken) => {

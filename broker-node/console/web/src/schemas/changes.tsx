@@ -1,11 +1,11 @@
 // The dialogs that change the schema registry.
-import { call, Failure } from "../core/api";
-import { onCluster, onSubject } from "../core/permissions";
-import { go } from "../core/route";
-import type { SchemaConfigResponse, SchemaDefinition, SchemaReference } from "../protos";
-import { Change, type Plan } from "../ui/change";
-import { Choice, Field, Lines, type Values } from "../ui/fields";
-import { indented, referenceLines, TYPES } from "./text";
+import { call, Failure } from "../core/api.ts";
+import { onCluster, onSubject } from "../core/permissions.ts";
+import { go } from "../core/route.ts";
+import type { SchemaConfigResponse, SchemaDefinition, SchemaReference } from "../protos.d.ts";
+import { Change, type Plan } from "../ui/change.tsx";
+import { Choice, Field, Lines, type Values } from "../ui/fields.tsx";
+import { indented, referenceLines, TYPES } from "./text.ts";
 
 const LEVELS = [...["BACKWARD", "FORWARD", "FULL"].flatMap((level) => [level, `${level}_TRANSITIVE`]), "NONE"];
 

@@ -1,14 +1,14 @@
 // The subjects of the schema registry.
-import { call } from "../core/api";
-import { plural } from "../core/format";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { SubjectSummary } from "../protos";
-import { Empty, Heading, Loaded, Name } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { listSubjects } from "./calls";
-import { describeConfig, Register, SetCompatibility } from "./changes";
-import { TYPES } from "./text";
+import { call } from "../core/api.ts";
+import { plural } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { SubjectSummary } from "../protos.d.ts";
+import { Empty, Heading, Loaded, Name } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { listSubjects } from "./calls.ts";
+import { describeConfig, Register, SetCompatibility } from "./changes.tsx";
+import { TYPES } from "./text.ts";
 
 const COLUMNS: Column<SubjectSummary>[] = [
   {

@@ -1,16 +1,16 @@
 // One subject: its versions, and what each version changed.
 import { useMemo, useState } from "preact/hooks";
-import { call } from "../core/api";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { SchemaDefinition, SchemaVersion } from "../protos";
-import { Copy } from "../records/payload";
-import { Segments } from "../ui/fields";
-import { Badge, Card, Empty, Heading, Loaded } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { listVersions } from "./calls";
-import { describeConfig, Register, SetCompatibility, SoftDelete } from "./changes";
-import { diff, indented, referenceLines, TYPES } from "./text";
+import { call } from "../core/api.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { SchemaDefinition, SchemaVersion } from "../protos.d.ts";
+import { Copy } from "../records/payload.tsx";
+import { Segments } from "../ui/fields.tsx";
+import { Badge, Card, Empty, Heading, Loaded } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { listVersions } from "./calls.ts";
+import { describeConfig, Register, SetCompatibility, SoftDelete } from "./changes.tsx";
+import { diff, indented, referenceLines, TYPES } from "./text.ts";
 
 const linkTo = ({ subject, version }: { subject: string; version: number }) =>
   link(["schemas", subject], { version: String(version) });

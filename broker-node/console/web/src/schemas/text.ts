@@ -1,6 +1,6 @@
 // Schemas as indented text, and the differences between two texts.
-import type { SchemaDefinition } from "../protos";
-import { jsonTokens } from "../records/bytes";
+import type { SchemaDefinition } from "../protos.d.ts";
+import { jsonTokens } from "../records/bytes.ts";
 
 export const TYPES: Record<string, string> = { AVRO: "Avro", PROTOBUF: "Protobuf", JSON: "JSON Schema" };
 
@@ -34,7 +34,7 @@ export function diff(before: string[], after: string[]): DiffLine[] {
   }
   const unchanged = (text: string): DiffLine => [" ", text];
   const lines = before.slice(0, head).map(unchanged);
-  for (let [i, j] = [0, 0]; i < old.length || j < next.length; ) {
+  for (let [i, j] = [0, 0]; i < old.length || j < next.length;) {
     if (old[i] === next[j]) {
       lines.push(unchanged(old[i++] ?? ""));
       j++;

@@ -1,13 +1,13 @@
 // Goes to any topic or group by a part of its name.
 import { useLayoutEffect, useState } from "preact/hooks";
-import { call } from "../core/api";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import { describeLag } from "../groups/lag";
-import { listQueues } from "../queues/figures";
-import { Dialog } from "../ui/dialog";
-import { SearchField } from "../ui/fields";
-import { Empty, Icon, Loaded, Revealed } from "../ui/parts";
+import { call } from "../core/api.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import { describeLag } from "../groups/lag.ts";
+import { listQueues } from "../queues/figures.tsx";
+import { Dialog } from "../ui/dialog.tsx";
+import { SearchField } from "../ui/fields.tsx";
+import { Empty, Icon, Loaded, Revealed } from "../ui/parts.tsx";
 
 const MOST = 8;
 

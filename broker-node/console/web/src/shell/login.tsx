@@ -1,8 +1,8 @@
 import { useState } from "preact/hooks";
-import { call, Failure, setSessionKey } from "../core/api";
-import { beginSignIn, isAt, lastOutcome } from "../core/sign-in";
-import { Field, Segments, type Values, valuesOf } from "../ui/fields";
-import { type Children, Problem } from "../ui/parts";
+import { call, Failure, setSessionKey } from "../core/api.ts";
+import { beginSignIn, isAt, lastOutcome } from "../core/sign-in.ts";
+import { Field, Segments, type Values, valuesOf } from "../ui/fields.tsx";
+import { type Children, Problem } from "../ui/parts.tsx";
 
 /** What stands in place of the console until one is let in. */
 export const Entrance = ({ title, children }: Children & { title: string }) => (

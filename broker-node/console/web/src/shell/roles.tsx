@@ -1,6 +1,6 @@
-import { useSession } from "../core/session";
-import { Card, Empty, Heading, Note } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
+import { useSession } from "../core/session.ts";
+import { Card, Empty, Heading, Note } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
 
 const COLUMNS: Column<string>[] = [{ title: "Role", kind: "name", value: (role) => role }];
 

@@ -1,5 +1,5 @@
 // Light or dark: as the system says, unless the user chose the other.
-import { THEME_CHANGED } from "../ui/chart";
+import { THEME_CHANGED } from "../ui/chart.tsx";
 
 const CHOSEN = "thalweg.theme";
 const darkSystem = matchMedia("(prefers-color-scheme: dark)");

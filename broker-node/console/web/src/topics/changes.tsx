@@ -1,14 +1,14 @@
 // Changes of topics. The cluster checks them and makes their plans.
-import { call, Failure } from "../core/api";
-import { plural, setting } from "../core/format";
-import { onCluster, onTopic } from "../core/permissions";
-import { go } from "../core/route";
-import { useSession } from "../core/session";
-import { Change, type Plan } from "../ui/change";
-import { Field, type Values } from "../ui/fields";
-import { Table } from "../ui/table";
-import { initialValue, SettingFields, useDefaults } from "./form";
-import type { Partition, Topic } from "./topic";
+import { call, Failure } from "../core/api.ts";
+import { plural, setting } from "../core/format.ts";
+import { onCluster, onTopic } from "../core/permissions.ts";
+import { go } from "../core/route.ts";
+import { useSession } from "../core/session.ts";
+import { Change, type Plan } from "../ui/change.tsx";
+import { Field, type Values } from "../ui/fields.tsx";
+import { Table } from "../ui/table.tsx";
+import { initialValue, SettingFields, useDefaults } from "./form.tsx";
+import type { Partition, Topic } from "./topic.ts";
 
 const entered = (names: string[], values: Values) =>
   Object.fromEntries(names.filter(values).map((name) => [name, values(name)]));

@@ -1,11 +1,11 @@
 // The fields for a topic's settings. An empty value means the default.
 import { useState } from "preact/hooks";
-import { call } from "../core/api";
-import { setting, withUnit } from "../core/format";
-import { usePoll } from "../core/poll";
-import { useSession } from "../core/session";
-import { Choice, Field } from "../ui/fields";
-import { type Description, describeAll, type Section } from "./catalogue";
+import { call } from "../core/api.ts";
+import { setting, withUnit } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import { useSession } from "../core/session.ts";
+import { Choice, Field } from "../ui/fields.tsx";
+import { type Description, describeAll, type Section } from "./catalogue.ts";
 
 const POLICY = "cleanup.policy";
 

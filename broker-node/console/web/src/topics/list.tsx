@@ -1,13 +1,13 @@
-import { call } from "../core/api";
-import { compact, count, plural, setting, size, sum } from "../core/format";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import { useSession } from "../core/session";
-import type { TopicRow } from "../protos";
-import { Badge, Empty, Heading, Loaded, Name, Note } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { CreateTopic } from "./changes";
-import { recordsText, sizeText, useUsage, type WithUsage, withUsage } from "./usage";
+import { call } from "../core/api.ts";
+import { compact, count, plural, setting, size, sum } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import { useSession } from "../core/session.ts";
+import type { TopicRow } from "../protos.d.ts";
+import { Badge, Empty, Heading, Loaded, Name, Note } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { CreateTopic } from "./changes.tsx";
+import { recordsText, sizeText, useUsage, type WithUsage, withUsage } from "./usage.ts";
 
 const traffic = (title: string, direction: "In" | "Out"): Column<WithUsage> => ({
   title,

@@ -1,19 +1,19 @@
 // One topic: its records, partitions, readers and settings.
-import { count, plural, setting, size, sum } from "../core/format";
-import { onGroup, onTopic, useMay } from "../core/permissions";
-import { usePoll } from "../core/poll";
-import { link, type Route } from "../core/route";
-import { useSession } from "../core/session";
-import { Readers } from "../groups/list";
-import { RecordBrowser } from "../records/browser";
-import { ProduceRecord } from "../records/produce";
-import { LinkedRecord } from "../records/record";
-import { WithDecoding } from "../records/topic-decoding";
-import { Badge, Bar, Card, Heading, Loaded, Loading } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { AlterTopic, DeleteTopic, EmptyTopic, MovePartition } from "./changes";
-import { describeTopic, type Partition, type Topic } from "./topic";
-import { precision, useUsage } from "./usage";
+import { count, plural, setting, size, sum } from "../core/format.ts";
+import { onGroup, onTopic, useMay } from "../core/permissions.ts";
+import { usePoll } from "../core/poll.ts";
+import { link, type Route } from "../core/route.ts";
+import { useSession } from "../core/session.ts";
+import { Readers } from "../groups/list.tsx";
+import { RecordBrowser } from "../records/browser.tsx";
+import { ProduceRecord } from "../records/produce.tsx";
+import { LinkedRecord } from "../records/record.tsx";
+import { WithDecoding } from "../records/topic-decoding.tsx";
+import { Badge, Bar, Card, Heading, Loaded, Loading } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { AlterTopic, DeleteTopic, EmptyTopic, MovePartition } from "./changes.tsx";
+import { describeTopic, type Partition, type Topic } from "./topic.ts";
+import { precision, useUsage } from "./usage.ts";
 
 const TABS = { records: "Records", partitions: "Partitions", groups: "Groups", settings: "Settings" };
 

@@ -1,5 +1,5 @@
 // Sizes and rates of topics, from successive responses of DescribeTopicUsage.
-import type { DescribeTopicUsageResponse, TopicUsage } from "../protos";
+import type { DescribeTopicUsageResponse, TopicUsage } from "../protos.d.ts";
 
 const COUNTERS = ["recordsIn", "bytesIn", "recordsOut", "bytesOut"] as const;
 

@@ -1,5 +1,5 @@
-import { call } from "../core/api";
-import type { BlockingTransaction, PartitionInfo, PartitionTiers, TopicInfo } from "../protos";
+import { call } from "../core/api.ts";
+import type { BlockingTransaction, PartitionInfo, PartitionTiers, TopicInfo } from "../protos.d.ts";
 
 export interface Partition extends PartitionInfo {
   /** What can be read, which ends at the last stable offset; absent if no leader answers. */

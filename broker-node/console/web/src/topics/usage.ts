@@ -1,9 +1,9 @@
 // How large and how busy topics are. It is a call of its own, so that a slow broker does not hold up a list.
-import { call } from "../core/api";
-import { count, size } from "../core/format";
-import { usePoll } from "../core/poll";
-import type { TopicRow } from "../protos";
-import { type Sample, sampleOf, type Usage } from "./rates";
+import { call } from "../core/api.ts";
+import { count, size } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import type { TopicRow } from "../protos.d.ts";
+import { type Sample, sampleOf, type Usage } from "./rates.ts";
 
 export type WithUsage = TopicRow & { usage?: Usage };
 

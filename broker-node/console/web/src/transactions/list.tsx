@@ -1,11 +1,11 @@
 // The transactions that can hold back consumers: open ones, and those that are still ending.
-import { call } from "../core/api";
-import { duration, plural, word } from "../core/format";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { TransactionState, TransactionSummary } from "../protos";
-import { Badge, Empty, Heading, Loaded, Name, Note } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
+import { call } from "../core/api.ts";
+import { duration, plural, word } from "../core/format.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { TransactionState, TransactionSummary } from "../protos.d.ts";
+import { Badge, Empty, Heading, Loaded, Name, Note } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
 
 const UNFINISHED: TransactionState[] = [
   "TRANSACTION_STATE_OPEN",

@@ -1,15 +1,15 @@
 // One transactional id: the partitions of its transaction, and where it holds back their consumers.
-import { call, Failure } from "../core/api";
-import { count, duration, plural, word } from "../core/format";
-import { onCluster } from "../core/permissions";
-import { usePoll } from "../core/poll";
-import { link } from "../core/route";
-import type { TransactionSummary } from "../protos";
-import { describeTopic, type Partition } from "../topics/topic";
-import { Change } from "../ui/change";
-import { Badge, Card, Empty, Heading, Loaded, Name } from "../ui/parts";
-import { type Column, Table } from "../ui/table";
-import { age } from "./list";
+import { call, Failure } from "../core/api.ts";
+import { count, duration, plural, word } from "../core/format.ts";
+import { onCluster } from "../core/permissions.ts";
+import { usePoll } from "../core/poll.ts";
+import { link } from "../core/route.ts";
+import type { TransactionSummary } from "../protos.d.ts";
+import { describeTopic, type Partition } from "../topics/topic.ts";
+import { Change } from "../ui/change.tsx";
+import { Badge, Card, Empty, Heading, Loaded, Name } from "../ui/parts.tsx";
+import { type Column, Table } from "../ui/table.tsx";
+import { age } from "./list.tsx";
 
 /** Each topic costs a call. The others are listed without their positions. */
 const MAX_DESCRIBED_TOPICS = 20;

@@ -1,13 +1,13 @@
 // How everything is changed: a form, then the cluster's plan where it makes one, then the deed.
 import type { ComponentChildren } from "preact";
 import { useState } from "preact/hooks";
-import { Failure } from "../core/api";
-import { type Need, useMay } from "../core/permissions";
-import { refresh } from "../core/poll";
-import { useSession } from "../core/session";
-import { announce, Dialog } from "./dialog";
-import { type Values, valuesOf } from "./fields";
-import { type Children, Note, Problem } from "./parts";
+import { Failure } from "../core/api.ts";
+import { type Need, useMay } from "../core/permissions.ts";
+import { refresh } from "../core/poll.ts";
+import { useSession } from "../core/session.ts";
+import { announce, Dialog } from "./dialog.tsx";
+import { type Values, valuesOf } from "./fields.tsx";
+import { type Children, Note, Problem } from "./parts.tsx";
 
 export interface Plan {
   shown: ComponentChildren;

@@ -1,7 +1,7 @@
 // Figures with their course since the page was opened.
 import { useEffect, useRef, useState } from "preact/hooks";
 import uPlot from "uplot";
-import { duration } from "../core/format";
+import { duration } from "../core/format.ts";
 
 export const THEME_CHANGED = "thalweg-theme";
 const HEIGHT = 104;
@@ -23,7 +23,7 @@ interface Props<P> {
 
 export function Chart<P extends { millis: number }>({ title, points, lines, format }: Props<P>) {
   const place = useRef<HTMLDivElement>(null);
-  const plot = useRef<uPlot>();
+  const plot = useRef<uPlot>(null);
   const [pointed, setPointed] = useState<number | null>(null);
   const series = Object.values(lines).map((value) => points.map(value));
   useEffect(() => {

@@ -1,7 +1,7 @@
 // What lies above a page: dialogs, and the word that something was done.
 import type { ComponentChildren } from "preact";
 import { useLayoutEffect, useRef, useState } from "preact/hooks";
-import { type Children, Icon } from "./parts";
+import { type Children, Icon } from "./parts.tsx";
 
 /** The browser keeps the focus inside, and closes it with Escape. */
 export function Dialog({

@@ -1,9 +1,10 @@
 // Labelled fields. They keep their own values; a form is read when it is sent.
-import type { JSX } from "preact";
+import type { InputHTMLAttributes, JSX } from "preact";
 import { useId } from "preact/hooks";
-import { Icon } from "./parts";
+import { Icon } from "./parts.tsx";
 
-type InputProps = JSX.IntrinsicElements["input"] & { label: string };
+/** Preact's types tie the role of an input to its type and list. */
+type InputProps = Omit<InputHTMLAttributes<HTMLInputElement>, "list" | "role" | "type"> & { label: string };
 export type Values = (name: string) => string;
 
 export function valuesOf(form: HTMLFormElement): Values {
@@ -16,19 +17,13 @@ export function Field({
   hint,
   suggestions,
   ...input
-}: InputProps & { hint?: string; suggestions?: Record<string, string> }) {
+}: InputProps & { type?: string; hint?: string; suggestions?: Record<string, string> }) {
   const id = useId();
+  const attributes = { list: suggestions && `${id}-list`, ...input } as Omit<InputProps, "label">;
   return (
     <div class="field">
       <label for={id}>{label}</label>
-      <input
-        id={id}
-        aria-describedby={hint && `${id}-hint`}
-        list={suggestions && `${id}-list`}
-        autocomplete="off"
-        spellcheck={false}
-        {...input}
-      />
+      <input id={id} aria-describedby={hint && `${id}-hint`} autocomplete="off" spellcheck={false} {...attributes} />
       {suggestions && (
         <datalist id={`${id}-list`}>
           {Object.entries(suggestions).map(([value, text]) => (

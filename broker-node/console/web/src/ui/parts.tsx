@@ -1,10 +1,10 @@
 // The small pieces that pages are made of.
 import type { ComponentChildren } from "preact";
 import { useEffect } from "preact/hooks";
-import type { Failure } from "../core/api";
-import { exactTime, localTime } from "../core/format";
-import { type Piece, reveal } from "../core/invisible";
-import type { Polled } from "../core/poll";
+import type { Failure } from "../core/api.ts";
+import { exactTime, localTime } from "../core/format.ts";
+import { type Piece, reveal } from "../core/invisible.ts";
+import type { Polled } from "../core/poll.ts";
 
 export type Children = { children?: ComponentChildren };
 export type Tone = "good" | "warn" | "bad" | "plain";

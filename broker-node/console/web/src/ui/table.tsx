@@ -1,9 +1,9 @@
 // A table that sorts and filters any number of rows, and renders a page of them.
 import type { ComponentChildren } from "preact";
 import { useMemo, useState } from "preact/hooks";
-import { count } from "../core/format";
-import { SearchField } from "./fields";
-import { Empty, Name } from "./parts";
+import { count } from "../core/format.ts";
+import { SearchField } from "./fields.tsx";
+import { Empty, Name } from "./parts.tsx";
 
 export interface Column<T> {
   title: string;

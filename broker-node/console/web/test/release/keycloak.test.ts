@@ -4,12 +4,12 @@ import { cpSync, readdirSync, readFileSync } from "node:fs";
 import { join } from "node:path";
 import { after, before, test } from "node:test";
 import { setTimeout } from "node:timers/promises";
-import { TOKEN_SECONDS } from "../support/provider";
-import { Shell } from "../support/shell";
-import { Site } from "../support/site";
-import { soon } from "../support/soon";
-import { Keycloak } from "./keycloak";
-import { Kubernetes } from "./kubernetes";
+import { TOKEN_SECONDS } from "../support/provider.ts";
+import { Shell } from "../support/shell.ts";
+import { Site } from "../support/site.ts";
+import { soon } from "../support/soon.ts";
+import { Keycloak } from "./keycloak.ts";
+import { Kubernetes } from "./kubernetes.ts";
 
 const ANA = "ana@example.com";
 const keycloak = new Keycloak();

@@ -3,8 +3,8 @@ import assert from "node:assert/strict";
 import { cpSync, existsSync, realpathSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import type { Page } from "playwright-core";
-import { type Provider, TOKEN_SECONDS } from "../support/provider";
-import { callApi, freePorts, Servers } from "./servers";
+import { type Provider, TOKEN_SECONDS } from "../support/provider.ts";
+import { callApi, freePorts, Servers } from "./servers.ts";
 
 const PASSWORD = "a password for tests";
 

@@ -2,18 +2,20 @@
 import { randomUUID } from "node:crypto";
 import { writeFileSync } from "node:fs";
 import { join } from "node:path";
-import type { Certificate } from "../support/proxy";
-import { callApi, freePorts, Servers } from "./servers";
+import type { Certificate } from "../support/proxy.ts";
+import { callApi, freePorts, Servers } from "./servers.ts";
 
 export class Kubernetes {
   private readonly servers = new Servers();
   private readonly adminToken = randomUUID();
   private url = "";
+  private readonly scratch: string;
+  private readonly certificate: Certificate;
 
-  constructor(
-    private readonly scratch: string,
-    private readonly certificate: Certificate,
-  ) {}
+  constructor(scratch: string, certificate: Certificate) {
+    this.scratch = scratch;
+    this.certificate = certificate;
+  }
 
   /** Returns the variables with which a broker trusts it, as in the chart. Each namespace is a role. */
   async start() {

@@ -4,7 +4,7 @@ import { readFileSync } from "node:fs";
 import { request } from "node:https";
 import { type AddressInfo, createServer } from "node:net";
 import { text } from "node:stream/consumers";
-import { soon } from "../support/soon";
+import { soon } from "../support/soon.ts";
 
 export async function freePorts(count: number) {
   const holders = Array.from({ length: count }, () => createServer().listen(0, "127.0.0.1"));

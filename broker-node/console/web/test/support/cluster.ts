@@ -5,9 +5,9 @@ import { mkdtempSync, readFileSync, rmSync } from "node:fs";
 import { tmpdir } from "node:os";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import type { Request, Response } from "../../src/core/api";
-import type { Calls } from "../../src/protos";
-import { soon } from "./soon";
+import type { Request, Response } from "../../src/core/api.ts";
+import type { Calls } from "../../src/protos.d.ts";
+import { soon } from "./soon.ts";
 
 const LAUNCHER = resolve("../../../deploy/bin/thalweg");
 const LIBRARIES = resolve("../../../deploy/cli/target/thalweg/lib/*");

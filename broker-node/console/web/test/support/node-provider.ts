@@ -8,7 +8,7 @@ import type { AddressInfo } from "node:net";
 import { join } from "node:path";
 import Oidc, { type Configuration, type KoaContextWithOIDC } from "oidc-provider";
 import type { Page } from "playwright-core";
-import { type Provider, TOKEN_SECONDS } from "./provider";
+import { type Provider, TOKEN_SECONDS } from "./provider.ts";
 
 const CLIENT_SECRET = "the-secret-of-the-console";
 const html = (body: string) => `<!doctype html><title>Provider</title><link rel="icon" href="data:,">${body}`;

@@ -1,5 +1,5 @@
 import type { Page } from "playwright-core";
-import type { Certificate } from "./proxy";
+import type { Certificate } from "./proxy.ts";
 
 export const TOKEN_SECONDS = 30;
 

@@ -4,7 +4,7 @@ import { once } from "node:events";
 import { readFileSync, writeFileSync } from "node:fs";
 import { type AddressInfo, connect, createServer } from "node:net";
 import { join } from "node:path";
-import { soon } from "./soon";
+import { soon } from "./soon.ts";
 
 const HOST = "console.test";
 
@@ -24,8 +24,11 @@ export class LoadBalancer {
   /** Holds the port until nginx starts, because the brokers must know it first. */
   private readonly placeholder = createServer().unref();
   private nginx?: ChildProcess;
+  private readonly directory: string;
 
-  constructor(private readonly directory: string) {}
+  constructor(directory: string) {
+    this.directory = directory;
+  }
 
   /** Returns the URL of the console. */
   async reserve() {

@@ -3,15 +3,16 @@ import assert from "node:assert/strict";
 import { execFile } from "node:child_process";
 import { join, resolve } from "node:path";
 import { promisify } from "node:util";
-import type { Site } from "./site";
+import type { Site } from "./site.ts";
 
 export class Shell {
   readonly profiles: string;
+  private readonly site: Site;
+  private readonly profile: string;
 
-  constructor(
-    private readonly site: Site,
-    private readonly profile: string,
-  ) {
+  constructor(site: Site, profile: string) {
+    this.site = site;
+    this.profile = profile;
     this.profiles = join(site.cluster.scratch, `profiles-${profile}`);
   }
 

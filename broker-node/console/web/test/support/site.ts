@@ -1,10 +1,10 @@
 // A company's installation: secured brokers behind a load balancer, any identity provider, and a browser.
 import assert from "node:assert/strict";
-import type { AccessRule } from "../../src/protos";
-import { Cluster } from "./cluster";
-import type { Provider } from "./provider";
-import { createCertificate, LoadBalancer } from "./proxy";
-import { Visitor } from "./visitor";
+import type { AccessRule } from "../../src/protos.d.ts";
+import { Cluster } from "./cluster.ts";
+import type { Provider } from "./provider.ts";
+import { createCertificate, LoadBalancer } from "./proxy.ts";
+import { Visitor } from "./visitor.ts";
 
 export const SIGN_IN = "Sign in with your company account";
 
@@ -14,8 +14,11 @@ export class Site {
   readonly balancer = new LoadBalancer(this.cluster.scratch);
   url = "";
   user!: Visitor;
+  readonly provider: Provider;
 
-  constructor(readonly provider: Provider) {}
+  constructor(provider: Provider) {
+    this.provider = provider;
+  }
 
   /** `settings` are further variables of the brokers. `cluster.call` is then made as `admin`. */
   async start({ brokers = 3, settings = {} as Record<string, string> } = {}) {

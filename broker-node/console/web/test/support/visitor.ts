@@ -4,7 +4,7 @@ import { existsSync } from "node:fs";
 import { delimiter, join } from "node:path";
 import axe from "axe-core";
 import { chromium, type Page } from "playwright-core";
-import { soon } from "./soon";
+import { soon } from "./soon.ts";
 
 /** Leads to this machine, but is not `localhost`. */
 export const OTHER_NAME = "broker.test";
@@ -22,11 +22,12 @@ function executable(): string {
 export class Visitor {
   /** Errors of scripts, breaches of the content security policy, and requests that leave the page's address. */
   readonly faults: string[] = [];
+  readonly page: Page;
+  private readonly url: string;
 
-  private constructor(
-    readonly page: Page,
-    private readonly url: string,
-  ) {
+  private constructor(page: Page, url: string) {
+    this.page = page;
+    this.url = url;
     page.setDefaultTimeout(60_000);
     page.on("pageerror", (error) => this.faults.push(String(error.stack)));
     page.on("console", (line) => /Content Security Policy|Trusted/.test(line.text()) && this.faults.push(line.text()));
