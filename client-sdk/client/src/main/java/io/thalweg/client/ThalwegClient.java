@@ -32,12 +32,12 @@ import io.thalweg.client.internal.rpc.Undeployment;
 import io.thalweg.client.internal.runtime.admin.ClusterAccess;
 import io.thalweg.client.internal.runtime.admin.ClusterAdmin;
 import io.thalweg.client.internal.runtime.admin.ClusterCopying;
+import io.thalweg.client.internal.runtime.cluster.AlarmTimer;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.ClientSettings;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Deadline;
 import io.thalweg.client.internal.runtime.cluster.Shared;
-import io.thalweg.client.internal.runtime.cluster.SharedThreads;
 import io.thalweg.client.internal.runtime.consume.PollConsumer;
 import io.thalweg.client.internal.runtime.keys.ClusterKeys;
 import io.thalweg.client.internal.runtime.keys.SerdeKeys;
@@ -75,8 +75,8 @@ import org.slf4j.LoggerFactory;
 public final class ThalwegClient implements AutoCloseable {
     private static final Logger LOG = LoggerFactory.getLogger(ThalwegClient.class);
     private static final AtomicInteger CLIENTS = new AtomicInteger();
-    private static final Shared<SharedThreads> THREADS =
-            new Shared<>(1, () -> new SharedThreads(System::nanoTime), SharedThreads::stop);
+    private static final Shared<AlarmTimer> TIMER =
+            new Shared<>(1, () -> AlarmTimer.start(System::nanoTime), AlarmTimer::stop);
 
     private final ClientCore core;
     private final Admin admin;
@@ -104,7 +104,7 @@ public final class ThalwegClient implements AutoCloseable {
         name = "thalweg-" + CLIENTS.incrementAndGet();
         Clocks clocks = new Clocks(System::currentTimeMillis, nanoTime);
         network = new GrpcNetwork(settings, tls, credentials, clocks, SecureRandom::new);
-        core = new ClientCore(settings, network, UUID::randomUUID, clocks, THREADS.acquire(), name);
+        core = new ClientCore(settings, network, UUID::randomUUID, clocks, TIMER.acquire(), name);
         admin = new ClusterAdmin(core);
         keys = new ClusterKeys(core);
     }

@@ -16,8 +16,11 @@ import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.FutureTask;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 import org.assertj.core.api.Assertions;
+import org.awaitility.Awaitility;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
@@ -58,23 +61,43 @@ final class CallbackTest {
         }
     }
 
-    /** So they may share state without a lock. */
     @Test
-    void shouldRunTheCallbacksOfAllProducersOnOneThread() throws Exception {
+    void shouldDelayOnlyTheLaterFuturesOfAProducerWithSlowCallbacks() throws Exception {
         cluster.createTopic("orders", 1);
-        List<CompletableFuture<Thread>> threads = new ArrayList<>();
-        List<Producer<String, String>> producers = new ArrayList<>();
-        for (int i = 0; i < 6; i++) {
-            Producer<String, String> producer =
-                    producer().linger(Duration.ofHours(1)).build();
-            producers.add(producer);
-            threads.add(producer.send("orders", "k", "v").thenApply(stored -> Thread.currentThread()));
+        CountDownLatch blocked = new CountDownLatch(1);
+        CountDownLatch released = new CountDownLatch(1);
+        List<Long> offsets = new ArrayList<>();
+        Producer<String, String> slow = producer().linger(Duration.ofHours(1)).build();
+        for (int i = 0; i < 100; i++) {
+            slow.send("orders", "k", "v").thenAccept(stored -> {
+                blocked.countDown();
+                await(released);
+                offsets.add(stored.offset());
+            });
         }
-        for (Producer<String, String> producer : producers) {
-            producer.flush().get();
+        CompletableFuture<Void> flushed = slow.flush();
+        blocked.await();
+
+        try (Producer<String, String> other = producer().build()) {
+            assertThat(other.sendAndWait(ProducerRecord.of("orders", "k", "v")).offset())
+                    .isEqualTo(100);
+            assertThat(other.send("orders", "k", "v").get().offset()).isEqualTo(101);
+            assertThat(client.admin().createTopic(NewTopic.named("other")).get())
+                    .isNotNull();
+            var waiting = new FutureTask<>(() -> slow.sendAndWait(ProducerRecord.of("orders", "k", "v")));
+            Thread.startVirtualThread(waiting);
+            Awaitility.await().until(() -> {
+                slow.flush();
+                return waiting.isDone();
+            });
+            assertThat(waiting.get().offset()).isEqualTo(102);
+            assertThat(flushed).isNotDone();
+        } finally {
+            released.countDown();
         }
 
-        assertThat(threads.stream().map(CompletableFuture::join).distinct()).hasSize(1);
+        flushed.get();
+        assertThat(offsets).isEqualTo(LongStream.range(0, 100).boxed().toList());
     }
 
     @Test
@@ -120,7 +143,7 @@ final class CallbackTest {
                     .isNotNull();
             cluster.broker(1).awaitRequests(2);
             cluster.broker(1).ignoreAppends(true);
-            CompletableFuture<RecordMetadata> late = stuck.send("orders", "k", "v");
+            CompletableFuture<RecordMetadata> late = other.send("orders", "k", "v");
             cluster.broker(1).awaitRequests(3);
             clock.advance(Duration.ofHours(1));
             Throwable failure = Assertions.catchThrowable(() -> late.get());

@@ -23,7 +23,6 @@ import org.junit.jupiter.api.Timeout;
 @Timeout(120)
 final class ClientThreadsTest {
     private static final String TIMER = "thalweg-timer";
-    private static final String CALLBACKS = "thalweg-callbacks";
     private static final String NETWORK = "thalweg-net-.*";
     private static final String LOOP = "thalweg-\\d+-loop";
     private static final String SEND_LOOP = "thalweg-\\d+-producer.*";
@@ -53,7 +52,6 @@ final class ClientThreadsTest {
         }
 
         assertThat(threads(TIMER)).hasSize(1);
-        assertThat(threads(CALLBACKS)).hasSizeBetween(1, 8);
         assertThat(threads(NETWORK))
                 .hasSizeBetween(1, Math.max(4, Runtime.getRuntime().availableProcessors() / 2));
 
@@ -108,6 +106,7 @@ final class ClientThreadsTest {
             consumer.commit();
         }
         send(producer);
+        await().until(() -> samples.stream().anyMatch(sample -> sample.startsWith("thalweg.consumer.commit.latency")));
 
         assertThat(samples)
                 .noneMatch(sample -> sample.matches(".* on " + NETWORK))
@@ -121,12 +120,12 @@ final class ClientThreadsTest {
         startProducer(application);
         awaitKeepalives(1, () -> {});
         long sendLoop = wakeUps(SEND_LOOP);
-        long others = wakeUps(TIMER, LOOP, CALLBACKS);
+        long others = wakeUps(TIMER, LOOP);
 
         int keepalives = awaitKeepalives(KEEPALIVES, () -> {});
 
         assertThat(wakeUps(SEND_LOOP) - sendLoop).isLessThanOrEqualTo(keepalives);
-        assertThat(wakeUps(TIMER, LOOP, CALLBACKS) - others).isLessThanOrEqualTo(6L * keepalives);
+        assertThat(wakeUps(TIMER, LOOP) - others).isLessThanOrEqualTo(6L * keepalives);
     }
 
     @Test
@@ -179,12 +178,11 @@ final class ClientThreadsTest {
     }
 
     /** A thread that has woken up waits again, which the JVM counts. */
-    @SuppressWarnings("deprecation") // Thread.threadId needs Java 19.
     private long wakeUps(String... namePatterns) {
         List<Thread> threads = threads(String.join("|", namePatterns));
         assertThat(threads).isNotEmpty();
         return threads.stream()
-                .map(thread -> ManagementFactory.getThreadMXBean().getThreadInfo(thread.getId()))
+                .map(thread -> ManagementFactory.getThreadMXBean().getThreadInfo(thread.threadId()))
                 .mapToLong(info -> info == null ? 0 : info.getWaitedCount())
                 .sum();
     }

@@ -126,7 +126,7 @@ public interface Consumer<K, V> extends AutoCloseable {
      */
     void commit(Map<TopicPartition, CommittedOffset> offsets);
 
-    /** Like {@link #commit()}, but asynchronous. Callbacks run on the library's callback thread and must not block. */
+    /** Like {@link #commit()}, but asynchronous. The callbacks of one consumer run in order, on a virtual thread. */
     CompletableFuture<Void> commitAsync();
 
     /** Like {@link #commit(Map)}, but asynchronous. Any thread may call this method. */

@@ -17,8 +17,8 @@ public interface Producer<K, V> extends AutoCloseable {
      * buffer space.
      *
      * <p>The future fails only with a {@link ThalwegException}, whose {@link ThalwegException#outcomeUnknown()}
-     * indicates whether the record may nevertheless have been stored. Callbacks run on the library's callback thread
-     * and must not block. Cancelling or completing the future does not cancel the send.
+     * indicates whether the record may nevertheless have been stored. The callbacks of one producer run in order on a
+     * virtual thread, and must not block. Cancelling or completing the future does not cancel the send.
      */
     CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record);
 

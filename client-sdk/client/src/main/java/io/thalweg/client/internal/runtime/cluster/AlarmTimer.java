@@ -14,7 +14,7 @@ import org.slf4j.LoggerFactory;
  * The thread that runs the {@link Alarm}s of all clients. Deadlines that are at least 100 ms away are rounded down to a
  * multiple of 50 ms, so that one wake-up serves many alarms. Thread-safe.
  */
-final class AlarmTimer {
+public final class AlarmTimer {
     private static final Logger LOG = LoggerFactory.getLogger(AlarmTimer.class);
     private static final long GRID_NANOS = 50_000_000;
 
@@ -27,6 +27,17 @@ final class AlarmTimer {
         executor.setRemoveOnCancelPolicy(true);
         executor.setExecuteExistingDelayedTasksAfterShutdownPolicy(false);
         executor.prestartCoreThread(); // An alarm must also work when the process can start no more threads.
+    }
+
+    /** Any client may start the shared thread, so it inherits no thread-local values. */
+    public static AlarmTimer start(LongSupplier nanoTime) {
+        ClassLoader loader = Thread.currentThread().getContextClassLoader();
+        return new AlarmTimer(nanoTime, task -> {
+            Thread thread = new Thread(null, task, "thalweg-timer", 0, false);
+            thread.setContextClassLoader(loader);
+            thread.setDaemon(true);
+            return thread;
+        });
     }
 
     long nowNanos() {
@@ -57,7 +68,7 @@ final class AlarmTimer {
         }
     }
 
-    void stop() {
+    public void stop() {
         executor.shutdown();
     }
 }

@@ -36,7 +36,7 @@ public final class ClientCore {
     private final Network network;
     private final Supplier<UUID> callIds;
     private final Clocks clocks;
-    private final AlarmTimer timer;
+    private final Shared<AlarmTimer>.Lease timer;
     private final Loop loop;
     private final Callbacks callbacks;
     private final ClusterWatch watch;
@@ -52,7 +52,7 @@ public final class ClientCore {
             Network network,
             Supplier<UUID> callIds,
             Clocks clocks,
-            Shared<SharedThreads>.Lease threads,
+            Shared<AlarmTimer>.Lease timer,
             String name) {
         this.settings = settings;
         this.meters = new Meters(nameOf(settings));
@@ -60,11 +60,11 @@ public final class ClientCore {
         this.network = network;
         this.callIds = callIds;
         this.clocks = clocks;
-        this.timer = threads.get().timer();
+        this.timer = timer;
         this.loop = new Loop(name + "-loop");
-        this.callbacks = new Callbacks(threads.get().callbacks(), timer, threads::release);
+        this.callbacks = new Callbacks(timer.get());
         this.connection = new ConnectionState(callbacks);
-        this.watch = new ClusterWatch(network, loop, timer, clocks, settings.bootstrap(), connection);
+        this.watch = new ClusterWatch(network, loop, timer.get(), clocks, settings.bootstrap(), connection);
         this.silentBrokers = new SilentBrokers(broker -> network.access().whoAmI(broker));
         meters.gauge(
                 "thalweg.client.connected",
@@ -102,7 +102,7 @@ public final class ClientCore {
 
     /** Returns an alarm that is not set yet. */
     public Alarm alarm(Runnable task) {
-        return new Alarm(timer, task);
+        return new Alarm(timer.get(), task);
     }
 
     public Callbacks callbacks() {
@@ -262,7 +262,7 @@ public final class ClientCore {
             network.close();
             closed.complete(null);
             List.copyOf(calls.values()).forEach(RetriedCall::close);
-            callbacks.stop();
+            timer.release();
         });
     }
 

@@ -52,7 +52,7 @@ public final class ConnectionState {
                 return;
             }
         }
-        tell(listener); // the callback thread may have ended, and then this one calls
+        tell(listener);
     }
 
     public synchronized void removeListener(StateListener listener) {

@@ -6,18 +6,14 @@ import java.util.concurrent.locks.LockSupport;
 
 /**
  * The result of a call to the schema registry. A serde blocks in {@link #get()} on whichever thread uses it. If that is
- * the callback thread, another thread must complete this future. If it is a queue's worker, the listener must know.
+ * a queue's worker, the listener must know.
  */
 public final class RegistryCall<T> extends CompletableFuture<T> {
-    private final Callbacks callbacks;
-
-    private RegistryCall(Callbacks callbacks) {
-        this.callbacks = callbacks;
-    }
+    private RegistryCall() {}
 
     /** Like {@link Callbacks#handOver(CompletableFuture)}. */
     public static <T> CompletableFuture<T> of(Callbacks callbacks, CompletableFuture<T> inner) {
-        return callbacks.handOver(inner, new RegistryCall<>(callbacks));
+        return callbacks.handOver(inner, new RegistryCall<>());
     }
 
     /** Returns whether the thread is waiting for the registry of any client. */
@@ -27,13 +23,12 @@ public final class RegistryCall<T> extends CompletableFuture<T> {
 
     @Override
     public <U> CompletableFuture<U> newIncompleteFuture() {
-        return new RegistryCall<>(callbacks);
+        return new RegistryCall<>();
     }
 
     @Override
     public T get() throws InterruptedException, ExecutionException {
         if (!isDone()) {
-            callbacks.beforeWaiting();
             Thread waiter = Thread.currentThread();
             whenComplete((value, failure) -> LockSupport.unpark(waiter));
             while (!isDone() && !waiter.isInterrupted()) {

@@ -13,6 +13,7 @@ import io.thalweg.client.api.consumer.GroupSettings;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.runtime.cluster.Answers;
+import io.thalweg.client.internal.runtime.cluster.CallbackQueue;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Deadline;
@@ -43,6 +44,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     private static final long LOOK_NANOS = 500_000_000;
 
     private final ClientCore core;
+    private final CallbackQueue commitCallbacks;
     private final FetchBuffer buffer = new FetchBuffer();
     private final RecordReader<K, V> reader;
     private final @Nullable GroupCoordination group;
@@ -63,6 +65,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
 
     public PollConsumer(ClientCore core, ConsumerSettings<K, V> settings) {
         this.core = core;
+        this.commitCallbacks = core.callbacks().newQueue();
         GroupSettings membership = settings.group();
         this.liveness = new PollLiveness(membership);
         this.group = membership == null ? null : new GroupCoordination(core, membership, liveness, buffer::wake);
@@ -304,7 +307,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
         GroupCoordination coordination = requireGroup("commit");
         enterToCommit();
         try {
-            return core.callbacks().handOver(commitReturned(coordination));
+            return commitCallbacks.handOver(commitReturned(coordination));
         } finally {
             exit();
         }
@@ -353,7 +356,7 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
     public CompletableFuture<Void> commitAsync(Map<TopicPartition, CommittedOffset> offsets) {
         GroupCoordination coordination = requireGroup("commit");
         requireOpen();
-        return core.callbacks().handOver(commit(coordination, offsets));
+        return commitCallbacks.handOver(commit(coordination, offsets));
     }
 
     @Override

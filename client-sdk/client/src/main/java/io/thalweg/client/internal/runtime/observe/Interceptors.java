@@ -40,13 +40,13 @@ public final class Interceptors {
     public <K, V> CompletableFuture<RecordMetadata> send(
             ProducerRecord<K, V> record, Function<ProducerRecord<K, V>, CompletableFuture<RecordMetadata>> send) {
         CompletableFuture<RecordMetadata> outcome = new CompletableFuture<>();
-        CompletableFuture<RecordMetadata> result = new CompletableFuture<>();
         CompletableFuture<RecordMetadata> sent;
         try {
             sent = send.apply(intercept(record, outcome));
         } catch (ThalwegException e) {
             sent = CompletableFuture.failedFuture(e);
         }
+        CompletableFuture<RecordMetadata> result = sent.newIncompleteFuture();
         sent.whenComplete((stored, failure) -> {
             if (failure == null) {
                 outcome.complete(stored);

@@ -73,7 +73,11 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
     }
 
     private CompletableFuture<RecordMetadata> accept(ProducerRecord<K, V> record) {
-        CompletableFuture<RecordMetadata> future = new CompletableFuture<>();
+        return accept(record, loop.callbacks().newFuture());
+    }
+
+    private CompletableFuture<RecordMetadata> accept(
+            ProducerRecord<K, V> record, CompletableFuture<RecordMetadata> future) {
         RawRecord raw;
         try {
             if (closed.get()) {
@@ -135,7 +139,7 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             meters.failed(1, e);
             throw e;
         }
-        CompletableFuture<RecordMetadata> future = new CompletableFuture<>();
+        CompletableFuture<RecordMetadata> future = loop.callbacks().newFuture();
         loop.compress(record.topic(), record.settings().batching().compression());
         enqueue(
                 record.topic(),
@@ -229,9 +233,13 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
     @Override
     public RecordMetadata sendAndWait(ProducerRecord<K, V> record) {
         Interrupts.check("the record was sent");
-        core.callbacks().beforeWaiting();
+        Objects.requireNonNull(record, "the record must not be null");
+        AwaitedFuture stored = new AwaitedFuture();
+        CompletableFuture<RecordMetadata> result = intercepted
+                ? core.interceptors().send(record, last -> core.callbacks().handOver(accept(last, stored)))
+                : accept(record, stored);
         try {
-            return send(record).get();
+            return result.get();
         } catch (InterruptedException e) {
             throw Interrupts.whileWaitingFor("the acknowledgement; the record may still be stored", true);
         } catch (ExecutionException e) {
@@ -273,10 +281,7 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
 
     private void awaitDelivery(CompletableFuture<Void> delivery, Duration timeout) {
         try {
-            core.callbacks().beforeWaiting();
             Answers.patiently(core.clocks(), Clocks.millisOf(timeout), delivery);
-        } catch (IllegalStateException e) {
-            LOG.warn("closed in a callback without waiting for the delivery: {}", e.getMessage());
         } catch (ExecutionException | TimeoutException e) {
             LOG.warn(
                     "some records were not delivered within {}; failing them",

@@ -11,13 +11,12 @@ import io.thalweg.client.internal.batching.ProducerStamp;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.batching.SealedBatch;
 import io.thalweg.client.internal.routing.TopicRoute;
-import io.thalweg.client.internal.runtime.cluster.Completion;
+import io.thalweg.client.internal.runtime.cluster.CallbackQueue;
 import io.thalweg.codec.compression.Codec;
 import java.util.ArrayList;
 import java.util.Arrays;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.ObjIntConsumer;
 import org.jspecify.annotations.Nullable;
 
@@ -52,6 +51,8 @@ final class ProducerBatch {
     private volatile @Nullable Codec packedWith;
 
     private byte @Nullable [] packed;
+    /** The number of {@link AwaitedFuture}s. */
+    private int awaited;
     /** Records at the beginning whose futures have failed already. */
     private int expired;
 
@@ -121,6 +122,7 @@ final class ProducerBatch {
         encoder.append(record);
         hasKeyless |= record.key() == null;
         futures.add(entry.future());
+        awaited += entry.future() instanceof AwaitedFuture ? 1 : 0;
         reservedBytes += record.maxSize();
     }
 
@@ -289,28 +291,34 @@ final class ProducerBatch {
         Arrays.fill(createTimes, timeMillis);
     }
 
-    Completion succeeded(TopicPartition partition, long baseOffset) {
-        return completion((future, index) -> {
+    void succeed(TopicPartition partition, long baseOffset, CallbackQueue callbacks) {
+        complete(callbacks, (future, index) -> {
             long offset = baseOffset < 0 ? -1 : baseOffset + index;
             future.complete(new RecordMetadata(partition, offset, createTimes[index]));
         });
     }
 
-    Completion failed(ThalwegException cause) {
-        return completion((future, index) -> future.completeExceptionally(cause));
+    void fail(ThalwegException cause, CallbackQueue callbacks) {
+        complete(callbacks, (future, _) -> future.completeExceptionally(cause));
     }
 
-    private Completion completion(ObjIntConsumer<CompletableFuture<RecordMetadata>> outcome) {
-        AtomicInteger next = new AtomicInteger();
-        return () -> {
-            int index = next.getAcquire(); // two threads may take the same one, at no price for each future
-            if (index < futures.size()) {
-                next.setRelease(index + 1);
-                outcome.accept(futures.get(index), index);
-                return true;
+    private void complete(CallbackQueue callbacks, ObjIntConsumer<CompletableFuture<RecordMetadata>> outcome) {
+        int count = futures.size();
+        for (int index = 0; awaited > 0 && index < count; index++) {
+            if (futures.get(index) instanceof AwaitedFuture future) {
+                outcome.accept(future, index);
             }
+        }
+        if (awaited == count) {
             done.complete(null);
-            return false;
-        };
+            return;
+        }
+        callbacks.run(count + 1, index -> {
+            if (index < count) {
+                outcome.accept(futures.get(index), index);
+            } else {
+                done.complete(null);
+            }
+        });
     }
 }

@@ -11,7 +11,7 @@ import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.routing.ClusterView;
 import io.thalweg.client.internal.routing.PartitionRoute;
 import io.thalweg.client.internal.routing.TopicRoute;
-import io.thalweg.client.internal.runtime.cluster.Callbacks;
+import io.thalweg.client.internal.runtime.cluster.CallbackQueue;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Loop;
@@ -54,6 +54,7 @@ final class SendLoop {
     private final InFlightLimit inFlightLimit;
     private final ProducerChecks checks;
     private final Loop loop;
+    private final CallbackQueue callbacks;
     private final long deliveryNanos;
     private final long lingerNanos;
     private final ProducerIdentities identities;
@@ -86,6 +87,7 @@ final class SendLoop {
         this.inFlightLimit = new InFlightLimit(lingerNanos);
         this.deliveryNanos = Clocks.nanosOf(settings.delivery().deliveryTimeout());
         this.loop = new Loop(name);
+        this.callbacks = core.callbacks().newQueue();
         this.identities = new ProducerIdentities(core::initProducer, loop::execute);
         SoftLimit softLimit = new SoftLimit(
                 budget,
@@ -157,7 +159,7 @@ final class SendLoop {
 
     /** Sends everything at once; completes when what was there has its outcome. */
     CompletableFuture<Void> flush() {
-        CompletableFuture<Void> flushed = new CompletableFuture<>();
+        CompletableFuture<Void> flushed = callbacks.newFuture();
         boolean accepted = loop.execute(() -> {
             List<CompletableFuture<?>> all = new ArrayList<>();
             for (TopicQueue topic : topics.values()) {
@@ -393,8 +395,8 @@ final class SendLoop {
         return lingerNanos;
     }
 
-    Callbacks callbacks() {
-        return core.callbacks();
+    CallbackQueue callbacks() {
+        return callbacks;
     }
 
     void afterNanos(long nanos, Runnable task) {
@@ -448,19 +450,23 @@ final class SendLoop {
         long now = now();
         inFlightLimit.acknowledged(batch.reservedBytes(), now - batch.startedNanos(), now);
         budget.release(batch.reservedBytes());
-        callbacks().run(batch.succeeded(partition, baseOffset));
+        batch.succeed(partition, baseOffset, callbacks);
     }
 
     void fail(ProducerBatch batch, ThalwegException cause) {
         budget.release(batch.reservedBytes());
         meters.failed(batch.unexpired(), cause);
-        callbacks().run(batch.failed(cause));
+        batch.fail(cause, callbacks);
     }
 
     /** Fails a single record. Any thread may call it. */
     void fail(CompletableFuture<RecordMetadata> future, ThalwegException cause) {
         meters.failed(1, cause);
-        callbacks().run(() -> future.completeExceptionally(cause));
+        if (future instanceof AwaitedFuture) {
+            future.completeExceptionally(cause);
+        } else {
+            callbacks.run(() -> future.completeExceptionally(cause));
+        }
     }
 
     private static Codec codecOf(Compression compression) {

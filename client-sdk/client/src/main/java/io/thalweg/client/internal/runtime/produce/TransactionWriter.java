@@ -34,6 +34,11 @@ public final class TransactionWriter {
         return producer.submit(record);
     }
 
+    /** Call this before waiting for the futures of records, in case the caller is one of their callbacks. */
+    public void beforeWaiting() {
+        producer.loop().callbacks().beforeWaiting();
+    }
+
     /** Sends the queued records without waiting for their batches to fill. */
     public void flush() {
         producer.flush();

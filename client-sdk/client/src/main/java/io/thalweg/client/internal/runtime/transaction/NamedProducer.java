@@ -100,7 +100,7 @@ public final class NamedProducer<K, V> implements TransactionalProducer<K, V> {
     }
 
     private <E extends Exception> void run(@Nullable TransactionSource source, TransactionBody<K, V, E> body) throws E {
-        core.callbacks().beforeWaiting();
+        writer.beforeWaiting();
         CompletableFuture<Void> ended = new CompletableFuture<>();
         takeTurn();
         try {

@@ -162,10 +162,10 @@ final class OpenTransaction {
         public CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record) {
             Objects.requireNonNull(record, "the record must not be null");
             admitRecord();
-            CompletableFuture<RecordMetadata> result = new CompletableFuture<>();
             CompletableFuture<RecordMetadata> sent = core.interceptors().isEmpty()
                     ? submit(record)
                     : core.interceptors().send(record, this::submit);
+            CompletableFuture<RecordMetadata> result = sent.newIncompleteFuture();
             sent.whenComplete((stored, failure) -> {
                 noteFailure(failure);
                 finishOne();

@@ -1,111 +1,81 @@
 package io.thalweg.client.internal.runtime.cluster;
 
 import static org.assertj.core.api.Assertions.assertThat;
-import static org.awaitility.Awaitility.await;
 
 import java.util.ArrayList;
-import java.util.HashMap;
 import java.util.List;
-import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.FutureTask;
-import java.util.concurrent.TimeUnit;
-import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
-/** Futures complete whatever becomes of the threads that do it. */
+/** A queue keeps its order, and a callback delays nothing outside its queue. */
 @Timeout(30)
 final class CallbacksTest {
-    private final AtomicBoolean outOfThreads = new AtomicBoolean();
     private final CompletableFuture<Void> unblocked = new CompletableFuture<>();
-    private final AlarmTimer timer = new AlarmTimer(System::nanoTime, Thread::new);
-    private final CallbackThreads threads = new CallbackThreads(timer, task -> {
-        if (outOfThreads.get()) {
-            throw new Error("unable to create native thread");
-        }
-        Thread thread = new Thread(task, "callbacks");
-        thread.setDaemon(true);
-        return thread;
-    });
-    private final Callbacks callbacks = client();
-
-    private Callbacks client() {
-        return new Callbacks(threads, timer, () -> {});
-    }
+    private final AlarmTimer timer = AlarmTimer.start(System::nanoTime);
+    private final Callbacks callbacks = new Callbacks(timer);
+    private final CallbackQueue queue = callbacks.newQueue();
 
     @AfterEach
     void stop() {
         unblocked.complete(null);
-        threads.stop();
         timer.stop();
     }
 
-    private static CompletableFuture<Thread> nextThread(Callbacks client) {
-        CompletableFuture<Thread> thread = new CompletableFuture<>();
-        client.run(() -> {
-            thread.complete(Thread.currentThread());
-        });
-        return thread;
-    }
-
-    /** Returns the thread that is blocked. */
-    private Thread block(Callbacks client) throws Exception {
-        CompletableFuture<Thread> thread = new CompletableFuture<>();
-        client.run(() -> {
-            thread.complete(Thread.currentThread());
-            unblocked.join();
-        });
-        return thread.get();
+    private CompletableFuture<String> enqueue() {
+        return queue.handOver(CompletableFuture.completedFuture("done"));
     }
 
     @Test
-    void shouldServeOtherClientsWhileManyAreBlocked() throws Exception {
+    void shouldServeOthersWhileManyCallbacksAreBlocked() throws Exception {
+        CompletableFuture<Void> call = new CompletableFuture<>();
         for (int i = 0; i < 100; i++) {
-            client().run((Runnable) unblocked::join);
+            callbacks.newQueue().run(unblocked::join);
+            callbacks.handOver(call).thenRun(unblocked::join);
+        }
+        callbacks.run(unblocked::join);
+        call.complete(null);
+
+        assertThat(enqueue().get()).isEqualTo("done");
+        assertThat(callbacks.handOver(call).get()).isNull();
+    }
+
+    @Test
+    void shouldKeepTheOrderWhileThreadsStartAndEnd() throws Exception {
+        List<Integer> seen = new ArrayList<>();
+        for (int i = 0; i < 20_000; i++) {
+            int first = 3 * i;
+            queue.run(3, index -> seen.add(first + index));
         }
 
-        assertThat(nextThread(callbacks).get()).isNotNull();
+        enqueue().get();
+
+        assertThat(seen).isEqualTo(IntStream.range(0, 60_000).boxed().toList());
     }
 
     @Test
-    void shouldKeepTheOrderOfEachClientWhileThreadsAreAdded() throws Exception {
-        List<Integer> expected = IntStream.range(0, 2_000).boxed().toList();
-        Map<Callbacks, List<Integer>> seen = new HashMap<>();
-        IntStream.range(0, 8).forEach(i -> seen.put(client(), new ArrayList<>()));
-        block(callbacks);
+    void shouldCompleteWhatEachCallbackOfASeriesWaitsFor() throws Exception {
+        List<FutureTask<Integer>> waiters = IntStream.range(0, 200)
+                .mapToObj(_ -> new FutureTask<>(
+                        () -> enqueue().thenApply(String::length).join()))
+                .toList();
 
-        expected.forEach(number -> seen.forEach((client, numbers) -> client.run((Runnable) () -> numbers.add(number))));
+        queue.run(waiters.size(), index -> waiters.get(index).run());
 
-        for (var entry : seen.entrySet()) {
-            nextThread(entry.getKey()).get();
-            assertThat(entry.getValue()).isEqualTo(expected);
+        for (FutureTask<Integer> waiter : waiters) {
+            assertThat(waiter.get()).isEqualTo(4);
         }
     }
 
     @Test
-    void shouldMoveAClientThatDelayedOthersOffTheSharedThread() throws Exception {
-        Callbacks other = client();
-        Thread blocked = block(callbacks);
-        Thread shared = nextThread(other).get();
-        unblocked.complete(null);
-        await().forever().until(() -> blocked.getState() == Thread.State.TIMED_WAITING);
+    void shouldNotPassAnInterruptToTheNextCallback() throws Exception {
+        var interrupted = new FutureTask<>(Thread::interrupted);
 
-        assertThat(nextThread(callbacks).get()).isNotSameAs(shared);
-        assertThat(nextThread(other).get()).isSameAs(shared);
-    }
-
-    @Test
-    void shouldNotPassAnInterruptToAnotherClient() throws Exception {
-        CompletableFuture<Boolean> interrupted = new CompletableFuture<>();
-        Callbacks other = client();
-
-        callbacks.run(() -> {
-            other.run(() -> {
-                interrupted.complete(Thread.currentThread().isInterrupted() || callbacks.isWithin());
-            });
+        queue.run(() -> {
+            queue.run(interrupted);
             Thread.currentThread().interrupt();
         });
 
@@ -113,42 +83,20 @@ final class CallbacksTest {
     }
 
     @Test
-    void shouldKeepTheThreadsUntilTheLastFutureIsComplete() throws Exception {
-        CompletableFuture<Void> released = new CompletableFuture<>();
-        Callbacks closing = new Callbacks(threads, timer, () -> {
-            timer.stop();
-            released.complete(null);
-        });
-        block(closing);
-        CompletableFuture<Thread> behind = nextThread(closing);
+    void shouldRecognizeOnlyItsOwnCallbacks() throws Exception {
+        var within = new FutureTask<>(() -> List.of(callbacks.isWithin(), new Callbacks(timer).isWithin()));
 
-        closing.stop();
+        queue.run(within);
 
-        released.get();
-        assertThat(behind).isCompleted();
+        assertThat(within.get()).containsExactly(true, false);
+        assertThat(callbacks.isWithin()).isFalse();
     }
 
     @Test
-    void shouldGoOnWhenTheProcessWasOutOfThreads() throws Exception {
-        CompletableFuture<String> future = new CompletableFuture<>();
-        outOfThreads.set(true);
-        callbacks.run(() -> future.complete("done"));
-        assertThat(future).isNotDone();
+    void shouldCompleteFuturesAfterTheClientHasClosed() throws Exception {
+        timer.stop();
 
-        outOfThreads.set(false);
-
-        assertThat(future.get(10, TimeUnit.SECONDS)).isEqualTo("done");
-    }
-
-    @Test
-    void shouldLeaveNoFutureOpenWhenItStopsWithoutAThread() {
-        CompletableFuture<String> future = new CompletableFuture<>();
-        outOfThreads.set(true);
-        callbacks.run(() -> future.complete("done"));
-
-        callbacks.stop();
-
-        assertThat(future).isCompletedWithValue("done");
+        assertThat(enqueue().get()).isEqualTo("done");
     }
 
     @Test
@@ -157,8 +105,8 @@ final class CallbacksTest {
                 .thenApply(String::length)
                 .get());
 
-        callbacks.run(serde);
+        queue.run(serde);
 
-        assertThat(serde.get(10, TimeUnit.SECONDS)).isEqualTo(6);
+        assertThat(serde.get()).isEqualTo(6);
     }
 }

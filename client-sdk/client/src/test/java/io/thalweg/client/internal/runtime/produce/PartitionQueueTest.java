@@ -8,6 +8,8 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.batching.CompressionRatio;
 import io.thalweg.client.internal.batching.RawRecord;
+import io.thalweg.client.internal.runtime.cluster.AlarmTimer;
+import io.thalweg.client.internal.runtime.cluster.CallbackQueue;
 import io.thalweg.codec.compression.Codec;
 import java.util.ArrayList;
 import java.util.List;
@@ -54,8 +56,9 @@ final class PartitionQueueTest {
         queue.takeSentUntil(7).forEach(old -> old.future().cancel(false));
         assertThat(whole.done()).isNotDone();
 
-        var outcome = Objects.requireNonNull(queue.take(true)).succeeded(PARTITION, 0);
-        while (outcome.next()) {}
+        AlarmTimer timer = AlarmTimer.start(System::nanoTime);
+        Objects.requireNonNull(queue.take(true)).succeed(PARTITION, 0, new CallbackQueue(Runnable::run, timer));
+        timer.stop();
 
         assertThat(futures).allMatch(CompletableFuture::isDone);
         assertThat(whole.done()).isDone();
