@@ -118,11 +118,12 @@ public final class OffsetParticipant {
         var question = new Enlistment(Enlistment.Kind.OPEN, shard, self, owner.producerId(), 0, owner.number(), "");
         host.enlist(question, response -> {
             // The marker may have overtaken the response, which then says "abort" even about a commit.
-            if (response instanceof EnlistResponse.Ended ended
-                    && pending.owners().contains(owner)) {
-                onMarker(new TransactionMarker(owner.producerId(), owner.number(), ended.committed()), () -> {});
-            } else if (response instanceof EnlistResponse.Refused) {
-                askAfter(owner, RETRY_MILLIS);
+            switch (response) {
+                case EnlistResponse.Ended ended
+                when pending.owners().contains(owner) ->
+                    onMarker(new TransactionMarker(owner.producerId(), owner.number(), ended.committed()), () -> {});
+                case EnlistResponse.Refused _ -> askAfter(owner, RETRY_MILLIS);
+                case EnlistResponse.Accepted _, EnlistResponse.Added _, EnlistResponse.Ended _ -> {}
             }
         });
     }
@@ -174,32 +175,39 @@ public final class OffsetParticipant {
                 return new OffsetsResult.Rejected(GroupRejection.shareGroup(request.group()));
             }
             Set<PartitionId> partitions = request.offsets().keySet();
-            if (request.committer() instanceof Committer.Native member) {
-                GroupRejection rejection =
-                        groups.shard().checkCommit(request.group(), member.member(), member.memberEpoch(), partitions);
-                return rejection == null ? null : new OffsetsResult.Rejected(rejection);
-            }
-            if (request.committer() instanceof Committer.Kafka member) {
-                ClassicError error = groups.checkTransactionalCommit(
-                        request.group(), member.identity(), member.generationOrEpoch(), partitions);
-                return error == ClassicError.NONE ? null : new OffsetsResult.StaleMember(error);
-            }
-            return null;
+            return switch (request.committer()) {
+                case Committer.Native member -> {
+                    GroupRejection rejection = groups.shard()
+                            .checkCommit(request.group(), member.member(), member.memberEpoch(), partitions);
+                    yield rejection == null ? null : new OffsetsResult.Rejected(rejection);
+                }
+                case Committer.Kafka member -> {
+                    ClassicError error = groups.checkTransactionalCommit(
+                            request.group(), member.identity(), member.generationOrEpoch(), partitions);
+                    yield error == ClassicError.NONE ? null : new OffsetsResult.StaleMember(error);
+                }
+                case Committer.Anyone _ -> null;
+            };
         }
 
         void onResponse(EnlistResponse response) {
-            if (response instanceof EnlistResponse.Accepted accepted) {
-                added = false;
-                write(accepted.number());
-            } else if (response instanceof EnlistResponse.Added confirmed) {
-                added = true;
-                write(confirmed.number());
-                respondIfComplete();
-            } else if (response instanceof EnlistResponse.Refused refused) {
-                if (owner != null) {
-                    askAfter(owner, 0);
+            switch (response) {
+                case EnlistResponse.Accepted accepted -> {
+                    added = false;
+                    write(accepted.number());
                 }
-                refuse(refused.error(), refused.message());
+                case EnlistResponse.Added confirmed -> {
+                    added = true;
+                    write(confirmed.number());
+                    respondIfComplete();
+                }
+                case EnlistResponse.Refused refused -> {
+                    if (owner != null) {
+                        askAfter(owner, 0);
+                    }
+                    refuse(refused.error(), refused.message());
+                }
+                case EnlistResponse.Ended _ -> {}
             }
         }
 

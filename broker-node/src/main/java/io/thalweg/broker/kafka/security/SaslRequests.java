@@ -65,15 +65,18 @@ final class SaslRequests {
     }
 
     private static SaslAuthenticateResponseData answer(LoginStep step, KafkaCall call) {
-        if (step instanceof LoginStep.Challenge challenge) {
-            return with(challenge.message());
-        }
-        if (step instanceof LoginStep.Admitted admitted) {
-            long remaining = call.connection().admission().remainingMillis();
-            return with(admitted.message())
-                    .setSessionLifetimeMs(remaining == Principal.NEVER ? 0 : Math.min(remaining, MOST_TOLD_MILLIS));
-        }
-        Failure failure = ((LoginStep.Refused) step).failure();
+        return switch (step) {
+            case LoginStep.Challenge challenge -> with(challenge.message());
+            case LoginStep.Admitted admitted -> {
+                long remaining = call.connection().admission().remainingMillis();
+                yield with(admitted.message())
+                        .setSessionLifetimeMs(remaining == Principal.NEVER ? 0 : Math.min(remaining, MOST_TOLD_MILLIS));
+            }
+            case LoginStep.Refused refused -> refuse(refused.failure(), call);
+        };
+    }
+
+    private static SaslAuthenticateResponseData refuse(Failure failure, KafkaCall call) {
         if (failure.reason() != ErrorReason.ERROR_REASON_UNAUTHENTICATED
                 && failure.reason() != ErrorReason.ERROR_REASON_INVALID_REQUEST) {
             // Clients give up after any error here, but try again if the connection just ends.

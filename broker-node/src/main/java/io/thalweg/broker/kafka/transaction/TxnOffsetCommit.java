@@ -78,12 +78,12 @@ final class TxnOffsetCommit implements ApiTable.Handler<TxnOffsetCommitRequestDa
     }
 
     private static Errors error(OffsetsResult result) {
-        if (result instanceof OffsetsResult.StaleMember stale) {
-            return Errors.valueOf(stale.error().name());
-        }
-        return result instanceof OffsetsResult.Rejected rejected
-                ? CoordinatorErrors.of(new GroupRefusal.ByGroup(rejected.rejection()))
-                : Errors.NONE;
+        return switch (result) {
+            case OffsetsResult.StaleMember stale -> Errors.valueOf(stale.error().name());
+            case OffsetsResult.Rejected rejected ->
+                CoordinatorErrors.of(new GroupRefusal.ByGroup(rejected.rejection()));
+            case OffsetsResult.Pending _ -> Errors.NONE;
+        };
     }
 
     private static OffsetCommitRequestData plain(TxnOffsetCommitRequestData request) {

@@ -110,11 +110,12 @@ final class WriteTxnMarkers implements ApiTable.Handler<WriteTxnMarkersRequestDa
                 open.number(),
                 "");
         parts.data().coordinators().enlist(request, response -> {
-            if (response instanceof EnlistResponse.Ended ended) {
-                result.complete(ended.committed() ? Errors.INVALID_TXN_STATE : Errors.NONE);
-            } else if (!(response instanceof EnlistResponse.Accepted)) {
+            switch (response) {
+                case EnlistResponse.Ended ended ->
+                    result.complete(ended.committed() ? Errors.INVALID_TXN_STATE : Errors.NONE);
                 // Kafka's admin client retries after this error, but not after those that name a coordinator.
-                result.complete(Errors.BROKER_NOT_AVAILABLE);
+                case EnlistResponse.Added _, EnlistResponse.Refused _ -> result.complete(Errors.BROKER_NOT_AVAILABLE);
+                case EnlistResponse.Accepted _ -> {}
             }
         });
         return result;

@@ -64,17 +64,14 @@ final class PeerTransactionMessages {
 
     static PeerTransactionResponse encode(long call, EnlistResponse response) {
         var message = PeerTransactionResponse.newBuilder().setCall(call);
-        if (response instanceof EnlistResponse.Accepted accepted) {
-            message.setAcceptedNumber(accepted.number());
-        } else if (response instanceof EnlistResponse.Added added) {
-            message.setAddedNumber(added.number());
-        } else if (response instanceof EnlistResponse.Ended ended) {
-            message.setEndedCommitted(ended.committed());
-        } else {
-            var refused = (EnlistResponse.Refused) response;
-            message.setRefused(PeerEnlistmentRefusal.newBuilder()
-                    .setError(refused.error().name())
-                    .setMessage(refused.message()));
+        switch (response) {
+            case EnlistResponse.Accepted accepted -> message.setAcceptedNumber(accepted.number());
+            case EnlistResponse.Added added -> message.setAddedNumber(added.number());
+            case EnlistResponse.Ended ended -> message.setEndedCommitted(ended.committed());
+            case EnlistResponse.Refused refused ->
+                message.setRefused(PeerEnlistmentRefusal.newBuilder()
+                        .setError(refused.error().name())
+                        .setMessage(refused.message()));
         }
         return message.build();
     }
