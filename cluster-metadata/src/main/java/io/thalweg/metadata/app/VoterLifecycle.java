@@ -141,17 +141,14 @@ final class VoterLifecycle implements VoterHost, AutoCloseable {
             }
         }
         VoterPeer peer = RaftVoter.firstPeer(self, settings.storage().id());
-        FormationRule.Verdict verdict = FormationRule.decide(settings.clusterId(), peer, others, answers);
-        if (verdict instanceof FormationRule.Refuse refuse) {
-            throw new ConsensusRefusal(refuse.message());
-        }
-        if (verdict instanceof FormationRule.Observe observe) {
-            watch(observe.message());
-        } else if (verdict instanceof FormationRule.Form form) {
-            voter.form(peer, form.first());
-            voting();
-        } else if (verdict instanceof FormationRule.Wait wait) {
-            waitFor(wait.silent());
+        switch (FormationRule.decide(settings.clusterId(), peer, others, answers)) {
+            case FormationRule.Refuse refuse -> throw new ConsensusRefusal(refuse.message());
+            case FormationRule.Observe observe -> watch(observe.message());
+            case FormationRule.Form form -> {
+                voter.form(peer, form.first());
+                voting();
+            }
+            case FormationRule.Wait wait -> waitFor(wait.silent());
         }
     }
 

@@ -33,32 +33,33 @@ final class SchemaCodec {
 
     static ChangeSchemas write(SchemaChange change) {
         ChangeSchemas.Builder message = ChangeSchemas.newBuilder();
-        if (change instanceof SchemaChange.Register register) {
-            message.getRegisterBuilder()
-                    .setSubject(register.subject())
-                    .setRevision(register.revision())
-                    .setCompatibility(register.checked().name())
-                    .setSchema(write(0, register.schema()));
-        } else if (change instanceof SchemaChange.Delete delete) {
-            message.getDeleteBuilder()
-                    .setSubject(delete.subject())
-                    .setRevision(delete.revision())
-                    .setVersion(delete.version())
-                    .setPermanent(delete.permanent());
-        } else if (change instanceof SchemaChange.Configure configure) {
-            message.getConfigureBuilder()
-                    .setSubject(configure.subject())
-                    .setRevision(configure.revision())
-                    .setConfig(write(configure.config()));
-        } else {
-            var all = (SchemaChange.Import) change;
-            StoredSchemas.Builder part = message.getImportSchemasBuilder()
-                    .setHighestId(all.highestId())
-                    .setUndeletes(all.undeletes());
-            Optional.ofNullable(all.releasedId()).ifPresent(part::setReleasedId);
-            all.schemas().forEach((id, schema) -> part.addSchemas(write(id, schema)));
-            all.versions().forEach(version -> part.addVersions(write(version)));
-            all.subjects().forEach(subject -> part.addSubjects(write(subject)));
+        switch (change) {
+            case SchemaChange.Register register ->
+                message.getRegisterBuilder()
+                        .setSubject(register.subject())
+                        .setRevision(register.revision())
+                        .setCompatibility(register.checked().name())
+                        .setSchema(write(0, register.schema()));
+            case SchemaChange.Delete delete ->
+                message.getDeleteBuilder()
+                        .setSubject(delete.subject())
+                        .setRevision(delete.revision())
+                        .setVersion(delete.version())
+                        .setPermanent(delete.permanent());
+            case SchemaChange.Configure configure ->
+                message.getConfigureBuilder()
+                        .setSubject(configure.subject())
+                        .setRevision(configure.revision())
+                        .setConfig(write(configure.config()));
+            case SchemaChange.Import all -> {
+                StoredSchemas.Builder part = message.getImportSchemasBuilder()
+                        .setHighestId(all.highestId())
+                        .setUndeletes(all.undeletes());
+                Optional.ofNullable(all.releasedId()).ifPresent(part::setReleasedId);
+                all.schemas().forEach((id, schema) -> part.addSchemas(write(id, schema)));
+                all.versions().forEach(version -> part.addVersions(write(version)));
+                all.subjects().forEach(subject -> part.addSubjects(write(subject)));
+            }
         }
         return message.build();
     }

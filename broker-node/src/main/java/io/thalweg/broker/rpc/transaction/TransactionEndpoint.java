@@ -135,12 +135,15 @@ public final class TransactionEndpoint extends TransactionServiceGrpc.Transactio
     }
 
     private CompletableFuture<AddOffsetsResponse> added(OffsetsResult result) {
-        if (result instanceof OffsetsResult.Pending) {
+        Failure failure = switch (result) {
+            case OffsetsResult.Pending _ -> null;
+            case OffsetsResult.Rejected rejected -> groupCalls.failure(new GroupRefusal.ByGroup(rejected.rejection()));
+            case OffsetsResult.StaleMember _ ->
+                Failure.of(ErrorReason.ERROR_REASON_UNKNOWN_MEMBER, "The member is not part of the group.");
+        };
+        if (failure == null) {
             return CompletableFuture.completedFuture(AddOffsetsResponse.getDefaultInstance());
         }
-        Failure failure = result instanceof OffsetsResult.Rejected rejected
-                ? groupCalls.failure(new GroupRefusal.ByGroup(rejected.rejection()))
-                : Failure.of(ErrorReason.ERROR_REASON_UNKNOWN_MEMBER, "The member is not part of the group.");
         return CompletableFuture.failedFuture(new RejectedException(failure));
     }
 

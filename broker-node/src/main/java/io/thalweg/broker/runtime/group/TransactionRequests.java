@@ -179,8 +179,11 @@ final class TransactionRequests implements TransactionAccess {
 
     @Override
     public void commitOffsets(OffsetsRequest request, GroupListener<OffsetsResult> listener) {
-        boolean byMember = request.committer() instanceof Committer.Native
-                || (request.committer() instanceof Committer.Kafka kafka && kafka.generationOrEpoch() >= 0);
+        boolean byMember = switch (request.committer()) {
+            case Committer.Native _ -> true;
+            case Committer.Kafka kafka -> kafka.generationOrEpoch() >= 0;
+            case Committer.Anyone _ -> false;
+        };
         writeOffsets(
                 request.group(),
                 byMember,

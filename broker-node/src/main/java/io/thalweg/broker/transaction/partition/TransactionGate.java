@@ -160,19 +160,23 @@ public final class TransactionGate {
     }
 
     private void onResponse(Grant grant, EnlistResponse response) {
-        if (response instanceof EnlistResponse.Accepted accepted) {
-            assign(grant, accepted.number());
-        } else if (response instanceof EnlistResponse.Added added) {
-            assign(grant, added.number());
-            if (waiting.contains(grant)) {
-                grant.added = true;
-                release(grant).forEach(Write::confirm);
+        switch (response) {
+            case EnlistResponse.Accepted accepted -> assign(grant, accepted.number());
+            case EnlistResponse.Added added -> {
+                assign(grant, added.number());
+                if (waiting.contains(grant)) {
+                    grant.added = true;
+                    release(grant).forEach(Write::confirm);
+                }
             }
-        } else if (response instanceof EnlistResponse.Refused refused && !isTemporary(refused.error())) {
-            drop(grant).forEach(write -> write.refuse(refused.error(), refused.message()));
-        } else {
-            grant.asking = false;
-            grant.problem = response instanceof EnlistResponse.Refused refused ? refused.message() : grant.problem;
+            case EnlistResponse.Refused refused
+            when !isTemporary(refused.error()) ->
+                drop(grant).forEach(write -> write.refuse(refused.error(), refused.message()));
+            case EnlistResponse.Refused refused -> {
+                grant.asking = false;
+                grant.problem = refused.message();
+            }
+            case EnlistResponse.Ended _ -> grant.asking = false;
         }
     }
 

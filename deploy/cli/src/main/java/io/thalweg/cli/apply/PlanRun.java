@@ -62,10 +62,9 @@ final class PlanRun {
         List<Change.Request> requests = new ArrayList<>();
         List<AclEntry> rules = new ArrayList<>();
         for (Change change : admitted) {
-            if (change instanceof Change.Request request) {
-                requests.add(request);
-            } else if (change instanceof Change.Acl acl) {
-                rules.add(acl.rule());
+            switch (change) {
+                case Change.Request request -> requests.add(request);
+                case Change.Acl acl -> rules.add(acl.rule());
             }
         }
         Consumer<Change.Request> send = request ->

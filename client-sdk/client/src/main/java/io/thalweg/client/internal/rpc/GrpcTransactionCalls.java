@@ -119,11 +119,11 @@ final class GrpcTransactionCalls implements TransactionCalls {
 
     private static io.thalweg.proto.v1.TransactionOwner toWire(TransactionOwner owner) {
         var wire = io.thalweg.proto.v1.TransactionOwner.newBuilder();
-        if (owner instanceof TransactionOwner.Named named) {
-            wire.setTransactionalId(named.transactionalId());
-        } else if (owner instanceof TransactionOwner.Member member) {
-            wire.setMember(
-                    TransactionMember.newBuilder().setGroup(member.group()).setMemberId(member.memberId()));
+        switch (owner) {
+            case TransactionOwner.Named named -> wire.setTransactionalId(named.transactionalId());
+            case TransactionOwner.Member member ->
+                wire.setMember(
+                        TransactionMember.newBuilder().setGroup(member.group()).setMemberId(member.memberId()));
         }
         return wire.build();
     }

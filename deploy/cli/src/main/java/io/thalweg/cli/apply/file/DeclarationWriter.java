@@ -193,10 +193,9 @@ public final class DeclarationWriter {
 
     private static Map<String, String> grantee(AclEntry acl) {
         Map<String, String> entry = new LinkedHashMap<>();
-        if (acl instanceof AccessRule rule) {
-            entry.put("user", rule.user());
-        } else if (acl instanceof RoleRule rule) {
-            entry.put("role", rule.role());
+        switch (acl) {
+            case AccessRule rule -> entry.put("user", rule.user());
+            case RoleRule rule -> entry.put("role", rule.role());
         }
         return entry;
     }

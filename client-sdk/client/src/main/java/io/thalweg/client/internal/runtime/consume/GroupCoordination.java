@@ -185,17 +185,19 @@ final class GroupCoordination {
     }
 
     private void apply(GroupChange change, GroupMembership member, RecordReader<?, ?> records) {
-        if (change instanceof GroupChange.Assigned assigned) {
-            takeOver(assigned, member, records);
-        } else if (change instanceof GroupChange.Refused refused) {
-            refusal = refused.cause();
-            lose(records);
-        } else {
-            end = change;
-            try {
+        switch (change) {
+            case GroupChange.Assigned assigned -> takeOver(assigned, member, records);
+            case GroupChange.Refused refused -> {
+                refusal = refused.cause();
                 lose(records);
-            } finally {
-                rejoin(member);
+            }
+            case GroupChange.Lost _, GroupChange.Abandoned _ -> {
+                end = change;
+                try {
+                    lose(records);
+                } finally {
+                    rejoin(member);
+                }
             }
         }
     }

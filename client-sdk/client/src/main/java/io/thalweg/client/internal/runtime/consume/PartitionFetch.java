@@ -118,15 +118,14 @@ final class PartitionFetch {
             LOG.info("topic {} was deleted and recreated; {} is read from its start", partition.topic(), partition);
             start = new StartAt.Renewed();
         }
-        if (start instanceof StartAt.Offset at) {
-            positionEpoch = at.positionEpoch();
-            located(at.offset());
-        } else if (start instanceof StartAt.Asked asked) {
-            ask(asked.position());
-        } else if (start instanceof StartAt.Reset) {
-            reset("there is no offset to start at", false);
-        } else {
-            askCommitted(id);
+        switch (start) {
+            case StartAt.Offset at -> {
+                positionEpoch = at.positionEpoch();
+                located(at.offset());
+            }
+            case StartAt.Asked asked -> ask(asked.position());
+            case StartAt.Reset _ -> reset("there is no offset to start at", false);
+            case StartAt.Committed _, StartAt.Rewound _, StartAt.Renewed _ -> askCommitted(id);
         }
     }
 

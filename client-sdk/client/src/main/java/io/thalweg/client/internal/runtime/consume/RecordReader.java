@@ -246,19 +246,16 @@ final class RecordReader<K, V> {
 
     private void take(FetchEntry entry) {
         Cursor cursor = cursors.get(entry.partition());
-        boolean stale = cursor == null || cursor.generation() != entry.generation();
-        if (entry instanceof FetchEntry.Data data) {
-            if (cursor == null || stale) {
+        if (cursor == null || cursor.generation() != entry.generation()) {
+            if (entry instanceof FetchEntry.Data data) {
                 session.consumed(data);
-            } else {
-                chunks.add(new ChunkReader<>(data, cursor, settings));
             }
-        } else if (cursor != null && !stale) {
-            if (entry instanceof FetchEntry.Located located) {
-                locate(cursor, located);
-            } else if (entry instanceof FetchEntry.Failed failed) {
-                cursor.fail(failed.cause());
-            }
+            return;
+        }
+        switch (entry) {
+            case FetchEntry.Data data -> chunks.add(new ChunkReader<>(data, cursor, settings));
+            case FetchEntry.Located located -> locate(cursor, located);
+            case FetchEntry.Failed failed -> cursor.fail(failed.cause());
         }
     }
 
