@@ -202,7 +202,10 @@ final class KeyRefresh {
         String text = server == null ? SmallFile.read(Objects.requireNonNull(file), "oidc.keys") : server.fetch();
         if (!text.equals(lastText)) {
             IssuerKeys keys = IssuerKeys.parse(text);
-            if (server == null && lastText == null && keys.size() == 0 && keys.hasMalformedEntry()) {
+            if (server == null
+                    && lastText == null
+                    && keys.size() == 0
+                    && !keys.ignored().isEmpty()) {
                 // Only at startup. Later, keys that the issuer withdrew must not stay valid.
                 throw new ParseException("It has no usable key: " + ignored(keys) + ".", 0);
             }

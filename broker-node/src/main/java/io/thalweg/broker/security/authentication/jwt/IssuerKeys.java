@@ -46,13 +46,11 @@ public final class IssuerKeys {
     private final List<Key> keys;
     private final Set<String> thumbprints;
     private final List<String> ignored;
-    private final boolean hasMalformedEntry;
 
-    private IssuerKeys(List<Key> keys, List<String> ignored, boolean hasMalformedEntry) {
+    private IssuerKeys(List<Key> keys, List<String> ignored) {
         this.keys = List.copyOf(keys);
         this.thumbprints = keys.stream().map(Key::thumbprint).collect(Collectors.toUnmodifiableSet());
         this.ignored = List.copyOf(ignored);
-        this.hasMalformedEntry = hasMalformedEntry;
     }
 
     /**
@@ -64,7 +62,6 @@ public final class IssuerKeys {
     public static IssuerKeys parse(String json) throws ParseException {
         List<Key> keys = new ArrayList<>();
         List<String> ignored = new ArrayList<>();
-        boolean malformed = false;
         List<?> entries = entries(json);
         for (int index = 0; index < entries.size(); index++) {
             Object entry = entries.get(index);
@@ -80,11 +77,10 @@ public final class IssuerKeys {
                 }
             } catch (ParseException | JOSEException | RuntimeException e) {
                 // The library reports some malformed input unchecked, and its messages may repeat key material.
-                ignored.add(label(index, entry) + " is malformed, or has an unknown type or curve");
-                malformed = true;
+                ignored.add(label(index, entry) + " is malformed, or has an unknown type");
             }
         }
-        return new IssuerKeys(keys, ignored, malformed);
+        return new IssuerKeys(keys, ignored);
     }
 
     private static List<?> entries(String json) throws ParseException {
@@ -143,11 +139,6 @@ public final class IssuerKeys {
     /** Describes each entry that cannot be used. Encryption keys are expected in a set, and are not listed. */
     public List<String> ignored() {
         return ignored;
-    }
-
-    /** Whether an entry could not be read as a key at all. */
-    public boolean hasMalformedEntry() {
-        return hasMalformedEntry;
     }
 
     static boolean allows(JWSAlgorithm algorithm) {
