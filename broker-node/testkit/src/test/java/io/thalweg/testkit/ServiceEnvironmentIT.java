@@ -25,30 +25,40 @@ final class ServiceEnvironmentIT {
             ThalwegCluster.builder().brokers(1).user(NewUser.named("service").superUser(true)),
             NewTopic.named("first").partitions(1),
             NewTopic.named("second").partitions(1),
-            NewTopic.named("orders").partitions(1));
+            NewTopic.named("orders").partitions(1),
+            NewTopic.named("denied").partitions(1));
 
     @Test
     void shouldReleaseTheClassLoaderOfEachDeployment(ThalwegCluster cluster, @TempDir Path folder) throws Exception {
         String profile = cluster.profile("service").toString();
 
-        String output = host(folder, List.of("-Djava.io.tmpdir=" + folder), "exchange", profile, "first", "second");
+        List<String> options = List.of("-Djava.io.tmpdir=" + folder, "--enable-native-access=ALL-UNNAMED");
 
-        assertThat(output).contains("0 class loaders remain");
+        String output = host(folder, options, "exchange", profile, "first", "second");
+
+        assertThat(output).contains("0 class loaders remain").doesNotContain("WARNING:");
     }
 
     @Test
     void shouldUseEveryCodecWithoutATemporaryDirectory(ThalwegCluster cluster, @TempDir Path folder) throws Exception {
         Path unusable = Files.createFile(folder.resolve("file")).resolve("tmp");
-        int records = (int) HostedService.send(cluster.client(), "orders") + 1;
 
-        host(
-                folder,
-                List.of("-Djava.io.tmpdir=" + unusable),
-                "exchange",
-                cluster.profile("service").toString(),
-                "orders");
+        exchangeInEveryCodec(cluster, folder, "-Djava.io.tmpdir=" + unusable, "orders");
+    }
 
-        HostedService.poll(cluster.client(), "orders", 2 * records - 1);
+    @Test
+    void shouldUseEveryCodecWithNativeAccessDenied(ThalwegCluster cluster, @TempDir Path folder) throws Exception {
+        exchangeInEveryCodec(cluster, folder, "--illegal-native-access=deny", "denied");
+    }
+
+    /** The service reads what the native libraries wrote, and they read what it writes. */
+    private static void exchangeInEveryCodec(ThalwegCluster cluster, Path folder, String option, String topic)
+            throws Exception {
+        int records = (int) HostedService.send(cluster.client(), topic) + 1;
+
+        host(folder, List.of(option), "exchange", cluster.profile("service").toString(), topic);
+
+        HostedService.poll(cluster.client(), topic, 2 * records - 1);
     }
 
     @Test

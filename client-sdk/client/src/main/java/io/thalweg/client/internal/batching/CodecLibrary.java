@@ -21,8 +21,9 @@ import org.slf4j.LoggerFactory;
 record CodecLibrary(Codec codec, @Nullable String failure, boolean replaced) {
     private static final Logger LOG = LoggerFactory.getLogger(CodecLibrary.class);
     private static final Map<Codec, CodecLibrary> PROBED = new ConcurrentHashMap<>();
-    private static final String REMEDY = "keep the library on the class path, and set -Djava.io.tmpdir to a writable"
-            + " directory that is not mounted noexec";
+    private static final String REMEDY = "keep the library on the class path, start Java with"
+            + " --enable-native-access=ALL-UNNAMED, and set -Djava.io.tmpdir to a writable directory that is not"
+            + " mounted noexec";
 
     /** Tries the libraries when the codec is first needed. */
     static CodecLibrary of(Codec codec) {
