@@ -100,19 +100,16 @@
     <!-- False shows each test class with its time, not only the totals of each module. -->
     <thalweg.test.quiet>true</thalweg.test.quiet>
 
-    <!-- Version 3 needs Java 22. -->
-    <aircompressor.version>2.0.3</aircompressor.version>
+    <aircompressor.version>3.18</aircompressor.version>
     <archunit.version>1.5.1</archunit.version>
     <assertj.version>3.27.7</assertj.version>
     <avro.version>1.12.2</avro.version>
-    <awaitility.version>4.4.0</awaitility.version>
-    <aws-sdk.version>2.59.7</aws-sdk.version>
+    <awaitility.version>4.4.1</awaitility.version>
+    <aws-sdk.version>2.61.10</aws-sdk.version>
     <bouncycastle.version>1.87</bouncycastle.version>
-    <checkstyle.version>12.3.1</checkstyle.version>
-    <common-protos.version>2.84.0</common-protos.version>
-    <errorprone.version>2.42.0</errorprone.version>
-    <!-- What the libraries were compiled with; the annotations, unlike the compiler plugin, still run on 17. -->
-    <errorprone-annotations.version>2.53.0</errorprone-annotations.version>
+    <checkstyle.version>14.6.0</checkstyle.version>
+    <common-protos.version>2.85.0</common-protos.version>
+    <errorprone.version>2.54.0</errorprone.version>
     <grpc.version>1.86.0</grpc.version>
     <gson.version>2.15.0</gson.version>
     <guava.version>33.8.0-jre</guava.version>
@@ -121,68 +118,71 @@
     <image.base>eclipse-temurin:25-jre</image.base>
     <jackson.version>3.3.1</jackson.version>
     <jackson2.version>2.23.1</jackson2.version>
-    <japicmp.version>0.27.0</japicmp.version>
+    <japicmp.version>1.1.0</japicmp.version>
     <!-- A goal of Jib on the command line runs in every module; only deploy/package makes an image. -->
     <jib.skip>true</jib.skip>
     <!-- Only for fuzzing by hand, profile fuzz. -->
     <jazzer.version>0.30.0</jazzer.version>
     <!-- The terminal library of the progress bar. -->
-    <jline.version>4.6.0</jline.version>
+    <jline.version>4.7.1</jline.version>
     <!-- Benchmarks of the inner pieces, profile benchmark. -->
     <jmh.version>1.37</jmh.version>
     <!-- The client of another rival of the benchmarks, profile benchmark. -->
-    <jnats.version>2.26.2</jnats.version>
-    <jose4j.version>0.9.6</jose4j.version>
+    <jnats.version>2.27.0</jnats.version>
+    <jose4j.version>0.9.7</jose4j.version>
     <json-schema-validator.version>3.0.9</json-schema-validator.version>
     <jspecify.version>1.0.1</jspecify.version>
     <junit.version>6.1.3</junit.version>
     <!-- The protocol classes of the Kafka port, the clients that test it, and the first rival of the benchmarks. -->
     <kafka.version>4.4.0</kafka.version>
     <!-- Further programs that the Kafka port is tested with; they are on no class path of ours. -->
-    <kafka-connect.version>4.3.1</kafka-connect.version>
-    <kafka-debezium.version>3.7.1.Final</kafka-debezium.version>
+    <kafka-connect.version>4.4.0</kafka-connect.version>
+    <kafka-debezium.version>3.8.0.Final</kafka-debezium.version>
+    <!-- The latest that its Kafka connector supports. -->
     <kafka-flink.version>2.2.1</kafka-flink.version>
     <kafka-flink-connector.version>5.0.0-2.2</kafka-flink-connector.version>
+    <kafka-spark.version>4.3.0</kafka-spark.version>
+    <!-- Old on purpose, like their logging: they test the old versions of the protocol. -->
     <kafka-legacy-clients.versions>0.10.2.2,1.1.1</kafka-legacy-clients.versions>
     <kafka-legacy-server.version>3.9.1</kafka-legacy-server.version>
     <kafka-old-clients.versions>2.1.1,2.8.2,3.9.1</kafka-old-clients.versions>
     <kafka-old-streams.version>3.9.1</kafka-old-streams.version>
     <kafka-slf4j.version>1.7.36</kafka-slf4j.version>
-    <kafka-spark.version>4.3.0</kafka-spark.version>
-    <kotlin.version>2.1.21</kotlin.version>
-    <!-- This compiler and Lombok are only for deploy/tests/serde-languages. -->
-    <kotlin-compiler.version>2.5.0</kotlin-compiler.version>
+    <kotlin.version>2.5.0</kotlin.version>
     <kubernetes-model.version>8.0.0</kubernetes-model.version>
-    <logback.version>1.6.8</logback.version>
+    <logback.version>1.6.10</logback.version>
+    <!-- Only for deploy/tests/serde-languages. -->
     <lombok.version>1.18.48</lombok.version>
-    <lz4.version>1.15.0</lz4.version>
-    <micrometer.version>1.18.0</micrometer.version>
+    <lz4.version>1.17.1</lz4.version>
+    <micrometer.version>1.18.1</micrometer.version>
     <netty.version>4.2.22.Final</netty.version>
-    <nimbus.version>10.10</nimbus.version>
-    <nimbus-oidc.version>11.39</nimbus-oidc.version>
-    <nullaway.version>0.14.3</nullaway.version>
-    <opentelemetry.version>1.68.0</opentelemetry.version>
+    <nimbus.version>10.11.2</nimbus.version>
+    <nimbus-oidc.version>11.39.1</nimbus-oidc.version>
+    <nullaway.version>0.14.4</nullaway.version>
+    <opentelemetry.version>1.69.1</opentelemetry.version>
     <palantir-java-format.version>2.103.0</palantir-java-format.version>
     <pcollections.version>5.0.0</pcollections.version>
     <picocli.version>4.7.7</picocli.version>
     <progressbar.version>0.10.2</progressbar.version>
     <!-- The one that Micrometer brings. -->
     <prometheus.version>1.10.0</prometheus.version>
-    <protobuf.version>4.36.2</protobuf.version>
+    <protobuf.version>4.37.1</protobuf.version>
+    <!-- 3.3.1 does not resolve, because its ratis-metrics-default is unavailable. -->
     <ratis.version>3.3.0</ratis.version>
+    <!-- The one that Ratis was built against. It shades gRPC, Netty and protobuf. -->
     <ratis-thirdparty.version>1.1.0</ratis-thirdparty.version>
     <re2j.version>1.9</re2j.version>
-    <rocksdb.version>11.8.1</rocksdb.version>
+    <rocksdb.version>11.14.0</rocksdb.version>
     <slf4j.version>2.0.20</slf4j.version>
     <snakeyaml-engine.version>3.2</snakeyaml-engine.version>
-    <snappy.version>1.1.10.12</snappy.version>
-    <!-- For the starter. The examples in client-sdk/spring-boot-examples name the same as their parents. -->
+    <snappy.version>1.1.10.13</snappy.version>
+    <!-- The starter supports both generations. client-sdk/spring-boot-examples names the same as its parents. -->
     <spring-boot3.version>3.5.16</spring-boot3.version>
-    <spring-boot4.version>4.2.0</spring-boot4.version>
+    <spring-boot4.version>4.2.1</spring-boot4.version>
     <spring6.version>6.2.19</spring6.version>
-    <surefire.version>3.6.1</surefire.version>
+    <surefire.version>3.7.0</surefire.version>
     <wire.version>7.2.2</wire.version>
-    <zstd.version>1.6.0-1</zstd.version>
+    <zstd.version>1.6.0-3</zstd.version>
   </properties>
 
   <dependencyManagement>
@@ -459,7 +459,7 @@
       </dependency>
       <dependency>
         <groupId>io.airlift</groupId>
-        <artifactId>aircompressor</artifactId>
+        <artifactId>aircompressor-v3</artifactId>
         <version>${aircompressor.version}</version>
       </dependency>
 
@@ -637,6 +637,12 @@
 
       <!-- Benchmarks -->
       <dependency>
+        <!-- For jnats, which names a version that is unavailable. -->
+        <groupId>org.bouncycastle</groupId>
+        <artifactId>bcprov-lts8on</artifactId>
+        <version>2.73.14</version>
+      </dependency>
+      <dependency>
         <groupId>io.nats</groupId>
         <artifactId>jnats</artifactId>
         <version>${jnats.version}</version>
@@ -661,7 +667,7 @@
       <dependency>
         <groupId>com.google.errorprone</groupId>
         <artifactId>error_prone_annotations</artifactId>
-        <version>${errorprone-annotations.version}</version>
+        <version>${errorprone.version}</version>
       </dependency>
       <dependency>
         <groupId>org.junit</groupId>
@@ -745,7 +751,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-source-plugin</artifactId>
-          <version>3.4.0</version>
+          <version>3.5.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -755,7 +761,7 @@
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>flatten-maven-plugin</artifactId>
-          <version>1.8.0</version>
+          <version>1.10.2</version>
           <executions>
             <execution>
               <!-- An installed pom must name its version. This runs after Shade, which also rewrites poms. -->
@@ -780,7 +786,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-deploy-plugin</artifactId>
-          <version>3.1.4</version>
+          <version>3.2.0</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -826,12 +832,12 @@
         <plugin>
           <groupId>io.github.ascopes</groupId>
           <artifactId>protobuf-maven-plugin</artifactId>
-          <version>3.10.3</version>
+          <version>5.1.14</version>
         </plugin>
         <plugin>
           <groupId>org.codehaus.mojo</groupId>
           <artifactId>exec-maven-plugin</artifactId>
-          <version>3.6.4</version>
+          <version>3.8.1</version>
         </plugin>
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
@@ -856,7 +862,7 @@
         <plugin>
           <groupId>com.google.cloud.tools</groupId>
           <artifactId>jib-maven-plugin</artifactId>
-          <version>3.5.2</version>
+          <version>3.5.4</version>
         </plugin>
 
         <plugin>
@@ -936,7 +942,7 @@
         <plugin>
           <groupId>org.apache.maven.plugins</groupId>
           <artifactId>maven-enforcer-plugin</artifactId>
-          <version>3.7.0</version>
+          <version>3.8.0</version>
           <executions>
             <execution>
               <id>no-surprises</id>
@@ -998,7 +1004,7 @@
         <plugin>
           <groupId>com.diffplug.spotless</groupId>
           <artifactId>spotless-maven-plugin</artifactId>
-          <version>3.11.0</version>
+          <version>3.12.0</version>
           <configuration>
             <java>
               <includes>

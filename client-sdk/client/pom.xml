@@ -95,7 +95,7 @@
     <!-- Replaces the two above where their native code cannot be loaded. Shaded. -->
     <dependency>
       <groupId>io.airlift</groupId>
-      <artifactId>aircompressor</artifactId>
+      <artifactId>aircompressor-v3</artifactId>
     </dependency>
     <dependency>
       <groupId>org.slf4j</groupId>
@@ -332,15 +332,16 @@
                   </includes>
                 </filter>
                 <filter>
-                  <artifact>io.airlift:aircompressor</artifact>
+                  <artifact>io.airlift:aircompressor-v3</artifact>
                   <includes>
-                    <include>io/airlift/compress/*</include>
-                    <include>io/airlift/compress/snappy/*</include>
-                    <include>io/airlift/compress/zstd/*</include>
+                    <include>io/airlift/compress/v3/*</include>
+                    <include>io/airlift/compress/v3/snappy/*</include>
+                    <include>io/airlift/compress/v3/zstd/*</include>
                   </includes>
                   <excludes>
                     <exclude>**/*Codec.class</exclude>
                     <exclude>**/*Hadoop*</exclude>
+                    <exclude>**/*Native*</exclude>
                   </excludes>
                 </filter>
               </filters>

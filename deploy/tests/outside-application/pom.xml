@@ -154,8 +154,9 @@
       <plugin>
         <groupId>org.apache.maven.plugins</groupId>
         <artifactId>maven-surefire-plugin</artifactId>
-        <version>3.6.1</version>
+        <version>3.7.0</version>
         <configuration>
+          <argLine>--enable-native-access=ALL-UNNAMED</argLine>
           <systemPropertyVariables>
             <netty.version>${netty.version}</netty.version>
             <org.apache.avro.SERIALIZABLE_PACKAGES>shop</org.apache.avro.SERIALIZABLE_PACKAGES>

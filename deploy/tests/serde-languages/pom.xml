@@ -17,7 +17,6 @@
   <description>The JSON serdes with classes from the Kotlin compiler and Lombok.</description>
 
   <properties>
-    <kotlin.version>${kotlin-compiler.version}</kotlin.version>
     <!-- The daemon would outlive the build. -->
     <kotlin.compiler.daemon>false</kotlin.compiler.daemon>
     <sdk>${maven.multiModuleProjectDirectory}/client-sdk</sdk>

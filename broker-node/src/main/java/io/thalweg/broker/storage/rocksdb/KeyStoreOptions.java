@@ -57,6 +57,7 @@ final class KeyStoreOptions implements AutoCloseable {
     /** @param prefixBytes the start of a key that identifies its generation and hash */
     KeyStoreOptions(int prefixBytes, boolean erases) {
         var table = new BlockBasedTableConfig()
+                .setFormatVersion(RocksOptions.TABLE_FORMAT)
                 .setBlockCache(cache)
                 .setBlockSize(BLOCK_BYTES)
                 .setFilterPolicy(filter)

@@ -38,6 +38,9 @@ import org.rocksdb.WriteBufferManager;
  * </ul>
  */
 final class RocksOptions implements AutoCloseable {
+    /** Part of the stored format: RocksDB raises its default, and the previous release must read our tables. */
+    static final int TABLE_FORMAT = 7;
+
     /** Of tables that are written through the page cache. */
     private static final int OPEN_FILES_PART = 4;
 
@@ -144,6 +147,7 @@ final class RocksOptions implements AutoCloseable {
 
     private static BlockBasedTableConfig table(Cache cache, long blockBytes) {
         return new BlockBasedTableConfig()
+                .setFormatVersion(TABLE_FORMAT)
                 .setBlockCache(cache)
                 .setBlockSize(blockBytes)
                 .setCacheIndexAndFilterBlocks(true)

@@ -16,9 +16,8 @@ final class TableIngester implements AutoCloseable {
 
     private final RocksFiles files;
     private final Path second;
-    private final IngestExternalFileOptions named =
-            new IngestExternalFileOptions().setMoveFiles(true).setWriteGlobalSeqno(false);
-    private final IngestExternalFileOptions copied = new IngestExternalFileOptions().setWriteGlobalSeqno(false);
+    private final IngestExternalFileOptions named = new IngestExternalFileOptions().setMoveFiles(true);
+    private final IngestExternalFileOptions copied = new IngestExternalFileOptions();
     private boolean copies;
     private volatile long ingestedFile;
 

@@ -154,7 +154,7 @@ final class LargeStore {
         int limit = shape.families() == Families.BOUNDED ? TableFamilies.MAX_TABLES : Integer.MAX_VALUE;
         database.families().limitTo(limit);
         try (IngestExternalFileOptions moved = new IngestExternalFileOptions()) {
-            moved.setMoveFiles(true).setWriteGlobalSeqno(false);
+            moved.setMoveFiles(true);
             for (int table = 0; table < shape.tables(); ) {
                 TableFamily family = database.families().withRoom(Family.DATA, Long.MAX_VALUE);
                 int room = Math.min(TABLES_PER_INGESTION, limit - family.count());

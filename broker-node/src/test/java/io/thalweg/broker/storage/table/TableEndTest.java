@@ -61,8 +61,7 @@ final class TableEndTest {
         Path file = table(300, 50_000);
         Path database = folder.resolve("database");
         try (Options options = new Options().setCreateIfMissing(true);
-                IngestExternalFileOptions named =
-                        new IngestExternalFileOptions().setMoveFiles(true).setWriteGlobalSeqno(false)) {
+                IngestExternalFileOptions named = new IngestExternalFileOptions().setMoveFiles(true)) {
             try (RocksDB rocks = RocksDB.open(options, database.toString())) {
                 rocks.put(key(FIRST - 1), new byte[] {1});
                 rocks.ingestExternalFile(List.of(file.toString()), named);

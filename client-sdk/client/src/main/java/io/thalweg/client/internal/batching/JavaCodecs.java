@@ -1,10 +1,10 @@
 package io.thalweg.client.internal.batching;
 
-import io.airlift.compress.Compressor;
-import io.airlift.compress.snappy.SnappyCompressor;
-import io.airlift.compress.snappy.SnappyDecompressor;
-import io.airlift.compress.zstd.ZstdCompressor;
-import io.airlift.compress.zstd.ZstdInputStream;
+import io.airlift.compress.v3.Compressor;
+import io.airlift.compress.v3.snappy.SnappyJavaCompressor;
+import io.airlift.compress.v3.snappy.SnappyJavaDecompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaCompressor;
+import io.airlift.compress.v3.zstd.ZstdJavaInputStream;
 import io.thalweg.codec.compression.Codec;
 import io.thalweg.codec.compression.SectionTooLargeException;
 import java.io.ByteArrayInputStream;
@@ -13,7 +13,7 @@ import java.io.InputStream;
 import java.util.Arrays;
 
 /**
- * Snappy and zstd without native code. The library uses {@code sun.misc.Unsafe}, about which Java 24 and later warn, so
+ * Snappy and zstd without native code. The library uses {@code sun.misc.Unsafe}, about which Java warns, so
  * this class is loaded only after a native library has failed. Thread-safe.
  */
 final class JavaCodecs {
@@ -21,7 +21,7 @@ final class JavaCodecs {
 
     /** As {@link Codec#compressRange}. */
     static byte[] compress(Codec codec, byte[] data, int offset, int length) {
-        Compressor compressor = codec == Codec.SNAPPY ? new SnappyCompressor() : new ZstdCompressor();
+        Compressor compressor = codec == Codec.SNAPPY ? new SnappyJavaCompressor() : new ZstdJavaCompressor();
         byte[] compressed = new byte[compressor.maxCompressedLength(length)];
         return Arrays.copyOf(compressed, compressor.compress(data, offset, length, compressed, 0, compressed.length));
     }
@@ -31,7 +31,7 @@ final class JavaCodecs {
         if (codec == Codec.SNAPPY) {
             return decompressSnappy(data, offset, length, maxBytes);
         }
-        try (InputStream in = new ZstdInputStream(new ByteArrayInputStream(data, offset, length))) {
+        try (InputStream in = new ZstdJavaInputStream(new ByteArrayInputStream(data, offset, length))) {
             byte[] section = in.readNBytes(maxBytes);
             if (section.length == maxBytes && in.read() >= 0) {
                 throw new SectionTooLargeException(maxBytes);
@@ -41,7 +41,8 @@ final class JavaCodecs {
     }
 
     private static byte[] decompressSnappy(byte[] data, int offset, int length, int maxBytes) throws IOException {
-        long size = Integer.toUnsignedLong(SnappyDecompressor.getUncompressedLength(data, offset));
+        var decompressor = new SnappyJavaDecompressor();
+        long size = Integer.toUnsignedLong(decompressor.getUncompressedLength(data, offset));
         if (size > maxBytes) {
             throw new SectionTooLargeException(maxBytes);
         }
@@ -49,7 +50,7 @@ final class JavaCodecs {
             throw new IOException(length + " bytes cannot hold " + size);
         }
         byte[] section = new byte[(int) size];
-        new SnappyDecompressor().decompress(data, offset, length, section, 0, section.length);
+        decompressor.decompress(data, offset, length, section, 0, section.length);
         return section;
     }
 }
