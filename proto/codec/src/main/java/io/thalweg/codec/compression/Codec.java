@@ -13,8 +13,11 @@ import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.zip.GZIPOutputStream;
+import net.jpountz.lz4.LZ4Factory;
 import net.jpountz.lz4.LZ4FrameInputStream;
 import net.jpountz.lz4.LZ4FrameOutputStream;
+import net.jpountz.xxhash.XXHash32;
+import net.jpountz.xxhash.XXHashFactory;
 import org.jspecify.annotations.Nullable;
 import org.xerial.snappy.Snappy;
 
@@ -162,13 +165,22 @@ public enum Codec {
 
     /** A separate class, so that the JVM can verify {@link Codec} without the library's jar. */
     private static final class Lz4Streams {
+        /** For frame headers. In a fat jar, the default would use {@code sun.misc.Unsafe}, about which Java warns. */
+        private static final XXHash32 HASH = XXHashFactory.safeInstance().hash32();
+
         static OutputStream compressor(OutputStream out) throws IOException {
             // The writer allocates buffers of the block size for every batch, and the default is 4 MiB.
-            return new LZ4FrameOutputStream(out, LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB);
+            return new LZ4FrameOutputStream(
+                    out,
+                    LZ4FrameOutputStream.BLOCKSIZE.SIZE_64KB,
+                    -1,
+                    LZ4Factory.fastestInstance().fastCompressor(),
+                    HASH,
+                    LZ4FrameOutputStream.FLG.Bits.BLOCK_INDEPENDENCE);
         }
 
         static InputStream decompressor(InputStream in) throws IOException {
-            return new LZ4FrameInputStream(in);
+            return new LZ4FrameInputStream(in, LZ4Factory.fastestInstance().safeDecompressor(), HASH);
         }
     }
 
