@@ -44,9 +44,14 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
                 "Offset " + refusal.offset() + " is not between " + refusal.logStart() + " and "
                         + refusal.highWatermark() + ", or belongs to a diverged log.",
                 Map.of(
-                        "offset", Long.toString(refusal.offset()),
-                        "logStart", Long.toString(refusal.logStart()),
-                        "highWatermark", Long.toString(refusal.highWatermark())));
+                        "offset",
+                        Long.toString(refusal.offset()),
+                        "logStart",
+                        Long.toString(refusal.logStart()),
+                        "trimmedTo",
+                        Long.toString(refusal.trimmedTo()),
+                        "highWatermark",
+                        Long.toString(refusal.highWatermark())));
     }
 
     @Override

@@ -57,7 +57,8 @@ final class TrimmedPartitionTest {
                             .read(ID, 3, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED))
                     .isInstanceOfSatisfying(
                             Outcome.Refused.class,
-                            refused -> assertThat(refused.refusal()).isInstanceOf(Refusal.OffsetOutOfRange.class));
+                            refused ->
+                                    assertThat(refused.refusal()).isEqualTo(new Refusal.OffsetOutOfRange(3, 4, 6, 4)));
             partition.start(leader, partition.store(leader));
         }
         for (int id = 1; id <= 3; id++) {

@@ -45,8 +45,9 @@ final class TrimPartitionsHandler {
         if (problem != null) {
             return ItemOutcome.rejected(problem);
         }
-        if (item.offset() > partition.trimmedTo()) {
-            edit.put(partition.trimmed(item.offset()));
+        Partition trimmed = partition.trimmed(item.offset(), item.requested());
+        if (!trimmed.equals(partition)) {
+            edit.put(trimmed);
         }
         return ItemOutcome.ACCEPTED;
     }

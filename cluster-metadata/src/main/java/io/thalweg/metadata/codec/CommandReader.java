@@ -188,7 +188,8 @@ final class CommandReader {
                         .map(item -> new TrimProposal(
                                 new PartitionUid(item.getPartitionUid()),
                                 new LeaderEpoch(item.getLeaderEpoch()),
-                                item.getOffset()))
+                                item.getOffset(),
+                                item.getRequested()))
                         .toList());
     }
 

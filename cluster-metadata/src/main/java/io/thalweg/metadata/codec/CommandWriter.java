@@ -168,7 +168,8 @@ final class CommandWriter implements CommandHandler<io.thalweg.proto.v1.Command>
             trims.addItems(io.thalweg.proto.v1.TrimProposal.newBuilder()
                     .setPartitionUid(item.partition().value())
                     .setLeaderEpoch(item.leaderEpoch().value())
-                    .setOffset(item.offset()));
+                    .setOffset(item.offset())
+                    .setRequested(item.requested()));
         }
         return message().setTrimPartitions(trims).build();
     }

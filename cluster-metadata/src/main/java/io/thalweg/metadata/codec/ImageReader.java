@@ -174,6 +174,7 @@ final class ImageReader {
                 message.hasReassignment() ? reassignment(message.getReassignment()) : null,
                 message.getRemovalIndex(),
                 message.getTrimmedTo(),
+                message.getRequestedTrim(),
                 message.hasTier() ? TierCodec.root(message.getTier()) : TierRoot.NONE);
     }
 

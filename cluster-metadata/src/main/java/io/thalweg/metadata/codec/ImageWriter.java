@@ -113,7 +113,8 @@ final class ImageWriter {
                 .setVersion(partition.version())
                 .setRecoveryEpoch(partition.recoveryEpoch())
                 .setRemovalIndex(partition.removalIndex())
-                .setTrimmedTo(partition.trimmedTo());
+                .setTrimmedTo(partition.trimmedTo())
+                .setRequestedTrim(partition.requestedTrim());
         partition.replicas().forEach(replica -> message.addReplicas(replica.value()));
         partition.holders().forEach(holder -> message.addHolders(ModelWriter.write(holder)));
         partition

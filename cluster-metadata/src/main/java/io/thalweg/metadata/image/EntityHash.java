@@ -135,6 +135,9 @@ final class EntityHash {
         if (partition.trimmedTo() != 0) {
             hash.add(partition.trimmedTo());
         }
+        if (partition.requestedTrim() != 0) {
+            hash.add(partition.requestedTrim());
+        }
         // Brokers below feature level 4 know no tier, and must find the same digest.
         TierRoot root = partition.tier();
         if (root.version() != 0) {
@@ -160,6 +163,7 @@ final class EntityHash {
                 && old.recoveries().equals(next.recoveries())
                 && old.removalIndex() == next.removalIndex()
                 && old.trimmedTo() == next.trimmedTo()
+                && old.requestedTrim() == next.requestedTrim()
                 && Objects.equals(old.tier(), next.tier())
                 && Objects.equals(old.reassignment(), next.reassignment());
     }

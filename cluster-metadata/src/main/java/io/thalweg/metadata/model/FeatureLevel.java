@@ -93,6 +93,9 @@ public final class FeatureLevel {
     /** The topic setting {@code key.index}. */
     public static final int KEY_INDEX = 6;
 
+    /** The image tells a client's trim from one by retention. */
+    public static final int REQUESTED_TRIMS = 7;
+
     /** The lowest level at which a broker serves. {@code thalweg server --upgrade} raises a cluster to it. */
     public static final int OLDEST_SERVED = 6;
 

@@ -25,6 +25,7 @@ import org.jspecify.annotations.Nullable;
  * @param reassignment the change of replicas that is under way, or null
  * @param removalIndex log index at which replicas last left, 0 for never
  * @param trimmedTo the offset below which a trim or the tier's retention has deleted the records, 0 for none
+ * @param requestedTrim the highest offset that a client's trim has named, if its command says so; otherwise 0
  * @param tier the part of the log that is in object storage
  */
 public record Partition(
@@ -42,6 +43,7 @@ public record Partition(
         @Nullable Reassignment reassignment,
         long removalIndex,
         long trimmedTo,
+        long requestedTrim,
         TierRoot tier) {
 
     private static final int RECOVERIES_KEPT = 5;
@@ -81,6 +83,7 @@ public record Partition(
                 0,
                 List.of(),
                 null,
+                0,
                 0,
                 0,
                 TierRoot.NONE);
@@ -137,6 +140,7 @@ public record Partition(
                 reassignment,
                 removalIndex,
                 trimmedTo,
+                requestedTrim,
                 tier);
     }
 
@@ -179,6 +183,7 @@ public record Partition(
                 reassignment,
                 removalIndex,
                 trimmedTo,
+                requestedTrim,
                 tier);
     }
 
@@ -199,14 +204,21 @@ public record Partition(
                 .filter(evidence -> evidence.broker().id().equals(winner))
                 .mapToLong(evidence -> Math.max(evidence.logEnd(), tier.endOffset()))
                 .reduce(trimmedTo, Math::min);
+        changed.requestedTrim = Math.min(requestedTrim, changed.trimmedTo);
         return changed.build(index);
     }
 
     /** The same partition, trimmed to an offset. The version stays, so frequent trims cannot starve proposals. */
-    public Partition trimmed(long offset) {
+    public Partition trimmed(long offset, long requested) {
         Builder changed = new Builder(this);
-        changed.trimmedTo = offset;
+        changed.trimmedTo = Math.max(trimmedTo, offset);
+        changed.requestedTrim = Math.max(requestedTrim, Math.min(requested, offset));
         return changed.build(version);
+    }
+
+    /** The offset below which records were deleted on purpose. Retention raises {@link #trimmedTo} only with a tier. */
+    public long deliberateTrim() {
+        return requestedTrim == 0 && tier.version() == 0 ? trimmedTo : requestedTrim;
     }
 
     /** The same partition with another root, and trimmed to at least {@code logStart}. The version stays. */
@@ -326,6 +338,7 @@ public record Partition(
         private @Nullable Reassignment reassignment;
         private long removalIndex;
         private long trimmedTo;
+        private long requestedTrim;
         private TierRoot tier;
 
         Builder(Partition previous) {
@@ -340,6 +353,7 @@ public record Partition(
             reassignment = previous.reassignment;
             removalIndex = previous.removalIndex;
             trimmedTo = previous.trimmedTo;
+            requestedTrim = previous.requestedTrim;
             tier = previous.tier;
         }
 
@@ -359,6 +373,7 @@ public record Partition(
                     reassignment,
                     removalIndex,
                     trimmedTo,
+                    requestedTrim,
                     tier);
         }
     }

@@ -164,7 +164,9 @@ final class ImageInvariants {
         if (now.recoveryEpoch() == old.recoveryEpoch()) {
             assertThat(now.trimmedTo()).isGreaterThanOrEqualTo(old.trimmedTo());
         }
-        if (!old.tiered(now.tier(), 0).trimmed(now.trimmedTo()).equals(now)) {
+        if (!old.tiered(now.tier(), 0)
+                .trimmed(now.trimmedTo(), now.requestedTrim())
+                .equals(now)) {
             assertThat(now.version()).isEqualTo(after.index());
         }
     }

@@ -103,7 +103,8 @@ public final class RandomCommands {
         } else if (dice < 63) {
             return new Command.TrimPartitions(
                     leader(image, partition),
-                    List.of(new TrimProposal(partition.uid(), partition.leaderEpoch(), random.nextInt(100))));
+                    List.of(new TrimProposal(
+                            partition.uid(), partition.leaderEpoch(), random.nextInt(100), random.nextInt(2) * 40L)));
         } else if (dice < 82) {
             return propose(image, partition);
         } else if (dice < 90) {

@@ -236,7 +236,7 @@ public final class Attachments implements TopicHistories {
             replay(log.name().toString(), String.valueOf(e.getMessage()));
             return Optional.empty();
         }
-        return Optional.of(replay.partition().trimmed(Math.max(log.tieredFrom(), replay.startOffset())));
+        return Optional.of(replay.partition().trimmed(Math.max(log.tieredFrom(), replay.startOffset()), 0));
     }
 
     private void replay(String what, String cause) {

@@ -94,8 +94,16 @@ public sealed interface Refusal {
         }
     }
 
-    /** The offset is below the log start, or the reader saw a history that was recovered away. */
-    record OffsetOutOfRange(long offset, long logStart, long highWatermark) implements Refusal {
+    /**
+     * The offset is below the log start, or the reader saw a history that was recovered away.
+     *
+     * @param trimmedTo the records below it were deleted on purpose, and those from there to the log start have expired
+     */
+    record OffsetOutOfRange(long offset, long logStart, long highWatermark, long trimmedTo) implements Refusal {
+        public OffsetOutOfRange(long offset, long logStart, long highWatermark) {
+            this(offset, logStart, highWatermark, 0);
+        }
+
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.offsetOutOfRange(this);

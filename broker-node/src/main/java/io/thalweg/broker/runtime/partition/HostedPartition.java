@@ -152,7 +152,7 @@ public final class HostedPartition implements TurnMember {
         replicas = partition.replicas();
         // No client sees the offsets of an internal topic, and its applier learns the log end from the EpochStart.
         replica.allowDenseOffsets(!view.internal());
-        boolean trimmed = resources.trim().onImage(partition);
+        boolean trimmed = resources.trim().onImage(partition, image.counters().featureLevel());
         if (resources.onTier(partition.tier()) || trimmed) {
             turn.touch(this);
         }

@@ -19,6 +19,7 @@ import io.thalweg.broker.runtime.loop.LoopTask;
 import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.LeaderEpoch;
 import java.util.Objects;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
@@ -55,10 +56,10 @@ public final class LogShortener {
     /** As {@code PartitionAccess.trim}. */
     public CompletableFuture<Outcome<Long>> trim(long offset) {
         Answer answer = new Answer(appendedAt -> layout().logStart());
-        return offer(answer, turn -> trim(turn, offset, answer));
+        return offer(answer, turn -> trim(turn, offset, true, answer));
     }
 
-    private void trim(Turn turn, long offset, Answer answer) {
+    private void trim(Turn turn, long offset, boolean deliberate, Answer answer) {
         ReplicaPositions now = partition.replica().positions();
         LogLayout layout = layout();
         long target = resources.transactions(now).stableUpTo(Math.min(offset, layout.recordsEnd()));
@@ -77,8 +78,8 @@ public final class LogShortener {
             // What retention has deleted is named too: the answer is a promise, and retention makes none.
             long logStart = Math.max(target, layout.logStart());
             // Retention trims a clean section in every pass, and such a log has gaps anyway.
-            if (layout.cleanSection() == null) {
-                propose(turn, new TrimProposal(partition.name().uid(), now.leaderEpoch(), logStart), answer);
+            if (deliberate || layout.cleanSection() == null) {
+                propose(turn, now.leaderEpoch(), logStart, deliberate ? target : 0, answer);
             } else {
                 append(turn, CompactionRecords.trim(partition.name().seed(), logStart), answer);
             }
@@ -86,10 +87,12 @@ public final class LogShortener {
     }
 
     /** Stores a trim in the metadata, where it takes no offset. */
-    private void propose(Turn turn, TrimProposal trim, Answer answer) {
+    private void propose(Turn turn, LeaderEpoch epoch, long logStart, long requested, Answer answer) {
+        long stored = resources.trim().storesRequests() ? requested : 0;
+        var trim = new TrimProposal(partition.name().uid(), epoch, logStart, stored);
         proposals.trim(turn, partition.self(), trim, outcome -> {
             switch (outcome) {
-                case ACCEPTED -> partition.loop().post(later -> accepted(later, trim, answer));
+                case ACCEPTED -> partition.loop().post(later -> accepted(later, trim, requested, answer));
                 case REJECTED ->
                     answer.refused(new Refusal.ByReplica(new Rejection.NotLeader(null, trim.leaderEpoch())));
                 case UNKNOWN -> answer.refused(new Refusal.ByReplica(new Rejection.TimedOut()));
@@ -98,8 +101,8 @@ public final class LogShortener {
     }
 
     /** Responds at the end of the turn, when readers see the new log start. */
-    private void accepted(Turn turn, TrimProposal trim, Answer answer) {
-        partition.run(turn, () -> resources.trim().accepted(trim.leaderEpoch().value(), trim.offset()));
+    private void accepted(Turn turn, TrimProposal trim, long requested, Answer answer) {
+        partition.run(turn, () -> resources.trim().accepted(trim.leaderEpoch().value(), trim.offset(), requested));
         turn.atEnd(() -> answer.future.complete(new Outcome.Found<>(trim.offset())));
     }
 
@@ -127,7 +130,7 @@ public final class LogShortener {
             return;
         }
         if (layout().isInCleanSection(logStart - 1) || layout().hasTier()) {
-            trim(turn, logStart, new Answer(LongUnaryOperator.identity()));
+            trim(turn, logStart, false, new Answer(LongUnaryOperator.identity()));
         } else {
             partition.onLogStart(turn, logStart);
         }

@@ -46,14 +46,21 @@ public final class PartitionReader {
     private final PartitionEnvironment environment;
     private final PartitionTail tail;
     private final Supplier<Published> source;
+    private final MetadataTrim trim;
 
     private volatile @Nullable CopyHoles holes;
 
-    PartitionReader(HostedName name, PartitionEnvironment environment, PartitionTail tail, Supplier<Published> source) {
+    PartitionReader(
+            HostedName name,
+            PartitionEnvironment environment,
+            PartitionTail tail,
+            Supplier<Published> source,
+            MetadataTrim trim) {
         this.name = name;
         this.environment = environment;
         this.tail = tail;
         this.source = source;
+        this.trim = trim;
     }
 
     /** As {@code PartitionAccess.read}, in {@link ReadMode#COMMITTED}. */
@@ -447,9 +454,9 @@ public final class PartitionReader {
     }
 
     /** Nothing was found below the high watermark: the log start went by. */
-    private static Outcome<CommittedBatches> emptyBelow(Published after, long offset) {
+    private Outcome<CommittedBatches> emptyBelow(Published after, long offset) {
         return new Outcome.Refused<>(new Refusal.OffsetOutOfRange(
-                offset, after.layout().logStart(), after.positions().highWatermark()));
+                offset, after.layout().logStart(), after.positions().highWatermark(), trim.deliberate()));
     }
 
     private @Nullable Refusal refusal(Published now, long offset, OptionalLong positionEpoch) {
@@ -461,7 +468,7 @@ public final class PartitionReader {
             return new Refusal.ByReplica(now.notLeader());
         }
         if (offset < logStart || (!ahead && beyondEveryLog(now, offset))) {
-            return new Refusal.OffsetOutOfRange(offset, logStart, highWatermark);
+            return new Refusal.OffsetOutOfRange(offset, logStart, highWatermark, trim.deliberate());
         }
         if (offset > highWatermark || ahead) {
             return new Refusal.OffsetNotYetAvailable(offset, highWatermark);

@@ -78,7 +78,7 @@ final class PartitionResources {
     }
 
     PartitionReader reader() {
-        return new PartitionReader(name, environment, tail, this::published);
+        return new PartitionReader(name, environment, tail, this::published, trim);
     }
 
     void onAcks(Acks acks) {

@@ -113,7 +113,8 @@ final class PartitionReaderTest {
                                     uid -> new SegmentReader(bucket, KEYS, uid), Runnable::run, task -> {}, () -> 0),
                             8 << 20)),
             tail,
-            looks::remove);
+            looks::remove,
+            new MetadataTrim());
 
     private static ManagedChannel dialled(Endpoint endpoint) {
         throw new AssertionError("dials " + endpoint);

@@ -150,6 +150,7 @@ final class TailCopy {
                 of.reassignment(),
                 of.removalIndex(),
                 trimmedTo,
+                Math.min(of.requestedTrim(), trimmedTo),
                 tier);
     }
 
