@@ -10,7 +10,8 @@ write_queues() {
 # A redelivery reads the headers of each dead letter, and compares the dead letter with its original.
 check_redelivery() { # JOBS
   quietly "$checker" dead-letter redeliver "dead-jobs$round" --yes
-  equal "redelivered jobs" "$1" "$(values "$checker" "unordered$round" | sed 's/.*behind-locked //')"
+  # The release prints the redeliveries of every group.
+  equal "redelivered jobs" "$1" "$(values old "unordered$round" | sed 's/.*behind-locked //')"
 }
 
 check_upgraded_queues() {

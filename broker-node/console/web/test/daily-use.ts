@@ -148,7 +148,9 @@ const deadLetters: Scenario = async (cluster, user) => {
   await user.sees("45 more cannot be redelivered");
   await user.press("Redeliver all");
   await user.sees("No dead letters to show");
-  assert.equal(await cluster.run("consume parcels --until-end"), "heavy\nheavy\n");
+  assert.equal(await cluster.run("consume parcels --until-end"), "heavy\n");
+  assert.equal(await cluster.run("consume parcels --group shipping --until-end"), "heavy\nheavy\n");
+  await cluster.call("GroupService/DeleteGroup", { group: "shipping" });
 
   await user.press("First page");
   await user.page.getByRole("checkbox").nth(3).check();
@@ -157,7 +159,7 @@ const deadLetters: Scenario = async (cluster, user) => {
   await user.sees("49 pending dead letters");
   await user.press("All");
   await user.seesIn("Dead letters", "resolved");
-  await cluster.call("GroupService/DeleteGroup", { group: "parcels.dead.resolved" });
+  await cluster.call("AdminService/DeleteTopic", { name: "parcels.dead" });
 };
 
 const fields: Scenario = async (cluster, user) => {
@@ -210,7 +212,8 @@ const attention: Scenario = async (cluster, user) => {
     await user.glance();
     assert.doesNotMatch(await user.region("Dead letters").innerText(), /tickets/);
   });
-  for (const group of ["desk", "tickets.dlq.resolved"]) await cluster.call("GroupService/DeleteGroup", { group });
+  await cluster.call("GroupService/DeleteGroup", { group: "desk" });
+  await cluster.call("AdminService/DeleteTopic", { name: "tickets.dlq" });
 };
 
 const clusterDefaults: Scenario = async (cluster, user) => {

@@ -28,9 +28,6 @@ public final class GroupExpiry {
     /** The checkpoints of mirrors and restores. Without them, a copy cannot resume. */
     private static final String COPY_PREFIX = "thalweg-copy-";
 
-    /** The resolved letters of a dead-letter topic, which would otherwise be redelivered again. */
-    private static final String RESOLVED_SUFFIX = ".resolved";
-
     private final GroupShard shard;
     private @Nullable GroupId lastVisited;
 
@@ -75,7 +72,7 @@ public final class GroupExpiry {
                 || shard.size(id) > 0
                 || shard.pendingOffsets().hasGroup(id)
                 || id.value().startsWith(COPY_PREFIX)
-                || id.value().endsWith(RESOLVED_SUFFIX);
+                || id.value().endsWith(ResolvedGroups.SUFFIX);
     }
 
     private void count(

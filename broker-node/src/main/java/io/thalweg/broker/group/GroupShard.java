@@ -372,8 +372,12 @@ public final class GroupShard {
         if (size(groupId) > 0) {
             return GroupDecision.refused(GroupRejection.notEmpty(groupId, size(groupId)));
         }
-        var decision = new DecisionBuilder();
         ConsumerGroup group = group(groupId);
+        GroupRejection refusal = ResolvedGroups.refusalOfDeletion(group, _ -> true, catalog);
+        if (refusal != null) {
+            return GroupDecision.refused(refusal);
+        }
+        var decision = new DecisionBuilder();
         List.copyOf(group.offsets().keySet()).forEach(partition -> group.forgetOffset(partition, decision));
         group.setConsumerType(false, decision);
         pending.discard(groupId, pending.among(groupId, Set.of()), decision);
@@ -393,6 +397,10 @@ public final class GroupShard {
         Set<TopicId> kept = subscribedAmong(groupId, partitions);
         var decision = new DecisionBuilder();
         ConsumerGroup group = group(groupId);
+        GroupRejection refusal = ResolvedGroups.refusalOfDeletion(group, partitions::contains, catalog);
+        if (refusal != null) {
+            return GroupDecision.refused(refusal);
+        }
         List<PartitionId> removed = partitions.stream()
                 .filter(partition -> !kept.contains(partition.topic()))
                 .sorted(PartitionOrder.BY_TOPIC_AND_INDEX)

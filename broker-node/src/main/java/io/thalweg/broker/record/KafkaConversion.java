@@ -1,6 +1,7 @@
 package io.thalweg.broker.record;
 
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 
 /**
  * What a Kafka client gets of a stored batch that it cannot read as it is: uncompressed batches of Kafka's, whole, one
@@ -23,14 +24,15 @@ public record KafkaConversion(ByteBuffer batches, int records, long nextOffset) 
      * @param fromOffset records below it are left out
      * @param maxBytes about as much is converted, and one record at least. What is left of a compressed batch has to be
      *     unpacked again by the next call, so give room.
+     * @param omitted selects further records to leave out
      * @throws MalformedBatchException if the first wanted record cannot be read. If a later one cannot, the conversion
      *     ends before it.
      */
-    public static KafkaConversion of(RecordBatch stored, long fromOffset, int maxBytes) {
+    public static KafkaConversion of(RecordBatch stored, long fromOffset, int maxBytes, Predicate<RecordWalk> omitted) {
         Pieces pieces = new Pieces(stored, Math.min(maxBytes, stored.length()));
         try (RecordWalk walk = RecordWalk.of(stored)) {
             while (walk.next()) {
-                if (walk.offset() < fromOffset) {
+                if (walk.offset() < fromOffset || omitted.test(walk)) {
                     continue;
                 }
                 if (pieces.records > 0 && pieces.sizeWith(walk) > maxBytes) {

@@ -2,6 +2,7 @@ package io.thalweg.broker.record;
 
 import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
+import java.util.function.Predicate;
 import java.util.zip.CRC32;
 import org.jspecify.annotations.Nullable;
 
@@ -48,14 +49,15 @@ public final class MessageSets {
      * As {@link KafkaConversion#of}, but returns uncompressed messages. They have no headers, and in format 0 no
      * timestamps.
      */
-    public static KafkaConversion of(RecordBatch stored, int format, long fromOffset, int maxBytes) {
+    public static KafkaConversion of(
+            RecordBatch stored, int format, long fromOffset, int maxBytes, Predicate<RecordWalk> omitted) {
         SectionWriter writer = new SectionWriter(Math.max(0, Math.min(maxBytes, stored.length())));
         int records = 0;
         long nextOffset = stored.nextOffset();
         long lastOffset = 0;
         try (RecordWalk walk = RecordWalk.of(stored)) {
             while (walk.next()) {
-                if (walk.offset() < fromOffset) {
+                if (walk.offset() < fromOffset || omitted.test(walk)) {
                     continue;
                 }
                 if (records > 0 && writer.size() + entryBytes(walk, format) > maxBytes) {

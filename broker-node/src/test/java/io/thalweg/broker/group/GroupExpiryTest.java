@@ -132,6 +132,17 @@ final class GroupExpiryTest {
     }
 
     @Test
+    void shouldDeleteTheResolvedLettersOfATopicOnlyWithThatTopic() {
+        var resolved = new GroupId(ORDERS.name() + ".resolved");
+        table.keep(shard.onReset(resolved, AT_7));
+
+        table.keep(shard.onDelete(resolved));
+        table.keep(shard.onDeleteOffsets(resolved, AT_7.keySet()));
+
+        assertThat(shard.offsets(resolved, Set.of())).hasSameSizeAs(AT_7);
+    }
+
+    @Test
     void shouldSpreadTheVisitsAndDeletionsOfManyGroupsOverTicks() {
         for (int index = 0; index < 3 * GroupExpiry.MAX_GROUPS_PER_TICK; index++) {
             table.keep(shard.onReset(new GroupId("request-" + index), AT_7));

@@ -34,7 +34,7 @@ class KafkaConversionTest {
     void shouldWriteOfNativeRecordsTheBytesThatKafkasLibraryWrites(Codec codec) {
         RecordBatch batch = stamped(BatchFixtures.threeRecords().codec(codec));
 
-        KafkaConversion converted = KafkaConversion.of(batch, 0, 1 << 20);
+        KafkaConversion converted = KafkaConversion.of(batch, 0, 1 << 20, _ -> false);
 
         assertThat(converted.batches())
                 .isEqualTo(sent(Codec.NONE, threeRecords()).putLong(0, 100).putInt(12, 12));
@@ -44,7 +44,7 @@ class KafkaConversionTest {
 
     @Test
     void shouldLeaveOutRecordsBelowTheWantedOffset() {
-        KafkaConversion converted = KafkaConversion.of(stamped(BatchFixtures.threeRecords()), 101, 1 << 20);
+        KafkaConversion converted = KafkaConversion.of(stamped(BatchFixtures.threeRecords()), 101, 1 << 20, _ -> false);
 
         assertThat(read(converted.batches()))
                 .isEqualTo(placed(101, threeRecords().subList(1, 3)));
@@ -57,8 +57,8 @@ class KafkaConversionTest {
         records.forEach(each -> builder.add(new PlainRecord(each.key(), each.value(), List.of(), each.timestamp())));
         RecordBatch batch = stamped(builder);
 
-        KafkaConversion first = KafkaConversion.of(batch, 100, 3 << 20);
-        KafkaConversion rest = KafkaConversion.of(batch, first.nextOffset(), 3 << 20);
+        KafkaConversion first = KafkaConversion.of(batch, 100, 3 << 20, _ -> false);
+        KafkaConversion rest = KafkaConversion.of(batch, first.nextOffset(), 3 << 20, _ -> false);
 
         assertThat(first.batches().remaining()).isBetween(3_000_000, 3 << 20);
         assertThat(MemoryRecords.readableRecords(first.batches()).batches())
@@ -66,7 +66,7 @@ class KafkaConversionTest {
         List<Placed> all = new ArrayList<>(read(first.batches()));
         all.addAll(read(rest.batches()));
         assertThat(all).isEqualTo(placed(100, records));
-        assertThat(KafkaConversion.of(batch, 120, 1).nextOffset()).isEqualTo(121);
+        assertThat(KafkaConversion.of(batch, 120, 1, _ -> false).nextOffset()).isEqualTo(121);
     }
 
     @Test
@@ -75,11 +75,12 @@ class KafkaConversionTest {
         RecordBatch batch = RecordBatch.wrap(
                 bytes.putInt(BatchHeader.RECORD_COUNT_OFFSET, 4).putInt(BatchHeader.LAST_OFFSET_DELTA_OFFSET, 3));
 
-        KafkaConversion converted = KafkaConversion.of(batch, 100, 1 << 20);
+        KafkaConversion converted = KafkaConversion.of(batch, 100, 1 << 20, _ -> false);
 
         assertThat(read(converted.batches())).isEqualTo(placed(100, threeRecords()));
         assertThat(converted.nextOffset()).isEqualTo(103);
-        assertThatThrownBy(() -> KafkaConversion.of(batch, 103, 1 << 20)).isInstanceOf(MalformedBatchException.class);
+        assertThatThrownBy(() -> KafkaConversion.of(batch, 103, 1 << 20, _ -> false))
+                .isInstanceOf(MalformedBatchException.class);
     }
 
     @ParameterizedTest
@@ -96,8 +97,9 @@ class KafkaConversionTest {
         assertThat(sparse.maxCreateTimeMillis()).isEqualTo(TIME + 6);
         assertThat(read(fetched(sparse))).isEqualTo(kept);
         assertThat(walked(sparse)).isEqualTo(kept);
-        assertThat(read(KafkaConversion.of(sparse, 102, 1 << 20).batches())).isEqualTo(kept.subList(1, 3));
-        assertThat(KafkaConversion.of(sparse, 107, 1 << 20))
+        assertThat(read(KafkaConversion.of(sparse, 102, 1 << 20, _ -> false).batches()))
+                .isEqualTo(kept.subList(1, 3));
+        assertThat(KafkaConversion.of(sparse, 107, 1 << 20, _ -> false))
                 .isEqualTo(new KafkaConversion(ByteBuffer.allocate(0), 0, 109));
     }
 

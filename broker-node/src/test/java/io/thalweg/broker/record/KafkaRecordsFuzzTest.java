@@ -81,7 +81,7 @@ final class KafkaRecordsFuzzTest implements FuzzRules {
     private static void compare(RecordBatch batch, RecordBatch converted) {
         List<Placed> theirs = KafkaLibrary.read(KafkaLibrary.fetched(batch));
         assertThat(KafkaLibrary.read(
-                        KafkaConversion.of(batch, 0, 2 * MOST_BYTES).batches()))
+                        KafkaConversion.of(batch, 0, 2 * MOST_BYTES, _ -> false).batches()))
                 .isEqualTo(theirs);
         assertThat(KafkaLibrary.walked(converted)).isEqualTo(KafkaLibrary.walked(batch));
     }

@@ -25,7 +25,7 @@ final class LogAppendTimeTest {
 
         assertThat(BatchValidator.validateStored(batch, SEED)).isInstanceOf(BatchCheck.Sound.class);
         assertThat(batch.maxCreateTimeMillis()).isEqualTo(APPENDED);
-        assertAppendTime(KafkaConversion.of(batch, 11, 1 << 20).batches());
+        assertAppendTime(KafkaConversion.of(batch, 11, 1 << 20, _ -> false).batches());
         NativeConversion conversion = new NativeConversion(SEED, 10, 1 << 20, batch.length());
         conversion.add(batch);
         // Native clients know nothing of the flag: they add the base time and the delta.
@@ -45,7 +45,7 @@ final class LogAppendTimeTest {
         assertAppendTime(KafkaLibrary.fetched(KafkaLibrary.only(batch, SEED, 11L)));
         assertAppendTime(KafkaLibrary.fetched(KafkaLibrary.only(copy, SEED, 11L)));
         assertAppendTime(KafkaLibrary.fetched(CopiedBatches.copyFrom(11, batch, SEED)));
-        assertAppendTime(KafkaConversion.of(copy, 10, 1 << 20).batches());
+        assertAppendTime(KafkaConversion.of(copy, 10, 1 << 20, _ -> false).batches());
     }
 
     @Test

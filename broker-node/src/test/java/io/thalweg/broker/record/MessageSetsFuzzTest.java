@@ -66,8 +66,8 @@ final class MessageSetsFuzzTest implements FuzzRules {
         batch.stamp(100, 1, 0);
         assertThat(BatchValidator.validateStored(batch, SEED)).isInstanceOf(BatchCheck.Sound.class);
         assertThat(batch.codecId() != Codec.NONE.id()).isEqualTo(compressed);
-        assertThat(KafkaLibrary.read(
-                        MessageSets.of(batch, 1, 0, Integer.MAX_VALUE).batches()))
+        assertThat(KafkaLibrary.read(MessageSets.of(batch, 1, 0, Integer.MAX_VALUE, _ -> false)
+                        .batches()))
                 .isEqualTo(KafkaLibrary.read(KafkaLibrary.fetched(batch)));
     }
 }

@@ -79,10 +79,11 @@ final class MessageSetsTest {
             ByteBuffer head = messages(format, 10, Codec.NONE, List.of(first));
             ByteBuffer tombstone = messages(format, 12, Codec.NONE, three.subList(2, 3));
 
-            assertThat(MessageSets.of(sparse, format, 10, MAX_BYTES))
+            assertThat(MessageSets.of(sparse, format, 10, MAX_BYTES, _ -> false))
                     .isEqualTo(new KafkaConversion(joined(head, tombstone), 2, 13));
-            assertThat(MessageSets.of(sparse, format, 10, 1)).isEqualTo(new KafkaConversion(head, 1, 12));
-            assertThat(MessageSets.of(sparse, format, 11, 1)).isEqualTo(new KafkaConversion(tombstone, 1, 13));
+            assertThat(MessageSets.of(sparse, format, 10, 1, _ -> false)).isEqualTo(new KafkaConversion(head, 1, 12));
+            assertThat(MessageSets.of(sparse, format, 11, 1, _ -> false))
+                    .isEqualTo(new KafkaConversion(tombstone, 1, 13));
         }
     }
 
@@ -90,7 +91,7 @@ final class MessageSetsTest {
     void shouldConvertNoMoreOfABatchThanWasAskedFor() throws Exception {
         RecordBatch stored = KafkaLibrary.stored(KafkaLibrary.sent(Codec.GZIP, records(1_000, 10_000)), SEED, 0);
 
-        KafkaConversion part = Allocation.within(MAX_BYTES, () -> MessageSets.of(stored, 1, 500, 50_000));
+        KafkaConversion part = Allocation.within(MAX_BYTES, () -> MessageSets.of(stored, 1, 500, 50_000, _ -> false));
 
         assertThat(part.nextOffset()).isEqualTo(504);
     }

@@ -263,7 +263,7 @@ final class ConsoleIT {
 
         assertThat(applied).isEqualTo(plan);
         assertThat(repeated.get("sources")).isEmpty();
-        assertThat(CommandRun.of("consume", "jobs", "--until-end", "--bootstrap", bootstrap)
+        assertThat(CommandRun.of("consume", "jobs", "--group", "workers", "--until-end", "--bootstrap", bootstrap)
                         .lines())
                 .containsExactly("job 0", "job 1", "job 2", "late", "job 0", "job 2", "job 1");
         assertThat(CommandRun.of("dead-letter", "list", "jobs.dead", "-o", "json", "--bootstrap", bootstrap)

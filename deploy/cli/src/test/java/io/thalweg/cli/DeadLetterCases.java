@@ -20,6 +20,7 @@ import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.concurrent.CopyOnWriteArrayList;
 import java.util.concurrent.atomic.AtomicBoolean;
@@ -82,6 +83,23 @@ interface DeadLetterCases {
             await().atMost(Duration.ofMinutes(1)).until(() -> shipped.contains("end[]") && audited.contains("end"));
             assertThat(shipped).containsExactly("c[shop=north]", "a[shop=north]", "d[shop=north]", "end[]");
             assertThat(audited).hasSize(5);
+            assertThat(run("consume parcels --until-end").lines()).hasSize(5);
+            assertThat(run("consume parcels --group export --until-end").lines())
+                    .hasSize(5);
+            try (var consumer = client.consumer(Serdes.string(), Serdes.string())
+                    .group("billing")
+                    .build()) {
+                List<Long> offsets = new ArrayList<>();
+                consumer.subscribe(List.of("parcels"));
+                while (offsets.size() < 5) {
+                    consumer.poll(Duration.ofSeconds(1)).forEach(record -> offsets.add(record.offset()));
+                }
+                assertThat(offsets).map(offset -> offset - offsets.getFirst()).containsExactly(0L, 1L, 2L, 3L, 7L);
+            }
+
+            run("group delete parcels.dead.resolved").ended(4, "would be redelivered again");
+            run("group delete parcels.dead --prefix --yes").ended(0, "0 deleted");
+            assertThat(waiting()).isEmpty();
         }
     }
 
@@ -107,7 +125,9 @@ interface DeadLetterCases {
 
         run("dead-letter redeliver packed.dead --yes").ended(0, "3 sent back");
 
-        assertThat(run("consume packed --from 3 --until-end").ended(0).out()).containsSubsequence(values);
+        assertThat(run("consume packed --group workers --until-end").ended(0).lines())
+                .hasSize(6)
+                .endsWith(values.toArray(String[]::new));
     }
 
     @Test
@@ -125,7 +145,8 @@ interface DeadLetterCases {
             run("dead-letter redeliver bank.dead --yes --to balances").ended(4, "0 sent back", "TOPIC_COMPACTED");
 
             assertThat(run("consume balances --until-end").lines()).containsExactly("old", "new");
-            assertThat(run("consume transfers --until-end").lines()).containsExactly("t1", "t1");
+            assertThat(run("consume transfers --group workers --until-end").lines())
+                    .containsExactly("t1", "t1");
             assertThat(run("dead-letter list bank.dead -o json").json()).hasSize(1);
         }
     }
@@ -167,7 +188,8 @@ interface DeadLetterCases {
             assertThat(run("consume payroll --until-end").lines()).containsExactly("100");
 
             run("dead-letter redeliver wages.dead 0:1 --yes --to payroll").ended(0, "1 sent back");
-            assertThat(run("consume payroll --until-end").lines()).containsExactly("100", "998");
+            assertThat(run("consume payroll --group workers --until-end").lines())
+                    .containsExactly("100", "998");
         }
     }
 
@@ -185,7 +207,7 @@ interface DeadLetterCases {
             run("dead-letter redeliver scans.dead --error disk --yes --to scans")
                     .ended(0, "1 sent back");
 
-            assertThat(run("consume scans --until-end").lines()).containsExactly("image", "image");
+            assertThat(run("consume scans --group workers --until-end").lines()).containsExactly("image", "image");
         }
     }
 

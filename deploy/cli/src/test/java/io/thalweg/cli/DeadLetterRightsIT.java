@@ -39,10 +39,12 @@ final class DeadLetterRightsIT {
             asAnn(cluster, "redeliver dead --yes").ended(4, "FORBIDDEN", "--to TOPIC");
             asAnn(cluster, "redeliver dead --yes --to parcels").ended(0);
             assertThat(asAnn(cluster, "list dead").ended(0).json()).isEmpty();
-            assertThat(cluster.run("consume parcels --from earliest --until-end")
+            assertThat(cluster.run("consume parcels --group shipping --until-end")
                             .ended(0)
                             .lines())
-                    .hasSize(3);
+                    .singleElement()
+                    .asString()
+                    .contains("tea");
         }
     }
 

@@ -8,6 +8,7 @@ import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.MessageSets;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
+import io.thalweg.broker.record.RedeliveryFilter;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
@@ -20,7 +21,8 @@ import thalweg.shaded.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Collects what a Kafka client gets of one partition's stored batches. Kafka records are passed on untouched behind a
- * new header, others are converted, and the brokers' control batches are left out.
+ * new header, others are converted, and the brokers' control batches are left out. So are redelivered dead letters,
+ * because a fetch names no group, and Kafka's consumer groups write no dead letters.
  */
 final class KafkaBatches {
 
@@ -28,6 +30,7 @@ final class KafkaBatches {
     private static final long MARKER_PRODUCER_ID = Long.MAX_VALUE;
 
     private final RecordBuffers buffers = new RecordBuffers();
+    private final RedeliveryFilter redeliveries;
     private final int maxBytes;
     private final boolean readsZstd;
     private final @Nullable OldFetch old;
@@ -38,13 +41,12 @@ final class KafkaBatches {
     private int convertedRecords;
     private boolean full;
 
-    /** @param maxBytes exceeded only by the first batch */
-    KafkaBatches(long offset, int maxBytes, boolean readsZstd) {
-        this(offset, maxBytes, readsZstd, null);
-    }
-
-    /** @param old makes the result a message set instead */
-    KafkaBatches(long offset, int maxBytes, boolean readsZstd, @Nullable OldFetch old) {
+    /**
+     * @param maxBytes exceeded only by the first batch
+     * @param old makes the result a message set instead
+     */
+    KafkaBatches(String topic, long offset, int maxBytes, boolean readsZstd, @Nullable OldFetch old) {
+        this.redeliveries = new RedeliveryFilter(topic, null);
         this.old = old;
         this.nextOffset = offset;
         this.sentEnd = offset;
@@ -100,8 +102,8 @@ final class KafkaBatches {
         try {
             int room = maxBytes - buffers.sizeInBytes();
             KafkaConversion converted = old == null
-                    ? KafkaConversion.of(batch, nextOffset, room)
-                    : MessageSets.of(batch, old.format(), nextOffset, room);
+                    ? KafkaConversion.of(batch, nextOffset, room, redeliveries::omits)
+                    : MessageSets.of(batch, old.format(), nextOffset, room, redeliveries::omits);
             if (old != null && !isEmpty() && converted.batches().remaining() > room) {
                 full = true;
                 return;

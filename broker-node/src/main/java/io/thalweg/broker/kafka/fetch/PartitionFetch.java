@@ -255,7 +255,7 @@ final class PartitionFetch {
             if (inFiles != null) {
                 return fill(inFiles, isFirst ? Integer.MAX_VALUE : room);
             }
-            KafkaBatches batches = new KafkaBatches(offset, maxBytes, readsZstd, old);
+            KafkaBatches batches = new KafkaBatches(topic().name(), offset, maxBytes, readsZstd, old);
             CommittedBatches early = ahead.take(range, positions.leaderEpoch(), memory);
             if (early != null) {
                 batches.add(early);

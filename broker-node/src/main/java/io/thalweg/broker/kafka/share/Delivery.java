@@ -5,6 +5,7 @@ import io.thalweg.broker.record.KafkaConversion;
 import io.thalweg.broker.record.KafkaHeader;
 import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RedeliveryFilter;
 import io.thalweg.broker.record.SparseKafkaBatch;
 import io.thalweg.broker.runtime.share.Acquired;
 import io.thalweg.broker.share.Acknowledgement;
@@ -28,6 +29,7 @@ final class Delivery {
 
     private final Acquired acquired;
     private final LockClaim claim;
+    private final RedeliveryFilter redeliveries;
     private final RecordBuffers buffers = new RecordBuffers();
     private final List<AcquiredRecords> ranges = new ArrayList<>();
     private final List<Acknowledgement> unsent = new ArrayList<>();
@@ -35,8 +37,9 @@ final class Delivery {
     private int records;
     private int convertedRecords;
 
-    private Delivery(Acquired acquired, String member) {
+    private Delivery(Acquired acquired, String member, RedeliveryFilter redeliveries) {
         this.acquired = acquired;
+        this.redeliveries = redeliveries;
         this.claim = new LockClaim.Member(member);
     }
 
@@ -48,8 +51,9 @@ final class Delivery {
     }
 
     /** @param maxBytes limits the conversion of native batches, which may be much larger when decompressed */
-    static Delivery of(Acquired acquired, String member, int maxBytes, boolean logAppendTime) {
-        var delivery = new Delivery(acquired, member);
+    static Delivery of(
+            Acquired acquired, String member, RedeliveryFilter redeliveries, int maxBytes, boolean logAppendTime) {
+        var delivery = new Delivery(acquired, member, redeliveries);
         for (Acquired.Part part : acquired.parts()) {
             if (part instanceof Acquired.Single single) {
                 delivery.add(single, logAppendTime);
@@ -63,6 +67,10 @@ final class Delivery {
     }
 
     private void add(Acquired.Single single, boolean logAppendTime) {
+        if (redeliveries.omits(single.record())) {
+            unsent.add(outcome(single.offset(), single.offset(), ShareOutcome.ACCEPT, ""));
+            return;
+        }
         if (sparse != null && !sparse.accepts(single.offset(), single.record())) {
             closeSparse();
         }
@@ -98,13 +106,25 @@ final class Delivery {
     private void convert(Acquired.WholeBatch whole, int maxBytes) {
         RecordBatch batch = whole.batch();
         try {
-            KafkaConversion converted = KafkaConversion.of(batch, batch.baseOffset(), maxBytes);
-            long next = batch.baseOffset() + converted.records();
+            List<Long> omitted = new ArrayList<>();
+            KafkaConversion converted = KafkaConversion.of(
+                    batch,
+                    batch.baseOffset(),
+                    maxBytes,
+                    walk -> redeliveries.omits(walk) && omitted.add(walk.offset()));
+            long next = converted.nextOffset();
             if (converted.records() > 0) {
                 buffers.add(converted.batches());
                 convertedRecords += converted.records();
-                list(batch.baseOffset(), next - 1, whole.deliveryCount());
             }
+            omitted.removeIf(offset -> offset >= next);
+            long first = batch.baseOffset();
+            for (long offset : omitted) {
+                list(first, offset - 1, whole.deliveryCount());
+                unsent.add(outcome(offset, offset, ShareOutcome.ACCEPT, ""));
+                first = offset + 1;
+            }
+            list(first, next - 1, whole.deliveryCount());
             if (next <= batch.lastOffset()) {
                 unsent.add(outcome(next, batch.lastOffset(), ShareOutcome.UNLOCK, ""));
             }
@@ -116,6 +136,9 @@ final class Delivery {
     }
 
     private void list(long firstOffset, long lastOffset, int deliveryCount) {
+        if (lastOffset < firstOffset) {
+            return;
+        }
         short count = (short) Math.min(deliveryCount, Short.MAX_VALUE);
         AcquiredRecords last = ranges.isEmpty() ? null : ranges.get(ranges.size() - 1);
         if (last != null && last.lastOffset() + 1 == firstOffset && last.deliveryCount() == count) {
@@ -148,6 +171,11 @@ final class Delivery {
     /** The acknowledgements that end the locks of the records which are not sent. */
     List<Acknowledgement> unsent() {
         return unsent;
+    }
+
+    /** Whether a batch could not be decoded. */
+    boolean hasDamage() {
+        return unsent.stream().anyMatch(each -> each.outcome() == ShareOutcome.RELEASE);
     }
 
     /** The acknowledgements that return the other records, if the response cannot be sent after all. */

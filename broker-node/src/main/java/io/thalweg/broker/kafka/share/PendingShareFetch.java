@@ -1,5 +1,6 @@
 package io.thalweg.broker.kafka.share;
 
+import io.thalweg.broker.record.RedeliveryFilter;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.runtime.share.AcquireRequest;
 import io.thalweg.broker.runtime.share.ShareAccess;
@@ -159,11 +160,12 @@ final class PendingShareFetch {
         acquiring = true;
         String member = session.member().id();
         int room = maxBytes - bytes;
+        RedeliveryFilter redeliveries = readable.redeliveries(partition);
         boolean logAppendTime = readable.hasLogAppendTime(partition);
         access.acquire(new AcquireRequest(
                         session.key(partition), member, limits.maxRecords() - records, room, 0, limits.mayExceed()))
                 .thenCompose(acquired -> CompletableFuture.supplyAsync(
-                        () -> Delivery.of(acquired, member, room, logAppendTime),
+                        () -> Delivery.of(acquired, member, redeliveries, room, logAppendTime),
                         Delivery.isCheap(acquired) ? Runnable::run : port::offload))
                 .whenCompleteAsync((delivery, problem) -> onAcquired(partition, delivery, problem), port::execute);
     }
@@ -182,7 +184,7 @@ final class PendingShareFetch {
                 records += delivery.records();
                 bytes += delivery.buffers().sizeInBytes();
                 port.onDelivery(partition, delivery);
-            } else if (delivery.unsent().isEmpty()) {
+            } else if (!delivery.hasDamage()) {
                 empty.add(partition);
             } else {
                 errors.put(partition, new PartitionError(Errors.CORRUPT_MESSAGE, "A batch cannot be decoded."));

@@ -2,6 +2,7 @@ package io.thalweg.broker.kafka.share;
 
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.record.RedeliveryFilter;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
@@ -70,6 +71,11 @@ final class ReadablePartitions {
     boolean hasLogAppendTime(NamedPartition named) {
         Topic topic = image.get().topic(KafkaIds.topicId(named.topic()));
         return topic != null && topic.config().timestampType() == TimestampType.LOG_APPEND_TIME;
+    }
+
+    RedeliveryFilter redeliveries(NamedPartition named) {
+        Topic topic = image.get().topic(KafkaIds.topicId(named.topic()));
+        return new RedeliveryFilter(topic == null ? "" : topic.name(), group.value());
     }
 
     /** Returns null unless another broker with the request's listener leads the partition. */

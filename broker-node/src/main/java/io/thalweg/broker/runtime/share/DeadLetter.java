@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.share;
 
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordHeader;
+import io.thalweg.broker.record.RedeliveryFilter;
 import io.thalweg.broker.share.DyingRecord;
 import io.thalweg.broker.share.ShareKey;
 import java.nio.ByteBuffer;
@@ -25,7 +26,6 @@ record DeadLetter(
         DyingRecord dying, long leaderEpoch, @Nullable PlainRecord original) {
     private static final String OURS = "thalweg.dead.";
     private static final String KAFKA = "__dlq.errors.";
-    private static final String REDELIVERY = "thalweg.redelivery";
     private static final int MAX_REFERENCE_KEY_BYTES = 128;
 
     /** Why the record was given up. The first two descriptions are Kafka's. */
@@ -84,7 +84,7 @@ record DeadLetter(
         List<RecordHeader> headers = new ArrayList<>();
         if (copy) {
             content.headers().stream()
-                    .filter(header -> !header.name().equals(REDELIVERY))
+                    .filter(header -> !header.name().equals(RedeliveryFilter.HEADER))
                     .forEach(headers::add);
         }
         String partition = Integer.toString(source.partition().index());

@@ -6,10 +6,14 @@ import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.KafkaLibrary;
+import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.record.RecordHeader;
+import io.thalweg.broker.record.RedeliveryFilter;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.stream.Stream;
 import org.apache.kafka.common.record.internal.MemoryRecords;
@@ -27,7 +31,7 @@ final class KafkaBatchesTest {
                 new BatchBuilder(SEED).add(new byte[1], new byte[1], 5).build();
         own.stamp(14, 12, 0);
         RecordBatch kafka = stored(Codec.LZ4, 10);
-        KafkaBatches batches = new KafkaBatches(11, 1 << 20, true);
+        KafkaBatches batches = new KafkaBatches("orders", 11, 1 << 20, true, null);
 
         batches.add(read(15, kafka, control, own));
 
@@ -38,8 +42,28 @@ final class KafkaBatchesTest {
     }
 
     @Test
+    void shouldOmitRedeliveredDeadLettersButNotCopiesOfTheirHeader() {
+        var builder = new BatchBuilder(SEED);
+        for (String target : List.of("orders/billing", "invoices/billing", "orders/audit")) {
+            var header = new RecordHeader(RedeliveryFilter.HEADER, StandardCharsets.UTF_8.encode(target));
+            builder.add(new PlainRecord(null, null, List.of(header), 5));
+        }
+        RecordBatch batch = builder.build();
+        batch.stamp(0, 12, 0);
+        KafkaBatches all = new KafkaBatches("orders", 0, 1 << 20, true, null);
+        KafkaBatches last = new KafkaBatches("orders", 2, 1 << 20, true, null);
+
+        all.add(read(3, batch));
+        last.add(read(3, batch));
+
+        assertThat(offsets(all)).containsExactly(1L);
+        assertThat(last.isEmpty()).isTrue();
+        assertThat(last.nextOffset()).isEqualTo(3);
+    }
+
+    @Test
     void shouldExceedItsBoundOnlyByTheFirstBatch() {
-        KafkaBatches batches = new KafkaBatches(0, 1, true);
+        KafkaBatches batches = new KafkaBatches("orders", 0, 1, true, null);
 
         batches.add(read(6, stored(Codec.NONE, 0), stored(Codec.NONE, 3)));
 
@@ -49,7 +73,7 @@ final class KafkaBatchesTest {
 
     @Test
     void shouldUnpackZstdForAClientThatCannot() {
-        KafkaBatches batches = new KafkaBatches(0, 1 << 20, false);
+        KafkaBatches batches = new KafkaBatches("orders", 0, 1 << 20, false, null);
 
         batches.add(read(3, stored(Codec.ZSTD, 0)));
 
@@ -59,7 +83,7 @@ final class KafkaBatchesTest {
 
     @Test
     void shouldSendNoBatchWithoutANewRecord() {
-        KafkaBatches batches = new KafkaBatches(1, 1 << 20, true);
+        KafkaBatches batches = new KafkaBatches("orders", 1, 1 << 20, true, null);
 
         batches.add(read(3, KafkaLibrary.only(stored(Codec.NONE, 0), SEED, 0L)));
 
@@ -69,7 +93,7 @@ final class KafkaBatchesTest {
 
     @Test
     void shouldMoveTheClientOverOffsetsWithoutRecords() {
-        KafkaBatches batches = new KafkaBatches(1, 1 << 20, true);
+        KafkaBatches batches = new KafkaBatches("orders", 1, 1 << 20, true, null);
 
         batches.skipTo(40);
 
@@ -81,7 +105,7 @@ final class KafkaBatchesTest {
 
     @Test
     void shouldMoveACommittedReaderOnByAMarker() {
-        KafkaBatches batches = new KafkaBatches(1, 1 << 20, true);
+        KafkaBatches batches = new KafkaBatches("orders", 1, 1 << 20, true, null);
 
         batches.skipByMarkerTo(40);
 
@@ -97,7 +121,7 @@ final class KafkaBatchesTest {
 
     @Test
     void shouldExpectTheNextFetchAfterTheLastBatchSent() {
-        KafkaBatches batches = new KafkaBatches(0, 1 << 20, true);
+        KafkaBatches batches = new KafkaBatches("orders", 0, 1 << 20, true, null);
 
         batches.add(read(9, stored(Codec.NONE, 0)));
 

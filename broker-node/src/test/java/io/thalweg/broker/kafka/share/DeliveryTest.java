@@ -9,11 +9,13 @@ import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordHeader;
 import io.thalweg.broker.record.RecordWalk;
+import io.thalweg.broker.record.RedeliveryFilter;
 import io.thalweg.broker.runtime.share.Acquired;
 import io.thalweg.codec.compression.Codec;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
+import java.util.stream.Stream;
 import org.apache.kafka.common.header.Header;
 import org.apache.kafka.common.record.internal.SimpleRecord;
 import org.jspecify.annotations.Nullable;
@@ -25,6 +27,7 @@ import thalweg.shaded.kafka.common.record.internal.MemoryRecords;
 final class DeliveryTest {
 
     private static final BatchSeed SEED = new BatchSeed(1, 2, 3);
+    private static final RedeliveryFilter FOR_MAIL = new RedeliveryFilter("mails", "mail");
 
     @Test
     void shouldSendSingleRecordsWithAllTheirFields() {
@@ -69,7 +72,7 @@ final class DeliveryTest {
                 new Acquired.Single(0, 1, PlainRecord.of(null, null, 800)),
                 new Acquired.Single(1, 1, PlainRecord.of(null, null, 900)));
 
-        ByteBuffer sent = bytes(Delivery.of(ScriptedLeader.acquired(parts), "m", 1 << 20, true));
+        ByteBuffer sent = bytes(Delivery.of(ScriptedLeader.acquired(parts), "m", FOR_MAIL, 1 << 20, true));
 
         assertThat(KafkaLibrary.read(sent))
                 .map(each -> each.content().timestamp())
@@ -102,6 +105,35 @@ final class DeliveryTest {
         assertThat(delivery.unsent()).map(ScriptedLeader::text).containsExactly("UNLOCK 2-4", "UNLOCK 6-9");
     }
 
+    @Test
+    void shouldAcceptAndNotSendTheRedeliveriesOfOtherGroups() {
+        var builder = new BatchBuilder(SEED).codec(Codec.GZIP);
+        Stream.of("mails/audit", "mails/mail", "mails/mail2", "other/audit", "mails/audit")
+                .forEach(target -> builder.add(redelivery(target)));
+        RecordBatch batch = builder.build();
+        batch.stamp(0, 12, 7);
+
+        Delivery delivery = deliver(
+                1 << 20,
+                new Acquired.WholeBatch(batch, 1),
+                new Acquired.Single(5, 1, redelivery("mails/audit")),
+                new Acquired.Single(6, 1, redelivery("mails/mail")));
+
+        assertThat(KafkaLibrary.read(bytes(delivery)))
+                .map(KafkaLibrary.Placed::offset)
+                .containsExactly(1L, 3L, 6L);
+        assertThat(ranges(delivery)).containsExactly("1-1 x1", "3-3 x1", "6-6 x1");
+        assertThat(delivery.unsent())
+                .map(ScriptedLeader::text)
+                .containsExactly("ACCEPT 0-0", "ACCEPT 2-2", "ACCEPT 4-4", "ACCEPT 5-5");
+        assertThat(delivery.hasDamage()).isFalse();
+    }
+
+    private static PlainRecord redelivery(String target) {
+        var header = new RecordHeader(RedeliveryFilter.HEADER, ByteBuffer.wrap(utf8(target)));
+        return new PlainRecord(null, null, List.of(header), 5);
+    }
+
     private static RecordBatch nativeBatch(long offset) {
         var builder = new BatchBuilder(SEED).codec(Codec.GZIP);
         while (builder.recordCount() < 5) {
@@ -113,7 +145,7 @@ final class DeliveryTest {
     }
 
     private static Delivery deliver(int maxBytes, Acquired.Part... parts) {
-        return Delivery.of(ScriptedLeader.acquired(List.of(parts)), "m", maxBytes, false);
+        return Delivery.of(ScriptedLeader.acquired(List.of(parts)), "m", FOR_MAIL, maxBytes, false);
     }
 
     private static ByteBuffer bytes(Delivery delivery) {

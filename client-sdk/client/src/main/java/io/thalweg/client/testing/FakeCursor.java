@@ -121,7 +121,9 @@ final class FakeCursor<K, V> {
                 position = Math.max(position, end);
                 return;
             }
-            records.add(deserialize(next));
+            if (!settings.skips(next.topic(), next.headers())) {
+                records.add(deserialize(next));
+            }
             position = next.offset() + 1;
         }
     }

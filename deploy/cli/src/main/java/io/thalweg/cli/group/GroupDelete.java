@@ -40,6 +40,7 @@ final class GroupDelete implements Callable<Integer> {
             if (many) {
                 List<String> names = cluster.await(client.admin().listGroups()).stream()
                         .map(GroupSummary::group)
+                        .filter(group -> !group.endsWith(".resolved"))
                         .toList();
                 byPrefix.run(name, names, client.admin()::deleteGroup, cluster, output, terminal);
                 return 0;

@@ -15,6 +15,7 @@ import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.Isolation;
 import io.thalweg.client.api.consumer.OffsetReset;
+import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
 import java.util.HashMap;
@@ -133,7 +134,8 @@ final class ConsumeCommand implements Callable<Integer> {
                 }
                 Predicate<ConsumerRecord<byte[], byte[]>> prints = start(client, consumer, wanted)
                         .and(keyFilter(formats.key()))
-                        .and(indexed::lacks);
+                        .and(indexed::lacks)
+                        .and(record -> !DeadLetter.isForOtherGroup(record, group == null ? "" : group));
                 if (lookedUp) {
                     ends.forEach(consumer::seek);
                 }
@@ -147,6 +149,8 @@ final class ConsumeCommand implements Callable<Integer> {
     private Consumer<byte[], byte[]> consumer(ThalwegClient client, OffsetReset reset) {
         ConsumerBuilder<byte[], byte[]> builder =
                 client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes()).reset(reset);
+        // The loop omits the redeliveries of other groups, so that it commits past them.
+        builder.includeRedeliveries();
         if (group != null) {
             builder.group(group);
         }

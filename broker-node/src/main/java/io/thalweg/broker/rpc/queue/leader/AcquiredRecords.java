@@ -5,6 +5,7 @@ import com.google.protobuf.UnsafeByteOperations;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordHeader;
+import io.thalweg.broker.record.RedeliveryFilter;
 import io.thalweg.broker.rpc.peer.PeerSettings;
 import io.thalweg.broker.runtime.share.AcquireRequest;
 import io.thalweg.broker.runtime.share.Acquired;
@@ -17,7 +18,6 @@ import io.thalweg.proto.v1.PeerQueueRequest;
 import io.thalweg.proto.v1.PeerQueueResponse;
 import io.thalweg.proto.v1.ReceivedRecord;
 import java.nio.ByteBuffer;
-import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.OptionalInt;
@@ -35,9 +35,6 @@ public final class AcquiredRecords {
 
     /** What the fields of a {@code ReceivedRecord} other than its content and its topic's name take at most. */
     private static final int FIELD_BYTES = Receipt.BYTES + 80;
-
-    /** {@code TOPIC/GROUP}: the record is a redelivered dead letter, which only that group is to process. */
-    private static final String REDELIVERY = "thalweg.redelivery";
 
     private final ShareAccess shares;
     private final Executor executor;
@@ -66,6 +63,7 @@ public final class AcquiredRecords {
         ShareKey key = request.key();
         var response = PeerQueueResponse.Records.newBuilder();
         List<Acknowledgement> unsent = new ArrayList<>();
+        var redeliveries = new RedeliveryFilter(topic, key.group().value());
         long total = 0;
         for (Acquired.Part part : acquired.parts()) {
             Acquired.Single single = (Acquired.Single) part;
@@ -82,7 +80,7 @@ public final class AcquiredRecords {
                     .setLockMillis(acquired.lockMillis())
                     .build();
             int size = bytes(record);
-            if (isForOtherGroup(single.record(), topic, key.group())) {
+            if (redeliveries.omits(single.record())) {
                 unsent.add(outcome(receipt, ShareOutcome.ACCEPT, ""));
             } else if (size > MAX_RECORD_BYTES) {
                 unsent.add(tooLarge(key.group(), topic, receipt, size));
@@ -101,19 +99,6 @@ public final class AcquiredRecords {
         }
         boolean limited = acquired.parts().size() >= request.maxRecords() || total > request.maxBytes() / 2;
         return response.setMore(limited).build();
-    }
-
-    /** The same rule as in the client's {@code DeadLetter}. A header that names another topic was merely copied. */
-    private static boolean isForOtherGroup(PlainRecord record, String topic, GroupId group) {
-        String target = "";
-        for (RecordHeader header : record.headers()) {
-            if (header.name().equals(REDELIVERY)) {
-                target = StandardCharsets.UTF_8
-                        .decode(header.value().duplicate())
-                        .toString();
-            }
-        }
-        return !target.isEmpty() && target.startsWith(topic + "/") && !target.equals(topic + "/" + group.value());
     }
 
     /** Only a compressed batch can hold such a record. Its deliveries fail, so it reaches the delivery limit. */

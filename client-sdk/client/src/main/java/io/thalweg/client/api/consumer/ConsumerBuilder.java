@@ -22,6 +22,7 @@ public final class ConsumerBuilder<K, V> {
     private Duration autoCommitInterval = Duration.ZERO;
     private @Nullable Duration maxPollInterval;
     private boolean leaveOnThreadExit = true;
+    private boolean allRedeliveries;
 
     /** Internal, and not part of the API. Get a builder from {@code ThalwegClient.consumer}. */
     public ConsumerBuilder(
@@ -57,6 +58,15 @@ public final class ConsumerBuilder<K, V> {
     /** Sets which records of transactions the consumer reads. Default {@link Isolation#READ_COMMITTED}. */
     public ConsumerBuilder<K, V> isolation(Isolation value) {
         isolation = Objects.requireNonNull(value, "the isolation must not be null");
+        return this;
+    }
+
+    /**
+     * Returns every redelivered dead letter, for a tool that inspects the log. By default, a consumer gets only those
+     * of its own group, and a consumer without a group gets none.
+     */
+    public ConsumerBuilder<K, V> includeRedeliveries() {
+        allRedeliveries = true;
         return this;
     }
 
@@ -143,7 +153,7 @@ public final class ConsumerBuilder<K, V> {
                         autoCommitInterval,
                         maxPollInterval,
                         leaveOnThreadExit);
-        FetchSettings fetch = new FetchSettings(maxPollRecords, bufferMemory, reset);
+        FetchSettings fetch = new FetchSettings(maxPollRecords, bufferMemory, reset, allRedeliveries);
         return factory.apply(new ConsumerSettings<>(keyDeserializer, valueDeserializer, fetch, isolation, membership));
     }
 }

@@ -8,8 +8,9 @@ import java.util.Objects;
  * @param maxPollRecords the maximum number of records that one poll returns
  * @param bufferMemory the maximum number of compressed bytes to prefetch
  * @param reset where to start without an offset
+ * @param allRedeliveries whether the consumer also gets the redelivered dead letters of other groups
  */
-public record FetchSettings(int maxPollRecords, long bufferMemory, OffsetReset reset) {
+public record FetchSettings(int maxPollRecords, long bufferMemory, OffsetReset reset, boolean allRedeliveries) {
     public FetchSettings {
         Objects.requireNonNull(reset, "reset must not be null");
         if (maxPollRecords < 1) {

@@ -4,6 +4,7 @@ import io.thalweg.client.api.Header;
 import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.ConsumerSettings;
 import io.thalweg.client.api.producer.ProducerRecord;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
@@ -37,9 +38,7 @@ public final class DeadLetter {
     public static final String DELIVERY_LIMIT = "delivery_limit";
 
     private static final String PREFIX = "thalweg.dead.";
-    /** The value is {@code TOPIC/GROUP}, so the header has no effect if it is copied to another topic. */
-    private static final String REDELIVERY = "thalweg.redelivery";
-
+    private static final String REDELIVERY = ConsumerSettings.REDELIVERY;
     private static final String DIGEST = PREFIX + "digest";
     private static final int MAX_MESSAGE_CHARS = 1_000;
     private static final int MAX_SHORT_MESSAGE_CHARS = 120;
@@ -137,10 +136,7 @@ public final class DeadLetter {
 
     /** Returns whether the record is a redelivery for a different group, which this group should skip. */
     public static boolean isForOtherGroup(ConsumerRecord<?, ?> record, String group) {
-        Header mark = record.headers().last(REDELIVERY);
-        return mark != null
-                && mark.text().startsWith(record.topic() + "/")
-                && !mark.text().equals(record.topic() + "/" + group);
+        return ConsumerSettings.isForOtherGroup(record.topic(), record.headers(), group);
     }
 
     /** Returns the headers without the {@link #redelivery()} marker. */
@@ -153,7 +149,7 @@ public final class DeadLetter {
     }
 
     /**
-     * The letter's content for the partition that its headers name, marked so that listeners of other groups skip it.
+     * The letter's content for the partition that its headers name, marked so that other groups skip it.
      * Anyone who may write to the dead-letter topic can forge those headers: check {@link #source()} first, or use
      * {@link #redelivery(ConsumerRecord)}. Producers reject a redelivery to a compacted or indexed topic.
      *
@@ -168,7 +164,7 @@ public final class DeadLetter {
     }
 
     /**
-     * The original record for its own partition, marked so that listeners of other groups skip it.
+     * The original record for its own partition, marked so that other groups skip it.
      *
      * @param original the record at {@link #sourceOffset()} of {@link #source()}
      * @throws IllegalArgumentException if the letter was not {@linkplain #isLetterOf made of} that record

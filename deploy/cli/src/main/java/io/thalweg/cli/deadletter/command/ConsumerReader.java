@@ -33,12 +33,16 @@ final class ConsumerReader implements PartitionReader, AutoCloseable {
 
     static ConsumerReader forRanges(ThalwegClient client, Duration timeout) {
         return new ConsumerReader(
-                client.consumer(Serdes.bytes(), Serdes.bytes()).build(), timeout);
+                client.consumer(Serdes.bytes(), Serdes.bytes())
+                        .includeRedeliveries()
+                        .build(),
+                timeout);
     }
 
     static ConsumerReader forSingleRecords(ThalwegClient client, Duration timeout) {
         return new ConsumerReader(
                 client.consumer(Serdes.bytes(), Serdes.bytes())
+                        .includeRedeliveries()
                         .bufferMemory(SINGLE_RECORD_PREFETCH_BYTES)
                         .build(),
                 timeout);

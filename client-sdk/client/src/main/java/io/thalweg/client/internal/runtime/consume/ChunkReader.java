@@ -84,7 +84,9 @@ final class ChunkReader<K, V> {
                 }
                 openBatch();
             } else if (moveTo(open)) {
-                recordLoaded = recordOffset >= cursor.position();
+                recordLoaded = recordOffset >= cursor.position()
+                        && (open.headerCount() == 0
+                                || !settings.skips(entry.partition().topic(), open.headers()));
             } else {
                 closeBatch();
             }

@@ -46,7 +46,8 @@ final class GroupEngine implements ListenerEngine {
             Function<ProducerSettings<?, ?>, TransactionWriter> writers) {
         String topic = settings.deadLetters();
         deadLetters = topic == null ? null : new DeadLetterTopic(topic, producers.get(), admin);
-        FetchSettings fetch = new FetchSettings(POLL_RECORDS, FETCH_BYTES, settings.reset());
+        // The processor skips the redeliveries of other groups, so that their offsets are committed.
+        FetchSettings fetch = new FetchSettings(POLL_RECORDS, FETCH_BYTES, settings.reset(), true);
         consumer = new PollConsumer<>(
                 core,
                 new ConsumerSettings<>(
