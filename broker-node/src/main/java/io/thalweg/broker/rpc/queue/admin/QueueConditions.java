@@ -73,7 +73,7 @@ public final class QueueConditions {
         return endsDeadLetters(before, after) && writesDeadLetters(queue, before);
     }
 
-    /** A consumer group's listener does not mark its topic, so this also uses names and settings, as pruning does. */
+    /** Not every writer of dead letters marks its topic, so this also uses names and settings, as pruning does. */
     static boolean looksLikeDeadLetterTopic(Topic topic) {
         TopicConfig config = topic.config();
         return config.acceptsDeadLetters()

@@ -5,6 +5,7 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicAlteration;
+import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.producer.Producer;
 import java.util.concurrent.CompletableFuture;
@@ -39,7 +40,14 @@ final class DeadLetterTopic {
     /** Asks before it creates, which needs fewer rights. A failure is only logged: good records need no such topic. */
     CompletableFuture<Void> prepare() {
         return admin.describeTopic(name)
-                .thenAccept(found -> {})
+                .thenCompose(found -> mark(admin, found).exceptionallyCompose(failure -> {
+                    LOG.warn(
+                            "retention may delete pending dead letters of topic {}, because it lacks {}=true: {}",
+                            name,
+                            QUEUE_SETTING,
+                            ThalwegException.from(failure).getMessage());
+                    return CompletableFuture.allOf();
+                }))
                 .exceptionallyCompose(failure -> recover(failure, ErrorReason.TOPIC_NOT_FOUND, this::create))
                 .exceptionallyCompose(failure -> {
                     LOG.warn(
@@ -58,22 +66,26 @@ final class DeadLetterTopic {
         return creation;
     }
 
-    /** Creates the topic of a queue, or lets brokers write to an existing one. An explicit setting is kept. */
+    /** Creates the topic of a queue, or lets brokers write to an existing one. */
     static CompletableFuture<Void> prepareForQueue(Admin admin, String name) {
         return admin.describeTopic(name)
-                .thenCompose(found -> found.config().containsKey(QUEUE_SETTING)
-                        ? CompletableFuture.allOf()
-                        : admin.alterTopic(TopicAlteration.of(name).config(QUEUE_SETTING, "true"))
-                                .thenAccept(altered -> LOG.info("set {}=true on topic {}", QUEUE_SETTING, name)))
-                .exceptionallyCompose(failure -> recover(
-                        failure,
-                        ErrorReason.TOPIC_NOT_FOUND,
-                        () -> createIfMissing(admin, newTopic(name).config(QUEUE_SETTING, "true"))));
+                .thenCompose(found -> mark(admin, found))
+                .exceptionallyCompose(failure ->
+                        recover(failure, ErrorReason.TOPIC_NOT_FOUND, () -> createIfMissing(admin, newTopic(name))));
+    }
+
+    /** The setting also makes retention keep pending letters. An explicit value is kept. */
+    private static CompletableFuture<Void> mark(Admin admin, TopicDescription topic) {
+        return topic.config().containsKey(QUEUE_SETTING)
+                ? CompletableFuture.allOf()
+                : admin.alterTopic(TopicAlteration.of(topic.name()).config(QUEUE_SETTING, "true"))
+                        .thenAccept(altered -> LOG.info("set {}=true on topic {}", QUEUE_SETTING, topic.name()));
     }
 
     /** A dead letter is larger than its record, and waits for a person whatever the cluster's defaults are. */
     private static NewTopic newTopic(String name) {
         return NewTopic.named(name)
+                .config(QUEUE_SETTING, "true")
                 .config("max.message.bytes", Integer.toString(8 << 20))
                 .config("cleanup.policy", "delete")
                 .config("retention.bytes", "-1")
