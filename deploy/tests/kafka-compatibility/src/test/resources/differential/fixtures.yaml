@@ -154,7 +154,14 @@ writable:
 sharing:
   start at the earliest offset:
     IncrementalAlterConfigs:
-      resources: [{resourceType: 32, resourceName: $g, configs: [{name: share.auto.offset.reset, value: earliest}]}]
+      resources:
+        - resourceType: 32
+          resourceName: $g
+          configs:
+            - {name: share.auto.offset.reset, value: earliest}
+            # Kafka's defaults, which Thalweg does not share.
+            - {name: share.delivery.count.limit, value: 5}
+            - {name: share.isolation.level, value: read_uncommitted}
   join as a share consumer:
     ShareGroupHeartbeat: {groupId: $g, memberId: $m, subscribedTopicNames: [$t]}
     until: {"assignment.topicPartitions[0].partitions": "[0, 1]"}

@@ -14,7 +14,7 @@ public record DyingRecord(
     public enum Reason {
         REJECTED,
         DELIVERY_LIMIT,
-        /** The record is scheduled for a time at which retention will have removed it. */
+        /** Retention removes the record before it is due, or before a worker has finished it. */
         DUE_AFTER_RETENTION
     }
 }

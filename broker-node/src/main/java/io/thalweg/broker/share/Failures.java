@@ -5,6 +5,7 @@ import io.thalweg.codec.retry.Backoff;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.stream.Stream;
 
 /** Decides what becomes of records that are not accepted: a back-off, a dead letter, a drop, or expiry. */
 final class Failures {
@@ -31,6 +32,8 @@ final class Failures {
 
     /** Below this offset, it is retention that has left holes in the log. */
     private long expiredEnd;
+
+    private long rescueEnd;
 
     Failures(UnfinishedRanges ranges, PageWrites writes, ShareTotals totals, ShareSettings settings) {
         this.ranges = ranges;
@@ -86,7 +89,9 @@ final class Failures {
     }
 
     private void revive(UnfinishedRange range) {
-        boolean early = range.reason == DyingRecord.Reason.DUE_AFTER_RETENTION;
+        // A scheduled record is a range of its own, and was never delivered.
+        boolean early =
+                range.reason == DyingRecord.Reason.DUE_AFTER_RETENTION && range.count() == 1 && range.deliveries == 0;
         range.failedWrites = 0;
         ranges.move(range, early ? State.SCHEDULED : State.WAITING, early ? range.dueMillis : 0, "");
         ranges.changed(range);
@@ -178,9 +183,38 @@ final class Failures {
         }
     }
 
-    void rejected(UnfinishedRange range, String message) {
-        countFailure(range, message);
-        giveUp(range, DyingRecord.Reason.REJECTED, message);
+    /** Frameworks reject a record for any exception, so only a queue that was given a limit may drop it. */
+    void rejected(UnfinishedRange range, Acknowledgement rejection, ShareTime now) {
+        if (settings.deadLetterTopic() == null && settings.deliveryLimit() == 0) {
+            released(range, rejection, now);
+            return;
+        }
+        countFailure(range, rejection.message());
+        giveUp(range, DyingRecord.Reason.REJECTED, rejection.message());
+    }
+
+    /** Retention is about to remove the records below this offset; see {@link #rescue}. */
+    void rescueBelow(long offset) {
+        rescueEnd = offset;
+        if (settings.deadLetterTopic() != null) {
+            giveUpForRetention(ranges.in(State.BACKING_OFF).stream().filter(range -> range.first < offset));
+        }
+    }
+
+    /** Makes dead letters of the available records that retention is about to remove. */
+    boolean rescue(long startOffset) {
+        if (startOffset >= rescueEnd || settings.deadLetterTopic() == null) {
+            rescueEnd = 0;
+            return false;
+        }
+        giveUpForRetention(ranges.available().stream().takeWhile(range -> range.first < rescueEnd));
+        return true;
+    }
+
+    private void giveUpForRetention(Stream<UnfinishedRange> doomed) {
+        for (UnfinishedRange range : doomed.toList()) {
+            giveUp(ranges.isolate(range, range.first, rescueEnd - 1), DyingRecord.Reason.DUE_AFTER_RETENTION, "");
+        }
     }
 
     private void countFailure(UnfinishedRange range, String message) {

@@ -124,7 +124,7 @@ final class Locks {
             switch (ack.outcome()) {
                 case ACCEPT -> ranges.remove(range, first, last);
                 case RELEASE -> failures.released(ranges.isolate(range, first, last), ack, now);
-                case REJECT -> failures.rejected(ranges.isolate(range, first, last), ack.message());
+                case REJECT -> failures.rejected(ranges.isolate(range, first, last), ack, now);
                 case UNLOCK -> failures.unlocked(ranges.isolate(range, first, last));
                 case RENEW -> {
                     int millis = Math.min(ack.delayMillis().orElse(0), ShareSettings.MAX_LOCK_MILLIS);

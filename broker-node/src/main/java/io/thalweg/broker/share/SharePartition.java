@@ -250,6 +250,16 @@ public final class SharePartition {
         skipTo(logStartOffset);
     }
 
+    /** Makes {@link #rescue} apply to the records below this offset, which retention is about to remove. */
+    public void rescueBelow(long offset) {
+        failures.rescueBelow(offset);
+    }
+
+    /** Turns those that are available into dead letters, and returns whether any are left to read or finish. */
+    public boolean rescue() {
+        return failures.rescue(startOffset());
+    }
+
     /** Finishes the records in a range that turn out not to exist, for example after compaction, even if locked. */
     public void removeMissing(long first, long last) {
         for (UnfinishedRange range : ranges.overlapping(first, last)) {

@@ -14,9 +14,8 @@ import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The settings of share groups. An unset setting has Kafka's default, and a group that is created through the native
- * API stores {@link #NATIVE_DEFAULTS}. Every method throws {@link ShareException} with
- * {@link ShareError#INVALID_SETTING} for an unknown name or an invalid value.
+ * The settings of share groups. The defaults are the same for both protocols, and never skip or drop a record. Every
+ * method throws {@link ShareException} with {@link ShareError#INVALID_SETTING} for an unknown name or an invalid value.
  *
  * <p>Stored settings may also have internal entries, which name the user who set a dead-letter setting. Clients can
  * neither set nor see them.
@@ -60,7 +59,10 @@ public final class ShareSettingCatalogue {
     /** Kafka's protocol carries a delivery count in 16 bits. */
     private static final ShareSetting NUMERIC_LIMIT = ShareSetting.count(DELIVERY_LIMIT, 5, 0, Short.MAX_VALUE, "");
 
-    /** Where the native API differs from Kafka's defaults. */
+    /**
+     * The defaults that differ from Kafka's. A group that is created through the native API stores them, which marks it
+     * as such, and keeps them in effect after a rollback to 0.6.0.
+     */
     public static final Map<String, String> NATIVE_DEFAULTS = Map.of(
             AUTO_OFFSET_RESET, "earliest",
             ISOLATION_LEVEL, "read_committed",
@@ -70,8 +72,7 @@ public final class ShareSettingCatalogue {
 
     /** Every setting, in order of their names. */
     public static final List<ShareSetting> ALL = List.of(
-            ShareSetting.flag(
-                    COPY_RECORD, false, "Whether a dead letter has the key, value and headers of its record."),
+            ShareSetting.flag(COPY_RECORD, true, "Whether a dead letter has the key, value and headers of its record."),
             new ShareSetting(
                     DEAD_LETTER_TOPIC,
                     ShareSetting.Type.STRING,
@@ -85,7 +86,7 @@ public final class ShareSettingCatalogue {
             ShareSetting.millis(
                     MAX_BACKOFF_MS, 30_000, 0, MAX_MILLIS, "The longest delay before a record is delivered again."),
             ShareSetting.millis(
-                    BACKOFF_MS, 0, 0, MAX_MILLIS, "The delay after the first failed delivery; it doubles each time."),
+                    BACKOFF_MS, 100, 0, MAX_MILLIS, "The delay after the first failed delivery; it doubles each time."),
             ShareSetting.choice(
                     SCHEDULE,
                     List.of("none", "timestamp"),
@@ -95,15 +96,15 @@ public final class ShareSettingCatalogue {
             new ShareSetting(
                     AUTO_OFFSET_RESET,
                     ShareSetting.Type.STRING,
-                    "latest",
+                    "earliest",
                     "Where the group starts in a partition that it has not read: earliest, latest or by_duration:PT1H.",
                     ShareSettingCatalogue::start),
             new ShareSetting(
                     DELIVERY_LIMIT,
                     ShareSetting.Type.INT,
-                    NUMERIC_LIMIT.defaultValue(),
+                    AUTO,
                     "The number of deliveries after which a record becomes a dead letter, or is dropped if there is no"
-                            + " dead-letter topic; 0 for no limit.",
+                            + " dead-letter topic; 0 for no limit. With auto, it is 5 with a dead-letter topic, and 0 without one.",
                     text -> text.equalsIgnoreCase(AUTO)
                             ? AUTO
                             : NUMERIC_LIMIT.normalizer().apply(text)),
@@ -111,7 +112,7 @@ public final class ShareSettingCatalogue {
                     HEARTBEAT_INTERVAL_MS, 5_000, 50, 60_000, "The heartbeat interval of Kafka's share consumers."),
             ShareSetting.choice(
                     ISOLATION_LEVEL,
-                    List.of("read_uncommitted", "read_committed"),
+                    List.of("read_committed", "read_uncommitted"),
                     "With read_committed, records of open and aborted transactions are not delivered."),
             ShareSetting.count(MAX_LOCKS, 10_000, 1, 100_000, "The maximum number of locked records per partition."),
             ShareSetting.millis(
@@ -270,8 +271,12 @@ public final class ShareSettingCatalogue {
         ALL.forEach(setting -> values.putIfAbsent(setting.name(), setting.defaultValue()));
         values.replace(
                 DELIVERY_LIMIT, AUTO, text(values, DEAD_LETTER_TOPIC).isEmpty() ? "0" : NUMERIC_LIMIT.defaultValue());
-        if (!stored.containsKey(MAX_BACKOFF_MS) && number(values, BACKOFF_MS) > number(values, MAX_BACKOFF_MS)) {
-            values.put(MAX_BACKOFF_MS, text(values, BACKOFF_MS));
+        if (number(values, BACKOFF_MS) > number(values, MAX_BACKOFF_MS)) {
+            if (!stored.containsKey(MAX_BACKOFF_MS)) {
+                values.put(MAX_BACKOFF_MS, text(values, BACKOFF_MS));
+            } else if (!stored.containsKey(BACKOFF_MS)) {
+                values.put(BACKOFF_MS, text(values, MAX_BACKOFF_MS));
+            }
         }
         return values;
     }

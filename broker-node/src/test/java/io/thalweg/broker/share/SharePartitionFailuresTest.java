@@ -99,7 +99,20 @@ final class SharePartitionFailuresTest {
     }
 
     @Test
-    void shouldDropWithoutADeadLetterTopicOnlyForAMemberOrALimit() {
+    void shouldRetryARecordThatAMemberRejectsIfTheQueueHasNeitherATopicNorALimit() {
+        var queue = new DrivenPartition("share.delivery.count.limit=auto");
+        queue.addPlain(1);
+        queue.receive("a", 1);
+
+        assertThat(queue.ack(0, 0, new LockClaim.Member("a"), REJECT)).isEqualTo(AckResult.APPLIED);
+        queue.pass(1_000);
+
+        assertThat(queue.figures().dropped()).isZero();
+        assertThat(queue.receiveOne().offset()).isZero();
+    }
+
+    @Test
+    void shouldDropWithoutADeadLetterTopicOnlyWithALimit() {
         var queue = new DrivenPartition("share.delivery.count.limit=1");
         queue.addPlain(2);
         Job job = queue.receiveOne();

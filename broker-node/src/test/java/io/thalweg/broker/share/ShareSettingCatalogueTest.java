@@ -18,17 +18,17 @@ import org.junit.jupiter.params.provider.CsvSource;
 final class ShareSettingCatalogueTest {
 
     @Test
-    void shouldGiveUnsetSettingsTheDefaultsOfKafka() {
+    void shouldGiveUnsetSettingsDefaultsThatLoseNoRecord() {
         assertThat(ShareSettingCatalogue.parse(Map.of()))
                 .isEqualTo(new ShareSettings(
-                        ShareSettings.LATEST,
-                        false,
+                        ShareSettings.EARLIEST,
+                        true,
                         30_000,
-                        5,
-                        null,
-                        false,
-                        false,
                         0,
+                        null,
+                        true,
+                        false,
+                        100,
                         30_000,
                         false,
                         10_000,
@@ -126,6 +126,9 @@ final class ShareSettingCatalogueTest {
     void shouldRaiseAnUnsetMaximumBackoffButNotOneThatIsSet() {
         assertThat(ShareSettingCatalogue.parse(Map.of("retry.backoff.ms", "5m")).maxBackoffMillis())
                 .isEqualTo(300_000);
+        assertThat(ShareSettingCatalogue.parse(Map.of("retry.backoff.max.ms", "50"))
+                        .backoffMillis())
+                .isEqualTo(50);
         assertThatThrownBy(() -> ShareSettingCatalogue.nativeSettings(Map.of("retry.backoff.max.ms", "50")))
                 .hasMessage("retry.backoff.ms (100) must not exceed retry.backoff.max.ms (50).");
     }

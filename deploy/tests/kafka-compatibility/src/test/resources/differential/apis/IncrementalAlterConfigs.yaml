@@ -90,7 +90,13 @@
 - given: [coordinator]
   share group:
     IncrementalAlterConfigs:
-      resources: [{resourceType: 32, resourceName: $g, configs: [{name: share.isolation.level, value: read_committed}]}]
+      resources:
+        - resourceType: 32
+          resourceName: $g
+          configs:
+            - {name: share.isolation.level, value: read_committed}
+            - {name: share.auto.offset.reset, value: latest}
+            - {name: share.delivery.count.limit, value: 5}
   read the share group back:
     DescribeConfigs:
       resources:

@@ -94,6 +94,7 @@ final class GroupConfigs {
 
     private static List<ShownConfig> shown(Map<String, String> stored) {
         Map<String, String> values = ShareSettingCatalogue.effective(stored);
+        Map<String, String> defaults = ShareSettingCatalogue.effective(Map.of());
         List<ShownConfig> shown = new ArrayList<>();
         for (ShareSetting setting : ShareSettingCatalogue.ALL) {
             String name = setting.name();
@@ -101,7 +102,7 @@ final class GroupConfigs {
             shown.add(new ShownConfig(
                     new ConfigKey(name, name, type, setting.description()),
                     values.get(name),
-                    setting.defaultValue(),
+                    defaults.get(name),
                     stored.containsKey(name) ? ShownConfig.Source.GROUP : ShownConfig.Source.DEFAULT,
                     false));
         }
@@ -157,7 +158,7 @@ final class GroupConfigs {
                         .thenAccept(done -> {});
     }
 
-    /** Creates the share group, with Kafka's defaults, if a setting is set. */
+    /** Creates the share group if a setting is set. */
     private CompletableFuture<Void> alterShare(
             GroupId group,
             Map<String, String> set,

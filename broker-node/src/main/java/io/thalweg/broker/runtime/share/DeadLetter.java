@@ -32,7 +32,7 @@ record DeadLetter(
     private enum Reason {
         REJECTED("rejected", "Offset rejected by client."),
         DELIVERY_LIMIT("delivery_limit", "Offset delivery count exceeded the threshold."),
-        RETENTION("retention", "The record is due after the end of its retention."),
+        RETENTION("retention", "The retention of the record ends before it can be finished."),
         UNREADABLE("unreadable", "The batch of the record is damaged.");
 
         private final String code;

@@ -14,6 +14,9 @@ import java.util.Queue;
  * A {@link SharePartition} and what drives it, from a take-over until it is discarded. Used only on the share thread.
  */
 final class OwnedState {
+    /** A rescue reads on only while fewer records wait for their dead letters. */
+    private static final int RESCUE_RECORDS = 1_024;
+
     private final LeaderContext context;
     private final ShareKey key;
     private final OldestAppend oldest = new OldestAppend();
@@ -105,6 +108,7 @@ final class OwnedState {
             lastReceiveMillis = context.now().wallMillis();
         }
         outcomes.step();
+        rescue();
         ShareException refusal = Refusals.ofDelivery(positions);
         if (refusal == null && (deliveries.hasWaiting() || !waiters.isEmpty())) {
             refusal = deadLetters.refusalOfLoop();
@@ -130,6 +134,14 @@ final class OwnedState {
         writer.step(inUse);
         long leaseCheckMillis = awaitsLease ? context.millis() + LeaderContext.LEASE_CHECK_MILLIS : Long.MAX_VALUE;
         return Math.min(leaseCheckMillis, Math.min(writer.deadlineMillis(inUse), deadlineMillis()));
+    }
+
+    private void rescue() {
+        if (partition.rescue() && partition.dying() < RESCUE_RECORDS) {
+            source.supply(RESCUE_RECORDS);
+            source.index().step(RESCUE_RECORDS);
+            partition.rescue();
+        }
     }
 
     private long deadlineMillis() {
@@ -158,6 +170,14 @@ final class OwnedState {
                             .start());
         } else if (request instanceof ShareRequest.Cancel cancel) {
             outcomes.add(cancel);
+        } else if (request instanceof ShareRequest.Rescue rescue) {
+            partition.rescueBelow(rescue.endOffset);
+            inquire(
+                    rescue,
+                    () -> rescue.complete(
+                            partition.settings().deadLetterTopic() == null
+                                    ? rescue.endOffset
+                                    : Math.min(rescue.endOffset, partition.startOffset())));
         }
     }
 

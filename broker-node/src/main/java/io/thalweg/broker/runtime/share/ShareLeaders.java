@@ -77,6 +77,16 @@ public final class ShareLeaders implements ShareAccess, AutoCloseable {
         return submit(new ShareRequest.Cancel(key, offset));
     }
 
+    /**
+     * Starts to turn the unfinished records below an offset into dead letters, because retention is about to remove
+     * them. A locked record follows if its delivery fails. Repeat the call until it returns that offset.
+     *
+     * @return the offset below which nothing is left to save, which is at most {@code endOffset}
+     */
+    public CompletableFuture<Long> rescue(ShareKey key, long endOffset) {
+        return submit(new ShareRequest.Rescue(key, endOffset));
+    }
+
     private <T> CompletableFuture<T> submit(ShareRequest<T> request) {
         if (!admit()) {
             return CompletableFuture.failedFuture(closed ? Refusals.stopping() : Refusals.overloaded());

@@ -104,6 +104,15 @@ abstract sealed class ShareRequest<T> {
         }
     }
 
+    static final class Rescue extends ShareRequest<Long> {
+        final long endOffset;
+
+        Rescue(ShareKey key, long endOffset) {
+            super(key);
+            this.endOffset = endOffset;
+        }
+    }
+
     static final class Cancel extends ShareRequest<Boolean> {
         final long offset;
 

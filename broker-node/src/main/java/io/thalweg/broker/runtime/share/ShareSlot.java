@@ -225,6 +225,8 @@ final class ShareSlot {
             acknowledge.complete(Collections.nCopies(acknowledge.acknowledgements.size(), AckResult.LOCK_LOST));
         } else if (request instanceof ShareRequest.ReleaseMember release) {
             release.complete(false);
+        } else if (request instanceof ShareRequest.Rescue rescue) {
+            rescue.complete(rescue.endOffset);
         } else if (request instanceof ShareRequest.ListScheduled list) {
             new ScheduledListing(
                             context,

@@ -5,7 +5,6 @@ import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
-import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -83,9 +82,9 @@ final class AddedPartitions {
         }
     }
 
-    /** Follows topics in which the group has a state. A group with Kafka's default keeps Kafka's behavior. */
+    /** Follows topics in which the group has a state. */
     void onRead(ShareGroup group, Collection<PartitionId> partitions) {
-        if (group.storedSettings().containsKey(ShareSettingCatalogue.AUTO_OFFSET_RESET)) {
+        if (group.settings().startAgeMillis() == ShareSettings.LATEST) {
             follow(group, names(partitions.stream().map(PartitionId::topic).toList()));
         }
     }

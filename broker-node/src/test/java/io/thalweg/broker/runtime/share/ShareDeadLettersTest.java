@@ -69,6 +69,22 @@ final class ShareDeadLettersTest {
     }
 
     @Test
+    void shouldMakeDeadLettersOfABacklogThatRetentionIsAboutToRemoveWithoutAWorker() {
+        LeaderRig rig = new LeaderRig(DEAD_LETTER_TOPIC, "dead");
+        rig.produce(30, 100, 10);
+        rig.ack(rig.receive(1), ShareOutcome.RELEASE);
+        rig.failOver();
+
+        rig.await(rig.leaders.rescue(KEY, 2_950));
+        rig.advance(1_000);
+
+        assertThat(rig.await(rig.leaders.rescue(KEY, 2_950))).isEqualTo(2_950);
+        assertThat(rig.deadLetters).hasSize(2_950);
+        assertThat(headers(rig.deadLetters.getLast())).containsEntry("thalweg.dead.reason", "retention");
+        assertThat(LeaderRig.offsets(rig.receive(1))).containsExactly(2_950L);
+    }
+
+    @Test
     void shouldMarkARecordAsSuspectOnlyIfItsWorkerReportedNoOutcome() {
         LeaderRig rig = new LeaderRig(DELIVERY_LIMIT, "2");
         rig.produce("a", "b");

@@ -114,7 +114,11 @@ final class ModelLog {
     }
 
     void trim() {
-        start = clock.between(start, end);
+        trimTo(clock.between(start, end));
+    }
+
+    void trimTo(long offset) {
+        start = Math.max(start, offset);
         clock.note("log: starts at %d", start);
     }
 

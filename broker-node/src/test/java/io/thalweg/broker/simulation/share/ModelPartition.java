@@ -149,6 +149,26 @@ final class ModelPartition {
         });
     }
 
+    /** Lets retention remove some jobs, each as soon as the leader has saved it. */
+    void expire() {
+        expireBelow(clock.between(log.start(), log.end()));
+    }
+
+    private void expireBelow(long endOffset) {
+        if (log.start() >= endOffset || !world.isFaulty() || !oracle.hasStarted()) {
+            return;
+        }
+        QueueBroker broker = leader;
+        oracle.rescuing(endOffset);
+        broker.call("rescue", leaders -> leaders.rescue(key, endOffset), saved -> {
+            clock.note("retention: %d of %d is saved", saved, endOffset);
+            oracle.rescued(broker.stateEpoch(key), saved);
+            world.reachIf(saved == endOffset && !world.settings.lackedDeadLetterTopic, Rescue.COMPLETED);
+            change(current -> current.trimTo(saved));
+        });
+        clock.in(500, () -> expireBelow(endOffset));
+    }
+
     void figures(Consumer<ShareFigures> done) {
         leader.call("figures", leaders -> leaders.figures(key), done);
     }

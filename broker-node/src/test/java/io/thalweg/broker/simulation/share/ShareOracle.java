@@ -94,6 +94,7 @@ final class ShareOracle {
     private final Map<Long, Long> deadLetters = new HashMap<>();
     private final List<ResetFilter> resets = new ArrayList<>();
     private boolean started;
+    private long rescueEnd;
 
     private @Nullable Receipt lastReceipt;
     private @Nullable ShareWrite lastWrite;
@@ -259,7 +260,7 @@ final class ShareOracle {
         return !lock.givenUp && clock.now() < lock.untilMillis;
     }
 
-    /** Without a dead-letter topic, only a delivery limit and the reject of a Kafka client drop a record. */
+    /** Without a dead-letter topic, only a queue with a delivery limit drops a record: at the limit, or at a reject. */
     private boolean mayBeFinished(Job job, Epoch epoch) {
         History history = epoch.of(job.offset());
         world.reachIf(
@@ -270,7 +271,7 @@ final class ShareOracle {
                 || history.deadLetter
                 || log.isRemoved(job)
                 || maxFailures(job, epoch) >= settings.minDroppingLimit
-                || (settings.lackedDeadLetterTopic && history.rejectSentByMember);
+                || (settings.minDroppingLimit < Integer.MAX_VALUE && history.rejectSentByMember);
     }
 
     /** Each later owner may inherit a stored lock that no worker has received. */
@@ -341,6 +342,27 @@ final class ShareOracle {
         return stateEpoch -> epoch(stateEpoch).of(job.offset()).acceptAnswered = true;
     }
 
+    /** Retention announces that it will remove the jobs below this offset. */
+    void rescuing(long endOffset) {
+        rescueEnd = Math.max(rescueEnd, endOffset);
+    }
+
+    /** A leader lets retention remove the jobs below this offset. */
+    void rescued(long stateEpoch, long endOffset) {
+        Epoch epoch = epoch(stateEpoch);
+        for (Job job : log.jobsFrom(epoch.startOffset)) {
+            if (job.offset() < endOffset && !settings.lackedDeadLetterTopic) {
+                require(
+                        mayBeFinished(job, epoch)
+                                || (resets.isEmpty()
+                                        && epochs.values().stream().anyMatch(other -> mayBeFinished(job, other))),
+                        "Q1",
+                        job,
+                        "is left to retention without a dead letter");
+            }
+        }
+    }
+
     /**
      * The topic stores one letter for each id. A job has one id in each state epoch, and may use it only if the reason
      * holds in that epoch. The job counts as finished in each epoch in which the reason holds.
@@ -352,7 +374,8 @@ final class ShareOracle {
                 .filter(epoch -> switch (reason) {
                     case "rejected" -> epoch.of(offset).rejectSent;
                     case "delivery_limit" -> maxFailures(job, epoch) >= settings.minDeliveryLimit;
-                    case "retention" -> settings.everScheduled && job.isDueAfter(settings.minRetentionMillis);
+                    case "retention" ->
+                        offset < rescueEnd || (settings.everScheduled && job.isDueAfter(settings.minRetentionMillis));
                     default -> false;
                 })
                 .toList();
@@ -364,7 +387,8 @@ final class ShareOracle {
                 job,
                 "may get two dead letters: the id belongs to no state epoch with the cause " + reason);
         world.reachIf(causing.get(0).of(offset).deadLetter, Situation.DEAD_LETTER_REPEATED);
-        world.reachIf(reason.equals("retention"), Situation.DUE_AFTER_RETENTION);
+        world.reachIf(
+                reason.equals("retention"), offset < rescueEnd ? Rescue.LETTER_WRITTEN : Situation.DUE_AFTER_RETENTION);
         world.reachIf(reason.equals("delivery_limit"), Situation.DELIVERY_LIMIT_REACHED);
         causing.forEach(epoch -> epoch.of(offset).deadLetter = true);
     }

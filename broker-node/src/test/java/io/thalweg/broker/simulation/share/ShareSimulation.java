@@ -28,6 +28,7 @@ public final class ShareSimulation implements Workload {
     private final World world;
     private final Administrator administrator;
     private final boolean changesTopics;
+    private boolean expires;
 
     private ShareSimulation(SimCluster cluster, boolean changesTopics) {
         this.cluster = cluster;
@@ -53,6 +54,15 @@ public final class ShareSimulation implements Workload {
         });
     }
 
+    /** Runs in which retention also wants to remove unfinished jobs. */
+    static Seeds seedsWithRetention() {
+        return new Seeds("thalweg.queues", cluster -> {
+            var simulation = new ShareSimulation(cluster, false);
+            simulation.expires = true;
+            cluster.run(1, 10_000, List.of(simulation));
+        });
+    }
+
     @Override
     public void start() {
         for (int index = 0; index < BROKERS; index++) {
@@ -74,6 +84,9 @@ public final class ShareSimulation implements Workload {
         cluster.schedule(0.3, 3, () -> anyPartition().leader().setClock());
         cluster.schedule(0.5, 6, () -> anyPartition().forgeReceipts());
         administrator.scheduleQueueChanges();
+        if (expires) {
+            cluster.schedule(1, 4, () -> anyPartition().expire());
+        }
         if (changesTopics) {
             administrator.scheduleTopicChanges();
         }

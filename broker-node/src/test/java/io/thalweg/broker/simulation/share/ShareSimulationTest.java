@@ -18,6 +18,11 @@ final class ShareSimulationTest {
         seeds.explore(200, Situation.values());
     }
 
+    @Test
+    void shouldMakeDeadLettersOfTheJobsThatRetentionIsAboutToRemove() {
+        ShareSimulation.seedsWithRetention().explore(60, Rescue.values());
+    }
+
     /** A job reaches the delivery limit, a reset delivers it again, and a worker rejects it. */
     @ParameterizedTest
     @ValueSource(longs = {11_030, 18_802})

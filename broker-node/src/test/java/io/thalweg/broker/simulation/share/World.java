@@ -61,7 +61,7 @@ final class World {
         return cluster.isFaulty();
     }
 
-    void reachIf(boolean condition, Situation situation) {
+    void reachIf(boolean condition, Enum<?> situation) {
         cluster.reachIf(condition, situation);
     }
 

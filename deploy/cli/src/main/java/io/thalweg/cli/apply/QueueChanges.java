@@ -42,7 +42,7 @@ record QueueChanges(
 
     private static String defaultOf(String key) {
         ShareSetting setting = ShareSettingCatalogue.find(key);
-        return ShareSettingCatalogue.NATIVE_DEFAULTS.getOrDefault(key, setting == null ? "" : setting.defaultValue());
+        return setting == null ? "" : setting.defaultValue();
     }
 
     void planQueue(Declaration.Queue queue) {

@@ -1,5 +1,7 @@
 package io.thalweg.cli.mirror.kafka;
 
+import static io.thalweg.broker.share.ShareSettingCatalogue.DELIVERY_LIMIT;
+
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.cli.copy.CopyReport;
@@ -112,21 +114,27 @@ record KafkaQueues(KafkaCluster source, boolean withUnused, CopyReport report) {
         });
     }
 
-    /** Returns every setting, because the defaults of the native API differ from Kafka's. */
+    /** Kafka's own defaults skip or drop records, so they are not copied. */
     private Map<String, String> settings(String name) {
         Map<String, String> settings = new HashMap<>();
         try {
             source.groupSettings(name).forEach(entry -> add(name, entry, settings));
-            return ShareSettingCatalogue.effective(settings);
+            return complete(settings);
         } catch (CommandFailure | ShareException e) {
-            note(name, "is copied with Kafka's default settings, but without a delivery limit: " + e.getMessage());
-            return ShareSettingCatalogue.effective(Map.of(ShareSettingCatalogue.DELIVERY_LIMIT, "0"));
+            note(name, "is copied with the default settings: " + e.getMessage());
+            return complete(Map.of());
         }
+    }
+
+    private static Map<String, String> complete(Map<String, String> chosen) {
+        Map<String, String> all = new HashMap<>(ShareSettingCatalogue.effective(chosen));
+        all.put(DELIVERY_LIMIT, chosen.getOrDefault(DELIVERY_LIMIT, "auto"));
+        return all;
     }
 
     private void add(String name, ConfigEntry entry, Map<String, String> settings) {
         try {
-            if (entry.value() != null) {
+            if (entry.value() != null && entry.source() != ConfigEntry.ConfigSource.DEFAULT_CONFIG) {
                 settings.put(
                         entry.name(),
                         ShareSettingCatalogue.require(entry.name()).normalize(entry.value()));

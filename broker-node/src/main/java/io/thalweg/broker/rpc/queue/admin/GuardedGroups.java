@@ -30,9 +30,9 @@ public record GuardedGroups(ShareGroups groups, QueueGuard guard) implements Sha
         return guard.isNative(group).thenCompose(isNative -> {
             Map<String, String> values = new HashMap<>(set);
             Set<String> removed = new HashSet<>(unset);
+            // Copying is the default, and enabling it needs a permission.
+            removed.remove(ShareSettingCatalogue.COPY_RECORD);
             if (isNative) {
-                // Kafka's defaults skip or drop records. Copying is kept, because enabling it needs a permission.
-                removed.remove(ShareSettingCatalogue.COPY_RECORD);
                 ShareSettingCatalogue.NATIVE_DEFAULTS.forEach((name, value) -> {
                     if (removed.remove(name)) {
                         values.putIfAbsent(name, value);

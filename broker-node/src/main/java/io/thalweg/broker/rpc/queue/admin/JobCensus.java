@@ -15,6 +15,12 @@ import org.jspecify.annotations.Nullable;
 public final class JobCensus {
     private static final long REUSE_NANOS = TimeUnit.SECONDS.toNanos(1);
 
+    /** As {@code ShareLeaders.rescue}. */
+    @FunctionalInterface
+    public interface Rescuer {
+        CompletableFuture<Long> rescue(ShareKey key, long endOffset);
+    }
+
     private record Listing(ScheduledQueues queues, long receivedNanos) {}
 
     private final Supplier<CompletableFuture<ScheduledQueues>> queues;
@@ -32,14 +38,28 @@ public final class JobCensus {
         this.nanos = nanos;
     }
 
-    /** Does not fail. A race only causes a second call. */
+    /** Does not fail. */
     public CompletableFuture<UnfinishedJobs> of(PartitionId partition) {
+        return listing().thenCompose(known -> known.queues().jobs(partition, states));
+    }
+
+    /**
+     * Makes the queues that have a dead-letter topic save their unfinished jobs below an offset. Does not fail.
+     *
+     * @return the offset below which they have done so
+     */
+    public CompletableFuture<Long> rescue(PartitionId partition, long endOffset, Rescuer leader) {
+        return listing().thenCompose(known -> known.queues().rescue(partition, endOffset, leader));
+    }
+
+    /** A race only causes a second call. */
+    private CompletableFuture<Listing> listing() {
         CompletableFuture<Listing> listing = latest;
         if (listing == null
                 || (listing.isDone() && nanos.getAsLong() - listing.join().receivedNanos() >= REUSE_NANOS)) {
             listing = queues.get().thenApply(found -> new Listing(found, nanos.getAsLong()));
             latest = listing;
         }
-        return listing.thenCompose(known -> known.queues().jobs(partition, states));
+        return listing;
     }
 }

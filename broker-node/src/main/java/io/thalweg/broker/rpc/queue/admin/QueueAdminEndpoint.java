@@ -169,7 +169,6 @@ public final class QueueAdminEndpoint extends QueueAdminServiceGrpc.QueueAdminSe
                     throw new ShareException(
                             ShareError.INVALID_SETTING, "The setting " + name + " cannot be both changed and reset.");
                 }
-                // Kafka's defaults, which apply to an unset setting, skip or drop records.
                 String nativeDefault = defaults.get(name);
                 if (nativeDefault == null) {
                     unset.add(name);

@@ -17,14 +17,27 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
-/** The progress of the queues with {@code schedule=timestamp}, as their coordinators have stored it. Immutable. */
+/**
+ * The progress of the queues with {@code schedule=timestamp} or a dead-letter topic, as their coordinators have stored
+ * it. Immutable.
+ */
 public final class ScheduledQueues {
     private final Map<TopicId, List<ShareGroupDescription>> readers = new HashMap<>();
+    private final Map<PartitionId, List<ShareGroupDescription>> withDeadLetters = new HashMap<>();
     private final boolean complete;
 
     private ScheduledQueues(List<ShareGroupDescription> groups, boolean complete) {
         this.complete = complete;
         for (ShareGroupDescription group : groups) {
+            if (!group.storedSettings()
+                    .getOrDefault(ShareSettingCatalogue.DEAD_LETTER_TOPIC, "")
+                    .isEmpty()) {
+                group.startOffsets()
+                        .keySet()
+                        .forEach(partition -> withDeadLetters
+                                .computeIfAbsent(partition, _ -> new ArrayList<>())
+                                .add(group));
+            }
             if ("timestamp".equals(group.storedSettings().get(ShareSettingCatalogue.SCHEDULE))) {
                 group.startOffsets().keySet().stream()
                         .map(PartitionId::topic)
@@ -42,12 +55,25 @@ public final class ScheduledQueues {
                 .thenApply(groups -> new ScheduledQueues(groups, complete.get()));
     }
 
-    /** Whether such a queue reads the topic. One that did so before may belong to a coordinator that is silent. */
+    /** Whether a scheduled queue reads the topic. One that did so before may belong to a coordinator that is silent. */
     public boolean read(TopicId topic, boolean before) {
         return readers.containsKey(topic) || (before && !complete);
     }
 
-    /** Requests the state of each such queue in a partition. Does not fail. */
+    /** See {@link JobCensus#rescue}. */
+    CompletableFuture<Long> rescue(PartitionId partition, long endOffset, JobCensus.Rescuer leader) {
+        CompletableFuture<Long> saved = CompletableFuture.completedFuture(complete ? endOffset : 0);
+        for (ShareGroupDescription group : withDeadLetters.getOrDefault(partition, List.of())) {
+            long start = group.startOffsets().getOrDefault(partition, endOffset);
+            if (start < endOffset) {
+                var key = new ShareKey(group.group(), partition);
+                saved = saved.thenCombine(leader.rescue(key, endOffset).exceptionally(_ -> start), Math::min);
+            }
+        }
+        return saved;
+    }
+
+    /** Requests the state of each scheduled queue in a partition. Does not fail. */
     CompletableFuture<UnfinishedJobs> jobs(
             PartitionId partition, Function<ShareKey, CompletableFuture<SavedState>> states) {
         List<ShareGroupDescription> groups = readers.get(partition.topic());
