@@ -20,7 +20,6 @@ import java.net.Socket;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
-import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Map;
@@ -162,10 +161,10 @@ final class TlsClusterIT {
 
     @Test
     void shouldKeepANewDataFolderToItsOwner() throws IOException {
-        assertThat(Files.getPosixFilePermissions(files.folder().resolve("broker-1")))
-                .isEqualTo(PosixFilePermissions.fromString("rwx------"));
-        assertThat(Files.getPosixFilePermissions(files.folder().resolve("broker-1/metadata")))
-                .doesNotContain(PosixFilePermission.OTHERS_EXECUTE);
+        for (String name : List.of("broker-1", "broker-1/logs", "broker-1/metadata")) {
+            assertThat(Files.getPosixFilePermissions(files.folder().resolve(name)))
+                    .isEqualTo(PosixFilePermissions.fromString("rwx------"));
+        }
     }
 
     @Test

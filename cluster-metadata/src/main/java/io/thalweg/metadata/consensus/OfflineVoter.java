@@ -132,7 +132,7 @@ public final class OfflineVoter {
             rename(staged, directory);
         }
         RaftVoter.deleteTree(staged);
-        PrivateFolder.create(staged);
+        DurableFiles.createPrivateFolder(staged);
         Path group = staged.resolve(clusterId.toString());
         Path current = Files.createDirectories(group.resolve("current"));
         DurableFiles.force(Files.writeString(current.resolve("raft-meta"), "term=" + FIRST_TERM + "\nvotedFor=\n"));

@@ -170,7 +170,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         }
         leaving = false;
         VoteCopy votes = new VoteCopy(settings.groupDirectory().resolve("current"), forcing);
-        PrivateFolder.create(settings.directory());
+        DurableFiles.createPrivateFolder(settings.directory());
         votes.requireKept();
         RaftFolderCheck.requireIntact(
                 settings.groupDirectory().resolve("current"),

@@ -112,6 +112,7 @@ public final class DataFolder implements AutoCloseable {
                 identity = identity.withFormat(DirectoryFormats.BASE, true);
             }
             storeIdentity(folder, identity);
+            makeRecordsPrivate(folder);
             return new DataFolder(folder, lockFile, identity, bootId, formats);
         } catch (IOException e) {
             release(lockFile);
@@ -124,6 +125,17 @@ public final class DataFolder implements AutoCloseable {
         } catch (DataFolderException e) {
             release(lockFile);
             throw e;
+        }
+    }
+
+    /** The data directory itself keeps its permissions: it may be a mount point that belongs to another user. */
+    private static void makeRecordsPrivate(Path folder) throws IOException {
+        for (String name : List.of("logs", "keys", "quarantine", "metadata")) {
+            if (!DurableFiles.makePrivate(folder.resolve(name))) {
+                LOG.warn(
+                        "Other users can read {}, and the broker may not change that. Run chmod o-rwx on it.",
+                        folder.resolve(name));
+            }
         }
     }
 

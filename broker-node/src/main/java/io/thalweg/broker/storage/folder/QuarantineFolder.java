@@ -50,7 +50,7 @@ public final class QuarantineFolder implements LogQuarantine {
                 DurableFiles.syncParent(batches);
                 return null;
             }
-            Files.createDirectories(folder);
+            DurableFiles.createPrivateFolder(folder);
             DurableFiles.syncParent(folder);
             FileChannel channel = FileChannel.open(
                     batches, StandardOpenOption.CREATE, StandardOpenOption.TRUNCATE_EXISTING, StandardOpenOption.WRITE);

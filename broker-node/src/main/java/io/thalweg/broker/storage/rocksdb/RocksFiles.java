@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.StorageFault;
 import io.thalweg.broker.storage.journal.Journal;
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.DirectoryStream;
@@ -38,6 +39,11 @@ record RocksFiles(
      */
     static RocksFiles open(Path directory, StorageSettings settings, AbstractEventListener listener) {
         requireCurrent(directory);
+        try {
+            DurableFiles.createPrivateFolder(directory);
+        } catch (IOException e) {
+            throw new StorageFault("cannot create " + directory + ": " + e, e);
+        }
         RocksOptions options = new RocksOptions(settings, listener);
         List<ColumnFamilyDescriptor> families = new ArrayList<>();
         families.add(new ColumnFamilyDescriptor(RocksDB.DEFAULT_COLUMN_FAMILY, options.of(Family.STATE)));

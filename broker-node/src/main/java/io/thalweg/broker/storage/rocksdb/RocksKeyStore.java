@@ -2,6 +2,7 @@ package io.thalweg.broker.storage.rocksdb;
 
 import io.thalweg.broker.log.KeyStore;
 import io.thalweg.broker.log.KeyStoreFailure;
+import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
@@ -75,6 +76,11 @@ public final class RocksKeyStore implements KeyStore {
      */
     public static RocksKeyStore open(Path directory, boolean erases) {
         NativeLibrary.load();
+        try {
+            DurableFiles.createPrivateFolder(directory);
+        } catch (IOException e) {
+            throw new KeyStoreFailure("cannot create " + directory + ": " + e, Files.exists(directory), e);
+        }
         var options = new KeyStoreOptions(PREFIX_BYTES, erases);
         RocksKeyStore store;
         try {

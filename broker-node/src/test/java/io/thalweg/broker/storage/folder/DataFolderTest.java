@@ -5,11 +5,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.log.RestartMarker;
 import io.thalweg.broker.log.ShutdownKind;
+import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.nio.file.attribute.PosixFilePermissions;
 import java.util.List;
 import java.util.Locale;
 import java.util.UUID;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
@@ -45,6 +48,24 @@ class DataFolderTest {
         assertThat(again.lastShutdown()).isEqualTo(ShutdownKind.CLEAN);
         assertThat(again.previousEpoch()).isEqualTo(12);
         again.close();
+    }
+
+    @Test
+    void shouldMakeExistingRecordsPrivate() throws IOException {
+        open("boot-1").closeCleanly();
+        var readable = PosixFilePermissions.fromString("rwxr-xr-x");
+        List<Path> parts = Stream.of("logs", "keys", "quarantine", "metadata")
+                .map(path::resolve)
+                .toList();
+        for (Path part : parts) {
+            Files.setPosixFilePermissions(Files.createDirectory(part), readable);
+        }
+
+        open("boot-1").close();
+
+        assertThat(parts)
+                .map(Files::getPosixFilePermissions)
+                .containsOnly(PosixFilePermissions.fromString("rwx------"));
     }
 
     @Test

@@ -4,10 +4,13 @@ import java.io.IOException;
 import java.nio.ByteBuffer;
 import java.nio.channels.FileChannel;
 import java.nio.charset.StandardCharsets;
+import java.nio.file.FileSystemException;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.nio.file.StandardCopyOption;
 import java.nio.file.StandardOpenOption;
+import java.nio.file.attribute.PosixFileAttributeView;
+import java.nio.file.attribute.PosixFilePermission;
 import java.nio.file.attribute.PosixFilePermissions;
 
 /** Small files that are replaced as a whole and survive a power failure: old content or new, never half. */
@@ -54,6 +57,24 @@ public final class DurableFiles {
         Files.createDirectories(
                 absolute, PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
         syncParent(absolute);
+    }
+
+    /**
+     * Takes all permissions on an existing directory from everyone but its owner.
+     *
+     * @return false if users outside its group keep access, as when another user owns it
+     */
+    public static boolean makePrivate(Path folder) throws IOException {
+        var view = Files.getFileAttributeView(folder, PosixFileAttributeView.class);
+        if (view == null || !Files.isDirectory(folder)) {
+            return true;
+        }
+        try {
+            view.setPermissions(PosixFilePermissions.fromString("rwx------"));
+            return true;
+        } catch (FileSystemException e) {
+            return !view.readAttributes().permissions().contains(PosixFilePermission.OTHERS_EXECUTE);
+        }
     }
 
     public static void delete(Path file) throws IOException {
