@@ -13,6 +13,7 @@ services:
     pull_policy: never
     command: [server, --dev]
     environment:
+      THALWEG_INSECURE: "true"
       THALWEG_UPGRADE: # passed on only if your shell sets it
       THALWEG_LISTENER_EXTERNAL_BIND: 0.0.0.0:7403
       THALWEG_LISTENER_EXTERNAL_ADVERTISED: thalweg:7403

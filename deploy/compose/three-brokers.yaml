@@ -28,6 +28,7 @@ x-environment: &environment
   THALWEG_CLUSTER_ID: 3f6c1d0a-7b52-4c89-9e14-5a2d8c7b6e01
   THALWEG_METADATA_VOTERS: 1@broker-1:7401:7402,2@broker-2:7401:7402,3@broker-3:7401:7402
   THALWEG_DATA_DIR: /var/lib/thalweg
+  THALWEG_INSECURE: "true"
   THALWEG_UPGRADE: # passed on only if your shell sets it
   THALWEG_LISTENER_EXTERNAL_BIND: 0.0.0.0:7403
   THALWEG_LISTENER_KAFKA_BIND: 0.0.0.0:9092

@@ -52,8 +52,12 @@ final class DevMode {
         if (inImage && !isolated) {
             warnings.accept(
                     "This container may share the network of its host, so --dev listens on 127.0.0.1 by"
-                            + " default. If published ports do not reach the broker, set listener.client.bind,"
+                            + " default. If published ports do not reach the broker, set insecure to true, and listener.client.bind,"
                             + " listener.kafka.bind, listener.registry.bind, listener.rest.bind and http.bind to 0.0.0.0:PORT.");
+        }
+        if (isolated) {
+            warnings.accept(
+                    "Anyone who can reach this container can read, write and delete all data. Publish its ports only on 127.0.0.1.");
         }
         Path defaultDirectory = inImage ? Path.of("/var/lib/thalweg/dev") : stateDirectory();
         UUID newId = UUID.randomUUID();

@@ -115,6 +115,7 @@ final class NodeBuilder {
     }
 
     static NodeParts build(ServerSettings settings, Consumer<Throwable> onFatal) throws StartRefusal {
+        Exposure.requireNone(settings);
         Listeners.requireFreePorts(settings);
         NodeTls tls = NodeTls.read(settings);
         CredentialFiles credentials = credentials(settings);
@@ -236,7 +237,8 @@ final class NodeBuilder {
         return new WebConsole.Site(
                 settings,
                 clientPort.port("client"),
-                () -> images.image().access().mode() == AccessMode.ENFORCE,
+                () -> settings.alwaysNeedsCredential()
+                        || images.image().access().mode() == AccessMode.ENFORCE,
                 security.validJwts(),
                 TopicConfig.DEFAULT.everySetting());
     }

@@ -80,17 +80,18 @@ final class ServerCheck {
             findings.add(Finding.problem(SECURITY, e.getMessage() + ": " + e.why(), e.remedy()));
         }
         try {
-            var unused = new CredentialFiles(settings.security());
+            var _ = new CredentialFiles(settings.security());
         } catch (SettingsException e) {
             findings.add(Finding.problem(SECURITY, e.getMessage() + ": " + e.why(), e.remedy()));
         }
-        if (settings.isExposed()) {
-            findings.add(Finding.warning(
-                    SECURITY,
-                    "anyone who can connect to the ports can read, write and delete all data",
-                    "Follow docs/operations/security.md, or set insecure = true if the network is trusted."));
+        try {
+            Exposure.requireNone(settings);
+        } catch (StartRefusal e) {
+            findings.add(Finding.problem(SECURITY, e.getMessage() + ": " + e.why(), e.remedy()));
         }
-        String open = settings.listeners().isLoopbackOnly() ? "open to this host only" : "open, with insecure = true";
+        String open = settings.listeners().beyondLoopback().isEmpty()
+                ? "open to this host only"
+                : "open, with insecure = true";
         String state = settings.security().isSecured() ? "the certificates and the admin secret are valid" : open;
         return findings.isEmpty() ? List.of(Finding.ok(SECURITY, state)) : findings;
     }

@@ -1,5 +1,6 @@
 package io.thalweg.broker.config;
 
+import static io.thalweg.broker.config.HostPort.LOOPBACK;
 import static io.thalweg.broker.config.SettingCatalogue.BROKER_ID;
 import static io.thalweg.broker.config.SettingCatalogue.CLIENT_ADVERTISED;
 import static io.thalweg.broker.config.SettingCatalogue.CLIENT_BIND;
@@ -28,7 +29,6 @@ import org.jspecify.annotations.Nullable;
  */
 public record DevDefaults(UUID clusterId, Path dataDirectory, boolean isolated) {
     static final String ORIGIN = "--dev";
-    private static final String LOOPBACK = "127.0.0.1";
 
     /** Reads the settings like {@link ServerSettings#load}, with these defaults. */
     public ServerSettings load(
@@ -59,6 +59,7 @@ public record DevDefaults(UUID clusterId, Path dataDirectory, boolean isolated) 
         if (isolated) {
             // A connection through a published port does not come from a loopback address.
             add(values, ConsoleSettings.CHANGES, "anywhere");
+            add(values, SecurityCatalogue.INSECURE, "true");
         }
         addKafkaAddresses(values, host);
         addAddresses(values);

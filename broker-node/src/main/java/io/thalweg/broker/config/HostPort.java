@@ -10,6 +10,7 @@ import org.jspecify.annotations.Nullable;
  */
 public record HostPort(String host, int port) {
 
+    static final String LOOPBACK = "127.0.0.1";
     static final String ALLOWED = "HOST:PORT, an IPv6 address in brackets, port 0 to 65535 (0 = any free port)";
 
     /** Returns the address, or null when {@code text} is none. */

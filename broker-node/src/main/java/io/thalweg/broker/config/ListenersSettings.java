@@ -140,6 +140,13 @@ public record ListenersSettings(
                 .collect(Collectors.toMap(KafkaListenerSettings::name, KafkaListenerSettings::maxConnections));
     }
 
+    /** The ports that other hosts can reach. */
+    public List<ListenerSettings> beyondLoopback() {
+        return Stream.concat(forClients().stream(), Stream.of(peer, raft, http))
+                .filter(listener -> !listener.bind().isLoopback())
+                .toList();
+    }
+
     /** True when only this machine reaches records and metadata. The console then serves no other either. */
     public boolean isLoopbackOnly() {
         return forClients().stream().allMatch(listener -> listener.bind().isLoopback())

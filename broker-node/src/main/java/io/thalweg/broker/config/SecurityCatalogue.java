@@ -105,7 +105,7 @@ final class SecurityCatalogue {
                     INSECURE,
                     "false",
                     BOOLEAN,
-                    "Whether to suppress the warnings about an unsecured broker that is reachable from other hosts."));
+                    "Whether other hosts may use the broker without TLS or a credential. Otherwise, a broker without TLS and an admin secret listens only on loopback."));
 
     /** In the order of the manual. */
     static final List<Setting> ALL =

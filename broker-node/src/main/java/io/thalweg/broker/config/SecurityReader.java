@@ -52,8 +52,8 @@ final class SecurityReader {
         this.values = values;
     }
 
-    SecuritySettings read(ListenersSettings listeners) throws SettingsException {
-        SecuritySettings security = new SecuritySettings(
+    SecuritySettings read() throws SettingsException {
+        return new SecuritySettings(
                 tls(),
                 fileIfSet(ADMIN_SECRET_FILE),
                 oidc(),
@@ -61,6 +61,10 @@ final class SecurityReader {
                 SsoSettings.read(values),
                 flag(INSECURE),
                 values.choice(SecurityCatalogue.ACCESS_LISTING, SecuritySettings.Listing.values()));
+    }
+
+    static void requireTlsForAdminSecret(SecuritySettings security, ListenersSettings listeners)
+            throws SettingsException {
         if (security.adminSecretFile() != null && security.tls() == null && !listeners.isLoopbackOnly()) {
             throw new SettingsException(
                     ADMIN_SECRET_FILE + " is set without TLS",
@@ -68,7 +72,6 @@ final class SecurityReader {
                     "Set tls.certificate, tls.key and tls.ca, or bind the client, peer and Raft listeners to"
                             + " 127.0.0.1.");
         }
-        return security;
     }
 
     private @Nullable TlsSettings tls() throws SettingsException {

@@ -11,7 +11,7 @@ import org.jspecify.annotations.Nullable;
  * @param oidc the issuer for workloads; null for none
  * @param ci the issuer for CI jobs; null for none
  * @param sso the issuer for people; null for none
- * @param insecure the operator knows that the broker is open, and wants no warning
+ * @param insecure the operator allows other hosts to use the broker without TLS or a credential
  */
 public record SecuritySettings(
         @Nullable TlsSettings tls,
@@ -38,5 +38,10 @@ public record SecuritySettings(
     /** True with an admin secret and TLS required: a new cluster of such brokers is founded in {@code enforce}. */
     public boolean isSecured() {
         return adminSecretFile != null && requiresTls();
+    }
+
+    /** Whether ports may listen on other addresses than loopback. */
+    public boolean allowsOtherHosts() {
+        return isSecured() || insecure;
     }
 }

@@ -47,7 +47,12 @@ public record ServerSettings(
 
     /** True when others can reach the broker, it is not secured, and the operator has not said that this is meant. */
     public boolean isExposed() {
-        return !listeners.isLoopbackOnly() && !security.isSecured() && !security.insecure();
+        return !security.allowsOtherHosts() && !listeners.beyondLoopback().isEmpty();
+    }
+
+    /** Whether clients need a credential even if the cluster does not enforce ACLs. */
+    public boolean alwaysNeedsCredential() {
+        return !listeners.isLoopbackOnly() && !security.insecure();
     }
 
     /**

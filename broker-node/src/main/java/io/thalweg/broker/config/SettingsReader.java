@@ -17,7 +17,7 @@ final class SettingsReader {
     private static final long LEAST_RATE = 65_536;
     private static final long MOST_RATE = 1_000_000_000_000L;
 
-    private final WrittenSettings values;
+    private WrittenSettings values;
     private final Consumer<String> warnings;
 
     /** @param warnings takes what is allowed and probably not meant */
@@ -51,9 +51,13 @@ final class SettingsReader {
                 duration(SettingCatalogue.ELECTION_TIMEOUT, Duration.ofMillis(100), Duration.ofSeconds(30)),
                 movedFrom());
         Duration shutdown = duration(SettingCatalogue.SHUTDOWN_TIMEOUT, Duration.ZERO, Duration.ofHours(1));
+        SecuritySettings security = new SecurityReader(values).read();
+        if (!security.allowsOtherHosts()) {
+            bindLoopbackByDefault(quorum.voter(node.broker()).orElse(null));
+        }
         ListenersSettings listeners = listeners(node.broker(), quorum);
         listeners.requireConnectionsForEachPort();
-        SecuritySettings security = new SecurityReader(values).read(listeners);
+        SecurityReader.requireTlsForAdminSecret(security, listeners);
         ServerSettings settings = new ServerSettings(
                 node,
                 listeners,
@@ -103,6 +107,27 @@ final class SettingsReader {
             throw values.notAllowed(SettingCatalogue.TRANSACTION_TIMEOUT);
         }
         return millis;
+    }
+
+    /** A port that is advertised to other hosts keeps its wildcard address, so that the broker refuses to start. */
+    private void bindLoopbackByDefault(@Nullable VoterSettings self) throws SettingsException {
+        String voterHost = self == null ? HostPort.LOOPBACK : self.host();
+        bindIfLoopback(SettingCatalogue.CLIENT_BIND, hostOr(SettingCatalogue.CLIENT_ADVERTISED, HostPort.LOOPBACK));
+        String peerHost = hostOr(SettingCatalogue.PEER_ADVERTISED, voterHost);
+        bindIfLoopback(SettingCatalogue.PEER_BIND, peerHost);
+        bindIfLoopback(SettingCatalogue.RAFT_BIND, self == null ? peerHost : voterHost);
+        bindIfLoopback(SettingCatalogue.HTTP_BIND, HostPort.LOOPBACK);
+    }
+
+    private String hostOr(String key, String otherwise) throws SettingsException {
+        return values.isSet(key) ? address(key).host() : otherwise;
+    }
+
+    private void bindIfLoopback(String bindKey, String host) throws SettingsException {
+        HostPort bind = new HostPort(host, address(bindKey).port());
+        if (bind.isLoopback()) {
+            values = values.withDefault(bindKey, bind.toString());
+        }
     }
 
     private ListenersSettings listeners(BrokerId self, QuorumSettings quorum) throws SettingsException {

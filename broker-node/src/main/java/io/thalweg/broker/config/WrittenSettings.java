@@ -1,5 +1,6 @@
 package io.thalweg.broker.config;
 
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -15,6 +16,13 @@ final class WrittenSettings {
 
     WrittenSettings(Map<String, SettingValue> values) {
         this.values = Map.copyOf(values);
+    }
+
+    /** Returns a copy in which the key has another default. */
+    WrittenSettings withDefault(String key, String text) {
+        Map<String, SettingValue> all = new HashMap<>(values);
+        all.putIfAbsent(key, new SettingValue(text, "default"));
+        return new WrittenSettings(all);
     }
 
     /** True when the operator gave the key a value that is not empty. */

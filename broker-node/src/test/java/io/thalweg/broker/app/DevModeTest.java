@@ -77,7 +77,8 @@ final class DevModeTest {
         assertThat(settings.listeners().peer().bind().isLoopback()).isTrue();
         assertThat(settings.listeners().raft().bind().isLoopback()).isTrue();
         assertThat(settings.console().changes()).isEqualTo(ConsoleSettings.Changes.ANYWHERE);
-        assertThat(settings.isExposed()).as("the broker warns").isTrue();
+        assertThat(settings.isExposed()).isFalse();
+        assertThat(warnings).singleElement().asString().contains("Anyone who can reach this container");
     }
 
     @ParameterizedTest

@@ -46,7 +46,7 @@ class ServerSettingsTest {
         ServerSettings settings = ServerSettings.of(LEAST);
 
         assertThat(settings.node().broker()).isEqualTo(new BrokerId(1));
-        assertThat(settings.listeners().client().bind()).isEqualTo(new HostPort("0.0.0.0", 7400));
+        assertThat(settings.listeners().client().bind()).isEqualTo(new HostPort("localhost", 7400));
         assertThat(settings.listeners().mostConnections().client()).isEqualTo(5_000);
         assertThat(settings.quorum().sessionTimeout()).isEqualTo(Duration.ofSeconds(2));
         assertThat(settings.quorum().explicitSessionTimeout()).isFalse();
@@ -183,6 +183,7 @@ class ServerSettingsTest {
     void shouldRefuseAWildcardAsAdvertisedAddress() {
         Map<String, String> values = new HashMap<>(LEAST);
         values.remove("listener.client.advertised");
+        values.put("insecure", "true");
 
         assertThat(problemOf(values).remedy()).contains("Set listener.client.advertised");
     }

@@ -47,6 +47,7 @@ final class ComposeFilesTest {
 
             assertThat(service.getValue().get("ports").toString())
                     .contains(host.advertised() + ":" + host.bind().port());
+            assertThat(settings.isExposed()).isFalse();
             assertThat(settings.listeners().registry() != null).isEqualTo(registry);
             assertThat(service.getValue().get("ports")).hasSize(3);
             assertThat(service.getValue().get("ports").get(2).asString())

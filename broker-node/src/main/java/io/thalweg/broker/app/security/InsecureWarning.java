@@ -2,6 +2,7 @@ package io.thalweg.broker.app.security;
 
 import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.rpc.ImageView;
+import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.access.AccessMode;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
@@ -9,31 +10,26 @@ import java.util.concurrent.atomic.AtomicBoolean;
 import java.util.function.Consumer;
 
 /**
- * Says that a broker lets everybody in: as soon as that is known, and every hour. Silent on loopback, and if the
- * operator has said that it is meant. Thread-safe.
+ * Says that a broker lets every user do everything: as soon as that is known, and every hour. Silent on loopback, and
+ * if the operator has said that it is meant. Thread-safe.
  */
 final class InsecureWarning {
 
-    private final ServerSettings settings;
+    private final BrokerId self;
     private final Consumer<String> log;
     private final boolean wanted;
     private final AtomicBoolean active = new AtomicBoolean();
 
     InsecureWarning(ServerSettings settings, Consumer<String> log) {
-        this.settings = settings;
+        this.self = settings.node().broker();
         this.log = log;
-        this.wanted =
-                !settings.listeners().isLoopbackOnly() && !settings.security().insecure();
+        this.wanted = settings.alwaysNeedsCredential();
     }
 
     void schedule(ImageView view, ScheduledExecutorService timer) {
-        // Such a broker cannot be part of a cluster in enforce.
-        if (!settings.security().requiresTls()) {
-            onMode(AccessMode.OPEN);
-        }
         view.subscribe((image, changes) -> {
             // An earlier image may be from before the cluster was founded.
-            if (image.broker(settings.node().broker()) != null) {
+            if (image.broker(self) != null) {
                 onMode(image.access().mode());
             }
         });
@@ -52,13 +48,9 @@ final class InsecureWarning {
 
     void repeat() {
         if (active.get()) {
-            String remedy = settings.isExposed()
-                    ? "Set tls.certificate, tls.key, tls.ca and admin.secret.file, with tls.mode = required"
-                    : "Run thalweg access enforce";
-            log.accept("This broker is not secured: anyone who can connect to its ports can read, write and delete all"
-                    + " data. "
-                    + remedy
-                    + " (docs/operations/security.md), or set insecure = true if the network is trusted.");
+            log.accept(
+                    "ACLs are not enforced: every user can read, write and delete all data. Run thalweg access enforce"
+                            + " (docs/operations/security.md). Clients without a credential are rejected unless insecure = true.");
         }
     }
 }

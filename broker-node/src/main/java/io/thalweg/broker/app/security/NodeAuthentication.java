@@ -3,6 +3,7 @@ package io.thalweg.broker.app.security;
 import io.grpc.BindableService;
 import io.grpc.ServerInterceptor;
 import io.thalweg.broker.config.SecuritySettings;
+import io.thalweg.broker.config.ServerSettings;
 import io.thalweg.broker.config.SsoSettings;
 import io.thalweg.broker.metrics.AuthenticationMeters;
 import io.thalweg.broker.rpc.ImageView;
@@ -45,14 +46,16 @@ final class NodeAuthentication {
     private final Predicate<String> validJwts;
 
     NodeAuthentication(
-            SecuritySettings settings,
+            ServerSettings server,
             NodeSecurity.Sources sources,
             AuthenticationMeters meters,
             NodeAuthorization authorization) {
+        SecuritySettings settings = server.security();
         SecureRandom random = new SecureRandom();
         SessionTokens sessions = new SessionTokens(random);
         AuthenticationParts parts = new AuthenticationParts(
                 () -> sources.view().image().access(),
+                server.alwaysNeedsCredential(),
                 new FailedLogins(),
                 authorization.audit(),
                 authorization.activity(),

@@ -57,7 +57,7 @@ public final class NodeSecurity implements AutoCloseable {
                 timer,
                 sources.timers().apply("audit"));
         AuthenticationMeters meters = new AuthenticationMeters(sources.metrics());
-        NodeAuthentication authentication = new NodeAuthentication(settings.security(), sources, meters, authorization);
+        NodeAuthentication authentication = new NodeAuthentication(settings, sources, meters, authorization);
         sources.files()
                 .storeKeysIn(settings.node().dataDirectory(), sources.clock().wallMillis());
         sources.files().schedule(sources.timers(), meters);

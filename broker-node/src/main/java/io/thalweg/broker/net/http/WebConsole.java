@@ -28,7 +28,7 @@ public interface WebConsole extends AutoCloseable {
      * All that the console is told by its broker. No credential is among it.
      *
      * @param clientPort as it was bound
-     * @param enforcing whether the access mode is {@code enforce} now
+     * @param enforcing whether clients need a credential now
      * @param validJwts whether the broker would accept a JWT now; only to give its calls priority
      * @param topicDefaults the settings of a topic that was created without any
      */

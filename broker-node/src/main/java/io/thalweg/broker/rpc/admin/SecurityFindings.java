@@ -46,7 +46,8 @@ record SecurityFindings(List<String> problems, List<String> warnings) {
         String ids = exposed.stream()
                 .map(broker -> Integer.toString(broker.getBrokerId()))
                 .collect(Collectors.joining(", "));
-        warnings.add("not secured: anyone who can connect to " + (exposed.size() == 1 ? "broker " : "brokers ") + ids
+        warnings.add("not secured: anyone who can " + (ready ? "log in at " : "connect to ")
+                + (exposed.size() == 1 ? "broker " : "brokers ") + ids
                 + " can read, write and delete all data (access mode "
                 + mode.name().toLowerCase(Locale.ROOT) + "); "
                 + (ready ? "" : "require TLS and set admin.secret.file, then ")

@@ -20,11 +20,13 @@ import java.util.function.Supplier;
  * What the interceptor and the log-ins share.
  *
  * @param access users, tokens and the mode, the newest that this broker has
+ * @param alwaysNeedsCredential whether anonymous clients are rejected in every mode
  * @param wallMillis milliseconds since the epoch, for expiry
  * @param nanos monotonic, for delays
  */
 public record AuthenticationParts(
         Supplier<AccessImage> access,
+        boolean alwaysNeedsCredential,
         FailedLogins failures,
         AuditLog audit,
         ClientActivity activity,
@@ -38,6 +40,10 @@ public record AuthenticationParts(
 
     AccessMode mode() {
         return access.get().mode();
+    }
+
+    boolean needsCredential() {
+        return alwaysNeedsCredential || mode() == AccessMode.ENFORCE;
     }
 
     long monotonicMillis() {

@@ -10,7 +10,6 @@ import io.thalweg.broker.security.authentication.Verdict;
 import io.thalweg.broker.security.authentication.sasl.SaslMechanism;
 import io.thalweg.broker.security.authentication.scram.Passwords;
 import io.thalweg.broker.security.authentication.scram.ScramServer;
-import io.thalweg.metadata.model.access.AccessMode;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.concurrent.Executor;
 import javax.net.ssl.SSLSession;
@@ -49,7 +48,7 @@ public final class ConnectionLogins {
 
     /** Whether a connection without a valid credential is refused now. */
     public boolean needsCredential() {
-        return parts.mode() == AccessMode.ENFORCE;
+        return parts.needsCredential();
     }
 
     /** Whether a connection without SASL has a user now. */

@@ -54,7 +54,7 @@ final class OpenCalls {
 
     /** Whether the method is refused to an anonymous caller now. Access is managed by known users in every mode. */
     boolean needsCredential(MethodDescriptor<?, ?> method) {
-        return parts.mode() == AccessMode.ENFORCE
+        return parts.needsCredential()
                 || (AccessServiceGrpc.SERVICE_NAME.equals(method.getServiceName())
                         && !method.getFullMethodName().equals(WHO_AM_I)
                         && !QuotaManagement.isOpenToAnyone(
@@ -68,10 +68,9 @@ final class OpenCalls {
 
     /** Judges all streams. For one thread at a time. */
     void review() {
-        AccessMode mode = parts.mode();
-        if (mode == AccessMode.ENFORCE) {
+        if (parts.needsCredential()) {
             watched.forEach(Admitted::enforce);
-        } else if (mode == AccessMode.OBSERVE) {
+        } else if (parts.mode() == AccessMode.OBSERVE) {
             watched.forEach(Admitted::observe);
         }
     }

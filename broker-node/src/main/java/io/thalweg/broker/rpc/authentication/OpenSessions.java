@@ -67,8 +67,7 @@ public final class OpenSessions {
         /** Judges the credential now, at the cost of two look-ups, and ends the session if that no longer counts. */
         public boolean isCurrent() {
             Verdict verdict = parts.judge(login.credential());
-            if (verdict.principal().equals(principal())
-                    && (verdict.isAccepted() || parts.mode() != AccessMode.ENFORCE)) {
+            if (verdict.principal().equals(principal()) && (verdict.isAccepted() || !parts.needsCredential())) {
                 return !over;
             }
             if (close()) {

@@ -22,16 +22,14 @@ final class InsecureWarningTest {
     }
 
     @Test
-    void shouldNameBothRemediesOnceAndThenByTheClock() throws SettingsException {
-        InsecureWarning warning = warning("insecure=false");
+    void shouldWarnOnceAndThenByTheClock() throws SettingsException {
+        InsecureWarning warning = warning("tls.certificate=/c tls.key=/k tls.ca=/a admin.secret.file=/s");
 
         warning.onMode(AccessMode.OPEN);
         warning.onMode(AccessMode.OPEN);
         warning.repeat();
 
-        assertThat(log)
-                .hasSize(2)
-                .allMatch(line -> line.contains("admin.secret.file") && line.contains("insecure = true"));
+        assertThat(log).hasSize(2).allMatch(line -> line.contains("insecure = true"));
     }
 
     @Test

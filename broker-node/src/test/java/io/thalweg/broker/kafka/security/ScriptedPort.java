@@ -89,6 +89,7 @@ final class ScriptedPort implements KafkaTransport, AuthenticationListener, Requ
         this.remote = remote;
         var parts = new AuthenticationParts(
                 () -> access.view.image().access(),
+                false,
                 failures,
                 access.audited::add,
                 new ClientActivity(() -> 0),

@@ -34,6 +34,17 @@ final class AuthenticationInterceptorTest {
         assertThat(port.fetch("bearer " + TestUsers.ADMIN_SECRET).heard()).containsExactly("admin");
     }
 
+    @ParameterizedTest
+    @EnumSource
+    void shouldNeedACredentialInEveryModeOnABrokerThatIsNotInsecure(AccessMode mode) {
+        TestPort reachable = new TestPort(true);
+        reachable.change(access -> access.mode(mode));
+
+        assertThat(reachable.fetch().end()).startsWith("UNAUTHENTICATED");
+        assertThat(reachable.connections.needsCredential()).isTrue();
+        assertThat(reachable.fetch(TestPort.ALICE).heard()).containsExactly("alice");
+    }
+
     @Test
     void shouldRefuseAllButHealthAtOnceWithoutACredential() {
         assertThat(port.fetch().end()).isEqualTo("UNAUTHENTICATED{cause=missing, unanswered=0}");

@@ -69,10 +69,15 @@ final class TestPort implements AuthenticationListener {
     }
 
     TestPort() {
+        this(false);
+    }
+
+    TestPort(boolean alwaysNeedsCredential) {
         admin.replace(TestUsers.ADMIN_SECRET);
         SessionTokens sessions = new SessionTokens(new Random(1));
         var parts = new AuthenticationParts(
                 () -> access,
+                alwaysNeedsCredential,
                 new FailedLogins(),
                 audit::add,
                 activity,

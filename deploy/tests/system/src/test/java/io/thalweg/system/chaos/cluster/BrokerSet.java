@@ -121,6 +121,7 @@ public final class BrokerSet implements AutoCloseable {
         settings.put("listener.peer.advertised", dialled(id, Listener.PEER));
         settings.put("listener.raft.bind", bound(id, Listener.RAFT));
         settings.put("http.bind", bound(id, Listener.HTTP));
+        settings.put("insecure", Boolean.toString(!bound(id, Listener.CLIENT).startsWith("127.")));
         if (!sessionTimeout.equals(DEFAULT_TIMING)) {
             settings.put("session.timeout", sessionTimeout);
             settings.put("demotion.probation", "1s");
