@@ -63,7 +63,8 @@ export_manifests() {
 
 check_chart_image() { # FILE
   local images
-  images=$(helm template thalweg "$1" | sed -n 's/^[ -]*image: //p' | tr -d '"' | sort -u)
+  local values=insecure=true,networkPolicy.enabled=false,clusterId=00000000-0000-0000-0000-000000000001
+  images=$(helm template thalweg "$1" --set "$values" | sed -n 's/^[ -]*image: //p' | tr -d '"' | sort -u)
   [ "$images" = "${setting[image.repository]}:$version@$(staged_image)" ] ||
     fail "the chart must name only the image of this release, with its digest, but names: $images"
 }

@@ -108,7 +108,9 @@ check_upgrade() {
 
 check_helm() {
   command -v helm >/dev/null || { echo "skipped: the chart, which needs helm"; return; }
-  local before options=(--set replicas=0 --take-ownership)
+  local before options=(--set "replicas=0,networkPolicy.enabled=false,tls.secretName=thalweg-tls" --take-ownership)
+  quietly k create configmap thalweg-cluster --from-literal=THALWEG_CLUSTER_ID=00000000-0000-0000-0000-000000000001
+  quietly k create secret generic thalweg-admin
   [[ $(helm version --short) == v3* ]] || options+=(--server-side=false)
   before=$(pod_template)
   quietly helm --kube-context "$context" --namespace "$namespace" install thalweg "$deploy/helm/thalweg" "${options[@]}"
@@ -130,7 +132,7 @@ thalweg() { k exec -i thalweg-1 -- thalweg "$@" --timeout 2m; }
 await_rollout() { quietly k rollout status statefulset/thalweg --timeout=15m; }
 
 run_brokers() {
-  render overlays/three-brokers "$(replicas "$1")" "$(replace /spec/template/spec/containers/0/image "$image")" \
+  render overlays/plaintext-three-brokers "$(replicas "$1")" "$(replace /spec/template/spec/containers/0/image "$image")" \
     "components: [$([[ $image == thalweg/thalweg[:@]* ]] || echo components/own-image)]"
   apply
   await_rollout
@@ -208,6 +210,7 @@ check_helm
 check_larger_size
 if [ -n "$image" ]; then
   enter_new_namespace
+  quietly k create configmap thalweg-cluster --from-literal="THALWEG_CLUSTER_ID=$(k get namespace "$namespace" -o 'jsonpath={.metadata.uid}')"
   check_brokers </dev/null
 else
   echo "skipped: running brokers, which needs --image"

@@ -1,4 +1,4 @@
-# Equivalent to deploy/kubernetes/overlays/one-broker.
+# One small broker, without replication.
 replicas: 1
 voters: 1
 resources:

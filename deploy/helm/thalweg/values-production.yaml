@@ -6,7 +6,6 @@ resources:
   requests: {cpu: "2", memory: 6Gi}
   limits: {memory: 6Gi}
 storage: {size: 200Gi}
-antiAffinity: required
 zoneSpread: required
 rackFromZone: true
 certManager: {enabled: true}

@@ -1,8 +1,11 @@
-# The defaults are equivalent to deploy/kubernetes/base: three brokers without TLS or authentication.
+# The defaults give three brokers on separate nodes, with TLS, ACLs and a network policy.
 # See docs/operations/kubernetes-helm.md.
 
-# The cluster ID, a UUID from uuidgen. It cannot be changed later. If empty, a fixed ID for test clusters is used.
+# The cluster ID, a UUID. It cannot be changed later. If empty, a new cluster gets a random ID, and an existing one keeps its ID.
 clusterId: ""
+# Lets clients connect without TLS or a credential: anyone who reaches a broker can read and delete all data. The chart then
+# creates no certificates.
+insecure: false
 # The number of brokers. Before you lower it, decommission a broker: docs/operations/kubernetes-operations.md#scale-in.
 replicas: 3
 # The number of initial voters: 1, 3 or 5.
@@ -74,7 +77,8 @@ openShift: false
 serviceAccountAnnotations: {}
 
 # With `required`, a pod stays Pending if it would share a node with another broker, or unbalance the zones.
-antiAffinity: preferred
+# With `preferred`, one node or zone may hold all replicas of a partition.
+antiAffinity: required
 zoneSpread: preferred
 # minDomains and nodeTaintsPolicy of that constraint. Give a new cluster {minDomains: 3}: docs/operations/kubernetes.md#zones.
 zoneSpreadOptions: {}
@@ -96,7 +100,7 @@ extraVolumes: []
 initContainers: []
 sidecars: []
 
-# Either certManager.enabled or tls.secretName enables TLS and ACLs. Both require the admin secret.
+# Without certManager.enabled or tls.secretName, the chart creates a CA and the brokers' certificate itself.
 certManager:
   enabled: false
   # Your own issuer, such as {kind: ClusterIssuer, name: internal}. If empty, the chart creates a CA for this cluster.
@@ -106,10 +110,11 @@ certManager:
 tls:
   # Your own Secret with tls.crt, tls.key and ca.crt. See docs/operations/kubernetes-helm.md#your-own-certificates.
   secretName: ""
-# The Secret that you create, with the admin secret under the key `secret`. Defaults to NAME-admin.
+# Your own Secret with the admin secret under the key `secret`. If empty, the chart creates NAME-admin.
 adminSecretName: ""
 networkPolicy:
-  enabled: false
+  # auto is true, but stops an upgrade that would add the policy to a running cluster and cut off its clients.
+  enabled: auto
   monitoringNamespace: monitoring
   # Further namespaces that may reach the console, such as the namespace of the ingress controller.
   consoleNamespaces: []

@@ -1,5 +1,7 @@
-# Three brokers without TLS or authentication. Usage: kubectl apply -k deploy/kubernetes/base
-# Use an overlay to set the image, the storage class and size, the resources and the cluster ID.
+# Three brokers on separate nodes, with TLS and ACLs. Usage:
+#   deploy/kubernetes/create-identity.sh NAMESPACE
+#   kubectl -n NAMESPACE apply -k deploy/kubernetes/base
+# Use an overlay to set the image, the storage class and size, and the resources.
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
@@ -8,6 +10,7 @@ resources:
   - service-client.yaml
   - poddisruptionbudget.yaml
   - statefulset.yaml
+  - identity.yaml
   - pull-policy.yaml
 configurations:
   - name-references.yaml

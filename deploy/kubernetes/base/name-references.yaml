@@ -10,6 +10,7 @@ nameReference:
         kind: Service
       - path: spec/template/metadata/labels/app.kubernetes.io\/part-of
       - path: spec/template/spec/affinity/podAntiAffinity/preferredDuringSchedulingIgnoredDuringExecution/podAffinityTerm/labelSelector/matchLabels/app.kubernetes.io\/part-of
+      - path: spec/template/spec/affinity/podAntiAffinity/requiredDuringSchedulingIgnoredDuringExecution/labelSelector/matchLabels/app.kubernetes.io\/part-of
       - path: spec/template/spec/topologySpreadConstraints/labelSelector/matchLabels/app.kubernetes.io\/part-of
       - path: spec/template/spec/containers/env/value
   - kind: Service

@@ -43,13 +43,11 @@ spec:
           type: RuntimeDefault
       affinity:
         podAntiAffinity:
-          preferredDuringSchedulingIgnoredDuringExecution:
-            - weight: 100
-              podAffinityTerm:
-                topologyKey: kubernetes.io/hostname
-                labelSelector:
-                  matchLabels:
-                    app.kubernetes.io/name: thalweg
+          requiredDuringSchedulingIgnoredDuringExecution:
+            - topologyKey: kubernetes.io/hostname
+              labelSelector:
+                matchLabels:
+                  app.kubernetes.io/name: thalweg
       topologySpreadConstraints:
         - maxSkew: 1
           topologyKey: topology.kubernetes.io/zone
@@ -102,6 +100,25 @@ spec:
             # `kubectl exec … thalweg` starts a second JVM, which shares the container's memory limit with the broker.
             - name: THALWEG_COMMAND_JAVA_OPTS
               value: -Xmx192m -XX:MaxDirectMemorySize=128m
+            # Authenticates `kubectl exec … thalweg` as the user admin.
+            - name: THALWEG_CA_FILE
+              value: /run/thalweg/tls/ca.crt
+            - name: THALWEG_TOKEN_FILE
+              value: /run/thalweg/admin/secret
+            # With these settings, a new cluster enforces ACLs from its first start.
+            - name: THALWEG_ADMIN_SECRET_FILE
+              value: /run/thalweg/admin/secret
+            - name: THALWEG_TLS_CA
+              value: /run/thalweg/tls/ca.crt
+            - name: THALWEG_TLS_CERTIFICATE
+              value: /run/thalweg/tls/tls.crt
+            - name: THALWEG_TLS_KEY
+              value: /run/thalweg/tls/tls.key
+          # Provides THALWEG_CLUSTER_ID, unless an overlay sets that variable. Without it, the broker does not start.
+          envFrom:
+            - configMapRef:
+                name: thalweg-cluster
+                optional: true
           ports:
             - name: client
               containerPort: 7400
@@ -162,6 +179,13 @@ spec:
             # RocksDB and the compression libraries extract their native libraries here.
             - name: tmp
               mountPath: /tmp
+            # Whole directories, because the kubelet never updates a file that is mounted with subPath.
+            - name: tls
+              mountPath: /run/thalweg/tls
+              readOnly: true
+            - name: admin
+              mountPath: /run/thalweg/admin
+              readOnly: true
       volumes:
         - name: config
           configMap:
@@ -169,6 +193,15 @@ spec:
         - name: tmp
           emptyDir:
             sizeLimit: 512Mi
+        # Mode 288 is octal 0440. The files are owned by root and the pod's fsGroup.
+        - name: tls
+          secret:
+            secretName: thalweg-tls
+            defaultMode: 288
+        - name: admin
+          secret:
+            secretName: thalweg-admin
+            defaultMode: 288
   volumeClaimTemplates:
     - apiVersion: v1
       kind: PersistentVolumeClaim

@@ -16,6 +16,7 @@ rejected() { # PATTERN COMMAND...
   ! "${@:2}" >"$work/output" 2>&1 && grep -q "$1" "$work/output" || fail "expected '$1' from: ${*:2}" "$(cat "$work/output")"
 }
 
+released_cluster_id=7e0d6a2c-58f1-4c7b-9a54-3f6f6f1c9b10
 patience=300
 await() { # DESCRIPTION COMMAND...
   local deadline=$((SECONDS + patience))
@@ -33,6 +34,7 @@ prepare_cluster() { # NUMBER TOOL SECURITY
   quietly k create namespace "$client_namespace"
   quietly k label namespace "$namespace" pod-security.kubernetes.io/enforce=restricted
   quietly k label namespace "$client_namespace" thalweg-client=true
+  [ "$tool" = helm ] || quietly k create configmap thalweg-cluster --from-literal="THALWEG_CLUSTER_ID=$released_cluster_id"
   [ -n "$tls" ] || return 0
   admin_secret=$(openssl rand -hex 32)
   quietly k create secret generic thalweg-admin --from-literal="secret=$admin_secret"
@@ -55,7 +57,8 @@ deploy_with_kustomize() { # SOURCES TAG
   local base=base components=()
   [ -z "$tls" ] || base=overlays/service-accounts components+=(rack zone-lookup)
   [ -z "$three_zones" ] || components+=(three-zones)
-  [ -n "$release" ] || components+=(kafka)
+  [ -n "$release" ] || components+=(kafka shared-nodes)
+  [ -n "$release$tls" ] || components+=(plaintext)
   [ -z "$external" ] || components+=("$external" "kafka-$external")
   rm -rf "$work"/{kubernetes,monitoring}
   cp -R "$1"/{kubernetes,monitoring} "$work"
@@ -94,6 +97,8 @@ deploy_with_helm() { # SOURCES TAG
 
 helm_values() { # TAG
   echo "replicas: $replicas"
+  # `helm template` needs the ID, and some scenarios have more brokers than nodes.
+  printf '%s\n' "clusterId: $released_cluster_id" "antiAffinity: preferred"
   # Without a tag, the chart relies on the defaults of its own version's brokers.
   echo "image: {tag: '$(grep -qx "appVersion: \"\?$1\"\?" "$home/deploy/helm/thalweg/Chart.yaml" || echo "$1")'}"
   echo "resources: {requests: {cpu: 100m, memory: 512Mi}}"
@@ -102,6 +107,8 @@ helm_values() { # TAG
     printf '%s: {enabled: true}\n' certManager serviceAccounts
     echo "networkPolicy: {enabled: true$([ -z "$chart" ] || echo ', consoleNamespaces: [ingress]')}"
     printf '%s\n' "rackFromZone: true" "zoneLookup: true" "settings: {http.tls: true}"
+  else
+    echo "networkPolicy: {enabled: false}"
   fi
   [ "$nodes" = 1 ] || echo "zoneSpread: required"
   [ -z "$release" ] || return 0
@@ -111,6 +118,7 @@ helm_values() { # TAG
   echo "kafka: {enabled: true, external: $([ -n "$external" ] && echo true || echo false)}"
   [ -z "$external" ] || echo "external: {type: $external, domain: $domain}"
   if [ -z "$tls" ]; then
+    echo "insecure: true"
     # The kind of IDs that OpenShift assigns. The image has no such user.
     echo "podSecurityContext: {runAsUser: 1000680000, runAsGroup: 0, fsGroup: 1000680000}"
     echo "console: {service: {enabled: true}}"

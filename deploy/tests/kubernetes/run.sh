@@ -1,6 +1,7 @@
 #!/usr/bin/env bash
 # Tests the manifests and the chart under load on real Kubernetes nodes. See docs/operations/kubernetes.md#what-is-tested.
 #   run.sh [--image FILE] [--zones] [--all | VARIANT | VARIANT:SCENARIO,...]...
+#   run.sh [--image FILE] --defaults     on three nodes: the default chart, the base, and an upgrade of the default chart 0.6.0
 # Variants: kustomize-plain, kustomize-tls, helm-plain, helm-tls. A variant alone runs its default scenarios.
 # The first scenario creates the cluster: install or upgrade-0.6.0. Any of these may follow:
 # restart, scale, missing-image, external (TLS only), chart (Helm only), second-cluster (kustomize-plain only).
@@ -22,6 +23,7 @@ home=${here%/*/*/*}
 . "$here/scenarios.sh"
 . "$here/maintenance.sh"
 . "$here/access.sh"
+. "$here/defaults.sh"
 
 default_plan=(
   "kustomize-plain:upgrade-0.6.0,eviction,scale,second-cluster"
@@ -50,7 +52,7 @@ fail() {
 }
 
 usage() {
-  sed -n '2,10s/^# //p' "${BASH_SOURCE[0]}" >&2
+  sed -n '2,11s/^# //p' "${BASH_SOURCE[0]}" >&2
   exit 2
 }
 
@@ -106,7 +108,9 @@ if [ "${1:-}" = --on-node ]; then
   trap '[ $? = 0 ] || describe_cluster >&3 2>&3' EXIT
   start_platform
   number=0
-  for run in "${@:4}"; do run_variant $((++number)) "$run"; done
+  for run in "${@:4}"; do
+    if [[ $run == defaults:* ]]; then run_defaults $((++number)) "${run#*:}"; else run_variant $((++number)) "$run"; fi
+  done
   exit
 fi
 
@@ -116,6 +120,7 @@ while [ $# -gt 0 ]; do
   case $1 in
     --image) archive=${2:?--image needs a file} && shift ;;
     --zones) ;;
+    --defaults) nodes=3 plan+=(defaults:{chart,base,upgrade-0.6.0}) ;;
     --all) plan+=("${full_plan[@]}") ;;
     kustomize-plain | kustomize-tls | helm-plain | helm-tls)
       for run in "${default_plan[@]}"; do [[ $run != "$1":* ]] || plan+=("$run"); done

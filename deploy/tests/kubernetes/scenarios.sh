@@ -125,9 +125,10 @@ check_that_scaling_in_is_rejected() {
 scenario_missing_image() {
   local namespace=$namespace-missing objects=$work/missing.yaml
   if [ "$tool" = helm ]; then
-    helm template thalweg "$home/deploy/helm/thalweg" --namespace "$namespace" --no-hooks --set image.tag=missing
+    helm template thalweg "$home/deploy/helm/thalweg" --namespace "$namespace" --no-hooks \
+      --set "image.tag=missing,insecure=true,networkPolicy.enabled=false,clusterId=$released_cluster_id"
   else
-    printf '%s\n' "resources: [overlays/one-broker]" "images: [{name: thalweg/thalweg, newTag: missing}]" \
+    printf '%s\n' "resources: [overlays/plaintext-one-broker]" "images: [{name: thalweg/thalweg, newTag: missing}]" \
       >"$work/kubernetes/kustomization.yaml"
     k kustomize "$work/kubernetes"
   fi >"$objects"
@@ -213,8 +214,9 @@ console_responds() {
 }
 
 scenario_second_cluster() {
-  printf '%s\n' "namespace: $namespace" "namePrefix: billing-" "resources: [overlays/one-broker]" \
+  printf '%s\n' "namespace: $namespace" "namePrefix: billing-" "resources: [overlays/plaintext-one-broker]" \
     "images: [{name: thalweg/thalweg, newTag: ${image##*:}}]" >"$work/kubernetes/kustomization.yaml"
+  quietly k create configmap billing-thalweg-cluster --from-literal="THALWEG_CLUSTER_ID=$(</proc/sys/kernel/random/uuid)"
   quietly k apply -k "$work/kubernetes"
   quietly k rollout status statefulset/billing-thalweg --timeout=5m
   await "the second cluster" k exec billing-thalweg-1 -- thalweg topic list --bootstrap billing-thalweg:7400

@@ -68,8 +68,8 @@
 
 {{/* The settings that are derived from other values. `settings` overrides them. */}}
 {{- define "thalweg.impliedSettings" -}}
-{{- with .Values.clusterId }}
-cluster.id: {{ quote . }}
+{{- if .Values.insecure }}
+insecure: true
 {{- end }}
 {{- $grace := .Values.terminationGracePeriodSeconds | int }}
 {{- if ne $grace 3600 }}

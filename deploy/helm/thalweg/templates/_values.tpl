@@ -1,6 +1,35 @@
-{{/* The name of the Secret with the brokers' certificate. Empty if TLS is disabled. */}}
+{{/* Not empty if the chart itself creates the CA and the brokers' certificate. */}}
+{{- define "thalweg.createsTls" -}}
+{{- $own := hasKey .Values.settings "tls.certificate" }}
+{{- range .Values.extraEnv }}
+{{- $own = or $own (eq .name "THALWEG_TLS_CERTIFICATE") }}
+{{- end }}
+{{- if not (or .Values.insecure .Values.certManager.enabled .Values.tls.secretName $own) }}true{{ end }}
+{{- end }}
+
+{{/* The name of the Secret with the brokers' certificate. Empty if the chart does not enable TLS. */}}
 {{- define "thalweg.tlsSecret" -}}
-{{ .Values.certManager.enabled | ternary (printf "%s-tls" (include "thalweg.name" .)) .Values.tls.secretName }}
+{{ if or .Values.certManager.enabled (include "thalweg.createsTls" .) }}{{ include "thalweg.name" . }}-tls{{ else }}{{ .Values.tls.secretName }}{{ end }}
+{{- end }}
+
+{{/* The names of the brokers' certificate, as a JSON array. */}}
+{{- define "thalweg.dnsNames" -}}
+{{- $name := include "thalweg.name" . }}
+{{- $namespace := .Release.Namespace }}
+{{- $names := list (printf "*.%s-headless" $name) (printf "*.%s-headless.%s.svc" $name $namespace) }}
+{{- $suffixes := list "" (print "." $namespace) (print "." $namespace ".svc") (print "." $namespace ".svc.cluster.local") }}
+{{- range $suffixes }}
+{{- $names = append $names (print $name .) }}
+{{- end }}
+{{- if ne .Values.external.type "none" }}
+{{- $names = append $names (print "*." .Values.external.domain) }}
+{{- end }}
+{{- if or .Values.console.service.enabled .Values.console.ingress.enabled }}
+{{- range $suffixes }}
+{{- $names = append $names (print $name "-console" .) }}
+{{- end }}
+{{- end }}
+{{- concat $names (.Values.certManager.extraDnsNames | default list) | toJson }}
 {{- end }}
 
 {{- define "thalweg.adminSecret" -}}

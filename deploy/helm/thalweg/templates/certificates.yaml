@@ -42,25 +42,7 @@ spec:
   duration: 168h
   renewBefore: 120h
   commonName: thalweg-broker
-  dnsNames:
-    - "*.{{ $name }}-headless"
-    - "*.{{ $name }}-headless.{{ .Release.Namespace }}.svc"
-    - {{ $name }}
-    - {{ $name }}.{{ .Release.Namespace }}
-    - {{ $name }}.{{ .Release.Namespace }}.svc
-    - {{ $name }}.{{ .Release.Namespace }}.svc.cluster.local
-    {{- if ne .Values.external.type "none" }}
-    - "*.{{ .Values.external.domain }}"
-    {{- end }}
-    {{- if or .Values.console.service.enabled .Values.console.ingress.enabled }}
-    - {{ $name }}-console
-    - {{ $name }}-console.{{ .Release.Namespace }}
-    - {{ $name }}-console.{{ .Release.Namespace }}.svc
-    - {{ $name }}-console.{{ .Release.Namespace }}.svc.cluster.local
-    {{- end }}
-    {{- range .Values.certManager.extraDnsNames }}
-    - {{ quote . }}
-    {{- end }}
+  dnsNames: {{ include "thalweg.dnsNames" . }}
   usages: [digital signature, server auth, client auth]
   privateKey: {algorithm: ECDSA, size: 256, encoding: PKCS8, rotationPolicy: Always}
   issuerRef: {{ .Values.certManager.issuerRef | default (dict "kind" "Issuer" "name" (printf "%s-brokers" $name)) | toJson }}

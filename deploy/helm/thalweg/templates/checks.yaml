@@ -1,6 +1,6 @@
 {{- /* The rules that values.schema.json cannot express. Renders nothing. */}}
 {{- $tls := include "thalweg.tlsSecret" . }}
-{{- $enableTls := "set certManager.enabled or tls.secretName." }}
+{{- $enableTls := "remove insecure, or set certManager.enabled or tls.secretName." }}
 {{- if lt 52 (len (include "thalweg.name" .)) }}
 {{- fail "The release name is too long. Including -thalweg, it may have at most 52 characters, or Kubernetes cannot create the pods." }}
 {{- end }}
@@ -26,6 +26,10 @@
 {{- end }}
 {{- end }}
 
+{{- $insecure := or .Values.insecure (eq (get .Values.settings "insecure" | toString) "true") }}
+{{- if and (has (get .Values.settings "tls.mode") (list "optional" "preferred")) (not $insecure) }}
+{{- fail "Until tls.mode is required, the brokers accept plaintext: add `insecure: true` to settings." }}
+{{- end }}
 {{- if and .Values.certManager.enabled .Values.tls.secretName }}
 {{- fail "certManager.enabled and tls.secretName both provide the certificate: set only one of them." }}
 {{- end }}

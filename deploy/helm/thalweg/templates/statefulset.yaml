@@ -93,8 +93,9 @@ spec:
           {{- include "thalweg.containerFields" . | nindent 10 }}
           args: [server, --config, /etc/thalweg/thalweg.properties]
           env: {{- include "thalweg.environment" . | nindent 12 }}
-          {{- with .Values.tiering.secretName }}
           envFrom:
+            - configMapRef: {name: {{ $name }}-cluster, optional: true}
+          {{- with .Values.tiering.secretName }}
             - secretRef: {name: {{ quote . }}}
           {{- end }}
           ports:

@@ -1,9 +1,6 @@
-# Prevents two brokers of a cluster from sharing a node. A pod stays Pending until a node is available.
-# Example: kubectl kustomize deploy/kubernetes/overlays/production
+# Restores the rule of the base that each broker has a node of its own, in an overlay that inherits shared-nodes.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
-configurations:
-  - name-references.yaml
 patches:
   - target: {kind: StatefulSet, name: thalweg}
     patch: |-

@@ -12,5 +12,3 @@ nameReference:
         kind: Certificate
       - path: spec/ca/secretName
         kind: Issuer
-      - path: spec/template/spec/volumes/secret/secretName
-        kind: StatefulSet

@@ -7,7 +7,6 @@ resources:
   - ../secure
 components:
   - ../../components/rack
-  - ../../components/anti-affinity
   - ../../components/pod-monitor
   - ../../components/alerts
   - ../../components/dashboard

@@ -1,6 +1,6 @@
-# Three brokers with TLS, ACLs and a network policy. Requires cert-manager. Usage:
+# The base with a network policy, and with certificates that cert-manager renews. Usage:
 #   kubectl create namespace thalweg
-#   openssl rand -hex 32 | kubectl -n thalweg create secret generic thalweg-admin --from-file=secret=/dev/stdin
+#   deploy/kubernetes/create-identity.sh --no-certificates thalweg
 #   kubectl apply -k deploy/kubernetes/overlays/secure
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization

@@ -178,6 +178,22 @@ final class ApiServerIT {
         shell(upgrade + 3).succeeded();
     }
 
+    @Test
+    void shouldNotBringBackAReplacedAdminSecret() throws Exception {
+        assumeTrue(Program.isInstalled("helm"), "helm is not installed");
+        String upgrade = "helm upgrade --install thalweg '" + Helm.CHART + "' --set replicas=0";
+        String read = "kubectl get secret thalweg-admin -o 'jsonpath={.data.secret}' | base64 -d";
+        assertThat(shell(upgrade + " >&2 && " + read).succeeded()).hasSize(48);
+        shell("kubectl delete secret thalweg-admin").succeeded();
+        assertThat(shell(upgrade).err()).contains("The Secret thalweg-admin is missing");
+
+        shell("kubectl create secret generic thalweg-admin --from-literal=secret=replaced")
+                .succeeded();
+        shell(upgrade + " && helm rollback thalweg 1").succeeded();
+
+        assertThat(shell(read).succeeded()).isEqualTo("replaced");
+    }
+
     /** Reports the status of a running pod in place of a kubelet. */
     private void report(int pod, boolean ready, String lastState) {
         eventually("""

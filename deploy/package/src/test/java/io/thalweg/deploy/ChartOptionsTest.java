@@ -122,6 +122,7 @@ final class ChartOptionsTest {
                 .containsExactly("s3://logs/production", "--s3-endpoint=https://s3.eu-west-1.amazonaws.com");
         assertThat(job.getEnvFrom()).isEmpty();
         assertThat(release.container().getEnvFrom())
+                .filteredOn(source -> source.getSecretRef() != null)
                 .extracting("secretRef.name")
                 .containsExactly("tier-credentials");
     }

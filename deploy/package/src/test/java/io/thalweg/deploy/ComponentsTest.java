@@ -105,7 +105,9 @@ final class ComponentsTest {
     @Test
     void shouldNotExposeAPlaintextCluster() throws Exception {
         Path open = overlays.write(
-                "open", Overlays.onPage(PAGE, "components/load-balancers").replace("../production", "../../base"));
+                "open",
+                Overlays.onPage(PAGE, "components/load-balancers")
+                        .replace("../production", "../plaintext-three-brokers"));
 
         assertThatThrownBy(() -> Kustomize.render(open)).hasMessageContaining("thalweg-tls");
     }
@@ -155,11 +157,13 @@ final class ComponentsTest {
     }
 
     @ParameterizedTest
-    @CsvSource({"one-broker,1", "three-brokers,3"})
+    @CsvSource({"plaintext-one-broker,1", "plaintext-three-brokers,3"})
     void shouldStartAllVoters(String name, int brokers) throws Exception {
         RenderedOverlay overlay = new RenderedOverlay(overlays.shipped(name));
 
         assertThat(overlay.set().getSpec().getReplicas()).isEqualTo(brokers);
+        assertThat(overlay.settings(1).isExposed()).isFalse();
+        assertThat(overlay.settings(1).security().tls()).isNull();
         assertThat(overlay.settings(1).quorum().voters()).hasSize(brokers);
     }
 

@@ -40,6 +40,14 @@ final class HelmChartTest {
     }
 
     @Test
+    void shouldCreateNoIdentityWithoutSeeingTheCluster() throws Exception {
+        Program rendering = Program.run("helm", "template", "thalweg", CHART.toString());
+
+        assertThat(rendering.out()).isEmpty();
+        assertThat(rendering.err()).contains("clusterId", "tls.secretName", "insecure=true", "networkPolicy.enabled");
+    }
+
+    @Test
     void shouldUpgradeOlderDataAsTheComponentDoes() throws Exception {
         Path overlay = new Overlays(folder).write("upgrade", """
                 resources: [../../base]
@@ -54,9 +62,9 @@ final class HelmChartTest {
 
     @Test
     void shouldRenderOneBrokerAsItsOverlay() throws Exception {
-        assertThat(render("thalweg", "-f", CHART + "/values-one-broker.yaml"))
+        assertThat(render("thalweg", "-f", CHART + "/values-one-broker.yaml", "--set=insecure=true"))
                 .containsExactlyInAnyOrderElementsOf(
-                        Kustomize.render(Overlays.DEPLOY.resolve("kubernetes/overlays/one-broker")));
+                        Kustomize.render(Overlays.DEPLOY.resolve("kubernetes/overlays/plaintext-one-broker")));
     }
 
     @ParameterizedTest
@@ -92,6 +100,8 @@ final class HelmChartTest {
             kafka | kafka.enabled=true
             three-zones | zoneSpread=required,zoneSpreadOptions.minDomains=3
             openshift | openShift=true
+            plaintext | insecure=true
+            shared-nodes | antiAffinity=preferred
             network-policy, ../../components/schema-registry | networkPolicy.enabled=true,schemaRegistry.enabled=true
             network-policy, ../../components/rest | networkPolicy.enabled=true,rest.enabled=true
             """)
@@ -99,7 +109,8 @@ final class HelmChartTest {
         Path overlay = new Overlays(folder)
                 .write("mine", "resources: [../../base]\ncomponents: [../../components/" + component + "]");
 
-        assertThat(render("thalweg", "--set", value)).containsExactlyInAnyOrderElementsOf(Kustomize.render(overlay));
+        assertThat(comparable(render("thalweg", "--set", value)))
+                .containsExactlyInAnyOrderElementsOf(comparable(Kustomize.render(overlay)));
     }
 
     @ParameterizedTest
@@ -188,7 +199,9 @@ final class HelmChartTest {
         PodTemplateSpec pod = release.set().getSpec().getTemplate();
 
         Schemas.check(objects);
-        assertThat(settings.node().clusterId()).hasToString("5b8f1c2e-3a4d-4e5f-8a9b-0c1d2e3f4a5b");
+        assertThat(Helm.render("thalweg", "-f", folder + "/values.yaml"))
+                .map(object -> object.at("/data/THALWEG_CLUSTER_ID").asString(""))
+                .contains("5b8f1c2e-3a4d-4e5f-8a9b-0c1d2e3f4a5b");
         assertThat(settings.node().rack()).isEqualTo("r");
         assertThat(settings.quorum().voters()).hasSize(5);
         assertThat(settings.shutdownTimeout()).hasSeconds(585);
@@ -215,30 +228,31 @@ final class HelmChartTest {
             clusterId=null | clusterId
             image.pullPolicy=Always | does not own that name
             zoneSpreadOptions.minDomains=3 | set zoneSpread to required
+            settings.tls\\.mode=optional | add `insecure: true` to settings
             replicas=1 | less than voters
             settings.data\\.dir=/tmp | remove it from settings
-            external.type=load-balancers | set certManager.enabled
+            insecure=true,external.type=load-balancers | set certManager.enabled
             external.type=load-balancers,certManager.enabled=true | external.domain is needed
             kafka.external=true,kafka.enabled=true | set kafka.enabled and external.type
             kafka.enabled=true,settings.listener\\.kafka\\.bind=b:1 | remove it from settings
             podDisruptionBudget.maxUnavailable=2 | break the metadata quorum
             certManager.enabled=true,tls.secretName=own | set only one
-            certManager.issuerRef.name=own | set certManager.enabled
-            console.ingress.enabled=true | expose the records of an unsecured cluster
-            console.service.enabled=true,console.service.type=NodePort | expose the records of an unsecured cluster
+            insecure=true,certManager.issuerRef.name=own | set certManager.enabled
+            insecure=true,console.ingress.enabled=true | expose the records of an unsecured cluster
+            insecure=true,console.service.enabled=true,console.service.type=NodePort | records of an unsecured cluster
             console.ingress.enabled=true,tls.secretName=own | requires HTTPS
             rest.enabled=true,settings.listener\\.rest\\.bind=b:1 | remove it from settings
             serviceAccounts.rolesClaim=a | set serviceAccounts.enabled
             sso.clientId=a | set sso.issuer
             sso.issuer=http://i.test | not match pattern
-            sso.issuer=https://i.test | sso requires TLS
+            insecure=true,sso.issuer=https://i.test | sso requires TLS
             sso.issuer=https://i.test,tls.secretName=own | sso.clientId is required
             sso.issuer=https://i.test,tls.secretName=own,sso.clientId=a,sso.clientSecretName=s | set sso.consoleUrl
             sso.issuer=https://i.test,tls.secretName=own,sso.clientId=a,sso.scopes={email} | must include openid
             backup.enabled=true | exactly one store
             mirror.enabled=true | exactly one source
             mirror.enabled=true,mirror.source.type=kafka | bootstrap is required
-            mirror.enabled=true,mirror.source.bootstrap=a:1,mirror.followAccess=true | requires TLS
+            insecure=true,mirror.enabled=true,mirror.source.bootstrap=a:1,mirror.followAccess=true | requires TLS
             """)
     void shouldRefuseValuesThatCannotWork(String values, String words) {
         assertThatThrownBy(() -> render("thalweg", "--set", values)).hasMessageContaining(words);
@@ -248,10 +262,15 @@ final class HelmChartTest {
         return Files.writeString(folder.resolve("values.yaml"), text).toString();
     }
 
+    /** Omits the ConfigMap with the cluster ID, which users of kustomize create themselves. */
     private static List<JsonNode> render(String release, String... options) throws Exception {
         return Helm.render(
-                release,
-                Stream.concat(Stream.of("--skip-tests"), Stream.of(options)).toArray(String[]::new));
+                        release,
+                        Stream.concat(Stream.of("--skip-tests"), Stream.of(options))
+                                .toArray(String[]::new))
+                .stream()
+                .filter(object -> object.at("/data/THALWEG_CLUSTER_ID").isMissingNode())
+                .toList();
     }
 
     /** Patches order lists in their own way. */

@@ -119,7 +119,7 @@ final class ImageNameTest {
         Program.run(Overlays.DEPLOY + "/kubernetes/set-image.sh", folder.toString(), name, DIGEST)
                 .succeeded();
 
-        List<JsonNode> overlay = Kustomize.render(overlays.shipped("../published/one-broker"));
+        List<JsonNode> overlay = Kustomize.render(overlays.shipped("../published/plaintext-one-broker"));
         for (List<JsonNode> objects : List.of(overlay, published("replicas=3"))) {
             assertThat(all(objects, "image"))
                     .singleElement()
@@ -140,9 +140,7 @@ final class ImageNameTest {
     }
 
     private List<JsonNode> published(String values) throws Exception {
-        return new StrictYaml()
-                .trees(Program.run("helm", "template", "thalweg", folder + "/helm/thalweg", "--set", values)
-                        .succeeded());
+        return Helm.render(folder.resolve("helm/thalweg"), "thalweg", "--set", values);
     }
 
     private static List<String> all(List<JsonNode> objects, String field) {

@@ -23,6 +23,9 @@ public final class KubernetesManifests {
 
     static final Path FOLDER = Path.of("../../deploy/kubernetes/base");
 
+    /** The content of the ConfigMap that the user creates. */
+    static final String CLUSTER_ID = "00112233-4455-6677-8899-aabbccddeeff";
+
     private final StrictYaml yaml = new StrictYaml();
 
     /** The kustomization itself, a format of its own that has no model here. */
@@ -125,6 +128,13 @@ public final class KubernetesManifests {
     public static Map<String, String> environment(StatefulSet set, Container container, int pod) {
         Map<String, String> known = fields(set, pod);
         Map<String, String> environment = new HashMap<>();
+        if (container.getEnvFrom().stream()
+                .anyMatch(source -> source.getConfigMapRef() != null
+                        && source.getConfigMapRef()
+                                .getName()
+                                .equals(set.getMetadata().getName().replace("thalweg", "thalweg-cluster")))) {
+            environment.put("THALWEG_CLUSTER_ID", CLUSTER_ID);
+        }
         for (EnvVar variable : container.getEnv()) {
             String value = variable.getValue();
             if (value == null) {

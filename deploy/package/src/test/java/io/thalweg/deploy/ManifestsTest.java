@@ -94,6 +94,15 @@ final class ManifestsTest {
     }
 
     @Test
+    void shouldBeSecuredOnSeparateNodesAndShareNoClusterId() throws IOException, SettingsException {
+        assertThat(settings(1).security().isSecured()).isTrue();
+        assertThat(settings(1).security().insecure()).isFalse();
+        assertThat(pod().getAffinity().getPodAntiAffinity().getRequiredDuringSchedulingIgnoredDuringExecution())
+                .hasSize(1);
+        assertThat(PROPERTIES).content().doesNotContain("cluster.id");
+    }
+
+    @Test
     void shouldListTheFirstThreePodsAsVoters() throws IOException, SettingsException {
         StatefulSet set = base.statefulSet();
         String service = base.headlessService().getMetadata().getName();

@@ -14,7 +14,6 @@ import io.thalweg.broker.net.certificate.IssuedCertificate;
 import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.stream.tls.TlsMaterial;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.time.Instant;
 import java.util.ArrayList;
@@ -32,7 +31,6 @@ import tools.jackson.databind.JsonNode;
 
 /** The secured overlays, and the one on the page, as kustomize renders them and as a broker reads them. */
 final class SecureOverlaysTest {
-    private static final Path PAGE = Path.of("../../docs/operations/kubernetes.md");
     private static final Map<String, RenderedOverlay> RENDERED = new TreeMap<>();
 
     @BeforeAll
@@ -224,8 +222,7 @@ final class SecureOverlaysTest {
     void shouldGiveTheClusterOfThePageItsOwnIdAndImage() throws Exception {
         RenderedOverlay page = requireNonNull(RENDERED.get("page"));
 
-        assertThat(Files.readString(PAGE))
-                .contains(page.settings(1).node().clusterId().toString());
+        assertThat(page.settings(1).node().clusterId()).hasToString(KubernetesManifests.CLUSTER_ID);
         String original = requireNonNull(RENDERED.get("secure")).container().getImage();
         assertThat(page.container().getImage())
                 .isEqualTo("registry.example.com/thalweg" + original.substring(original.indexOf(':')));

@@ -1,9 +1,12 @@
 # Three brokers that fit on one small node, for testing failures and upgrades, without TLS or authentication.
-# Usage: kubectl apply -k deploy/kubernetes/overlays/three-brokers
+# Usage: docs/operations/kubernetes.md#a-test-cluster-without-security
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../base
+components:
+  - ../../components/plaintext
+  - ../../components/shared-nodes
 patches:
   - target: {kind: StatefulSet, name: thalweg}
     patch: |-

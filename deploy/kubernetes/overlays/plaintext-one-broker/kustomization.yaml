@@ -1,9 +1,11 @@
 # One broker for development, without TLS, authentication or replication.
-# Usage: kubectl apply -k deploy/kubernetes/overlays/one-broker
+# Usage: docs/operations/kubernetes.md#a-test-cluster-without-security
 apiVersion: kustomize.config.k8s.io/v1beta1
 kind: Kustomization
 resources:
   - ../../base
+components:
+  - ../../components/plaintext
 replicas:
   - {name: thalweg, count: 1}
 patches:
