@@ -78,9 +78,9 @@ public final class QuarantineFolder implements LogQuarantine {
             throw new QuarantineFailure("cannot read " + folder + ": " + e.getMessage(), e);
         }
         found.sort(Comparator.comparing(QuarantinedPart::topic)
-                .thenComparing(part -> part.seed().partition())
-                .thenComparing(QuarantinedPart::from)
-                .thenComparing(QuarantinedPart::recoveryEpoch));
+                .thenComparingInt(part -> part.seed().partition())
+                .thenComparingLong(QuarantinedPart::from)
+                .thenComparingLong(QuarantinedPart::recoveryEpoch));
         return found;
     }
 
