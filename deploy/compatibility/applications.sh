@@ -12,6 +12,7 @@ compile_applications() {
 
 exec_application() { # CLASS ARGUMENT...
   exec "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx256m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
+    "$(headers_of "$released")" \
     -XX:SharedArchiveFile="$(lib_of "$released")/../classes.jsa" \
     -cp "${application_classpath:-$(lib_of "$released")/*}:$work/classes" \
     -Dtimeout="$timeout_seconds" -Dtransaction.timeout="$transaction_timeout_seconds" -Dround="$round" \

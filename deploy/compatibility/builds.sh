@@ -13,6 +13,9 @@ module_path() { # TREE MODULE
 # Prints the directory with the jars of the distribution.
 lib_of() { say "$1/$(module_path "$1" cli)/target/thalweg/lib"; } # TREE
 
+# Prints the JVM option that the class archive of a source tree needs.
+headers_of() { grep -m1 -o -e -XX:+UseCompactObjectHeaders "$1/deploy/bin/thalweg" || say -XX:-UseCompactObjectHeaders; } # TREE
+
 # Prints the published modules that exist in a source tree.
 published_modules() { # SOURCES
   local module

@@ -22,6 +22,7 @@ start_command_server() { # NAME HOME [CLASS_PATH]
   {
     env -u THALWEG_PROFILE -u THALWEG_BOOTSTRAP THALWEG_JAVA_OPTS="$(broker_options)" \
       "${JAVA_HOME:+$JAVA_HOME/bin/}java" -Xmx512m -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable -Dfile.encoding=UTF-8 \
+      "$(headers_of "$2")" \
       -XX:SharedArchiveFile="$(lib_of "$2")/../classes.jsa" -Dthalweg.home="$2" -cp "${3:-$(lib_of "$2")/*}:$work/tools" \
       CommandServer <&7 >"$work/$1.log" 2>&1 &
   } 7<>"$work/$1.calls"

@@ -4,6 +4,7 @@
 check_transactions() {
   quietly old topic create ledger --partitions 1
   quietly "${JAVA_HOME:+$JAVA_HOME/bin/}java" -XX:TieredStopAtLevel=1 -XX:+UseSerialGC -Xlog:disable \
+    "$(headers_of "$home")" \
     -XX:SharedArchiveFile="$(lib_of "$home")/../classes.jsa" -cp "$(lib_of "$home")/*:$work/tools" \
     SampleTransactions "$THALWEG_BOOTSTRAP" ledger
   say plain | quietly old produce ledger

@@ -72,8 +72,8 @@ put_java() {
   # File by file: distributions leave links to packages that are not installed.
   while read -r folder; do
     mkdir -p "$work/rootfs/opt/java/$folder"
-    find -L "$java_home/$folder" -maxdepth 1 -type f -readable ! -name src.zip ! -name ct.sym ! -name 'classes_*.jsa' \
-      ! -name '*.password' -exec ln -s -t "$work/rootfs/opt/java/$folder" {} +
+    find -L "$java_home/$folder" -maxdepth 1 -type f -readable ! -name src.zip ! -name ct.sym ! -name classes.jsa \
+      ! -name 'classes_nocoops*.jsa' ! -name '*.password' -exec ln -s -t "$work/rootfs/opt/java/$folder" {} +
   done < <(cd "$java_home" && find -L bin conf legal lib -type d -readable 2>/dev/null)
 }
 

@@ -42,6 +42,11 @@ final class CandidateTimeout implements DivisionProperties {
             CandidateTimeout timeout = new CandidateTimeout(division, first, slack);
             field(division, "divisionProperties").set(division, timeout);
             return timeout;
+        } catch (IllegalAccessException e) {
+            throw new IllegalStateException(
+                    "a voter must replace a final field of Apache Ratis: start Java with"
+                            + " --enable-final-field-mutation=ALL-UNNAMED",
+                    e);
         } catch (ReflectiveOperationException e) {
             throw new IllegalStateException("this version of Apache Ratis is not supported: use the bundled one", e);
         }

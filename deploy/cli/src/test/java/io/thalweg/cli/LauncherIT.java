@@ -91,6 +91,7 @@ final class LauncherIT {
 
         Process java = new ProcessBuilder(
                         Path.of(System.getProperty("java.home"), "bin", "java").toString(),
+                        "-XX:+UseCompactObjectHeaders",
                         "-XX:SharedArchiveFile=" + distribution.resolve("classes.jsa"),
                         "-Xlog:class+load",
                         "-cp",
@@ -220,6 +221,24 @@ final class LauncherIT {
         assertThat(process.inputReader().readLine())
                 .isEqualTo("thalweg: Java 25 or newer is required, but " + java + " is Java 21");
         assertThat(process.waitFor()).isOne();
+    }
+
+    @Test
+    void shouldGiveBrokersCompactObjectHeaders() throws Exception {
+        assertThat(run(ONLY_FLAGS, "server")).containsPattern("UseCompactObjectHeaders += true ");
+    }
+
+    @Test
+    void shouldAllowFinalFieldMutationOnAJavaThatRestrictsIt() throws Exception {
+        Files.writeString(folder.resolve("release"), "JAVA_VERSION=\"26\"\n");
+        Path java = Files.createFile(
+                Files.createDirectory(folder.resolve("bin")).resolve("java"),
+                PosixFilePermissions.asFileAttribute(PosixFilePermissions.fromString("rwx------")));
+        Files.writeString(java, "#!/bin/sh\necho \"$@\"\n");
+        ProcessBuilder builder = launcher("server");
+        builder.environment().put("THALWEG_JAVA_HOME", folder.toString());
+
+        assertThat(builder.start().inputReader().readLine()).contains(" --enable-final-field-mutation=ALL-UNNAMED ");
     }
 
     /**
