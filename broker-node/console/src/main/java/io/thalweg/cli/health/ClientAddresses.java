@@ -8,9 +8,8 @@ import java.net.InetSocketAddress;
 import java.net.Socket;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ExecutorService;
-import java.util.concurrent.Executors;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -19,7 +18,6 @@ import org.jspecify.annotations.Nullable;
  */
 final class ClientAddresses {
     private static final int CONNECT_MILLIS = 3_000;
-    private static final int THREADS = 16;
 
     private ClientAddresses() {}
 
@@ -50,23 +48,14 @@ final class ClientAddresses {
     }
 
     private static List<Silent> silent(List<BrokerDescription> brokers) {
-        ExecutorService dialers = Executors.newFixedThreadPool(THREADS);
-        try {
-            List<CompletableFuture<@Nullable Silent>> answers = new ArrayList<>();
-            for (BrokerDescription broker : brokers) {
-                answers.add(CompletableFuture.supplyAsync(() -> dial(broker), dialers));
-            }
-            List<Silent> silent = new ArrayList<>();
-            for (CompletableFuture<@Nullable Silent> answer : answers) {
-                Silent found = answer.join();
-                if (found != null) {
-                    silent.add(found);
-                }
-            }
-            return silent;
-        } finally {
-            dialers.shutdownNow();
+        List<CompletableFuture<@Nullable Silent>> answers = new ArrayList<>();
+        for (BrokerDescription broker : brokers) {
+            answers.add(CompletableFuture.supplyAsync(() -> dial(broker), Thread::startVirtualThread));
         }
+        return answers.stream()
+                .map(CompletableFuture::join)
+                .filter(Objects::nonNull)
+                .toList();
     }
 
     private static @Nullable Silent dial(BrokerDescription broker) {
