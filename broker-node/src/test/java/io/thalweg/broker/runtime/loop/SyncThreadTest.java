@@ -18,7 +18,7 @@ final class SyncThreadTest {
     private static final int WRITES = 300;
 
     @Test
-    @SuppressWarnings({"deprecation", "ThreadPriorityCheck"}) // Java 17 has no threadId(); a woken thread must run.
+    @SuppressWarnings("ThreadPriorityCheck") // A woken thread must run.
     void shouldSyncLazyWritesWithoutWakingForEach() throws Exception {
         MemoryLogStore store = new MemoryLogStore();
         AtomicInteger syncs = new AtomicInteger();
@@ -27,7 +27,7 @@ final class SyncThreadTest {
             syncs.incrementAndGet();
             if (sequence == WRITES) {
                 waits.complete(ManagementFactory.getThreadMXBean()
-                        .getThreadInfo(Thread.currentThread().getId())
+                        .getThreadInfo(Thread.currentThread().threadId())
                         .getWaitedCount());
             }
         };
