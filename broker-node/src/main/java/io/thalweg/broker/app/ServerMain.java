@@ -28,13 +28,7 @@ public final class ServerMain {
     /** Something that this broker needs belongs to another. */
     public static final int REFUSED = 4;
 
-    /**
-     * Ratis appends to its log in the common pool of the JVM, which has one thread on two processors. A task that
-     * waits would hold up all others.
-     */
-    private static final String POOL_PROPERTY = "java.util.concurrent.ForkJoinPool.common.parallelism";
-
-    private static final int LEAST_POOL_THREADS = 4;
+    private static final String SCHEDULER_PROPERTY = "jdk.virtualThreadScheduler.parallelism";
 
     /** The prefixes of the system properties of Netty, and of the copy that Ratis shades. */
     private static final List<String> NETTY_PREFIXES = List.of("io.netty.", "org.apache.ratis.thirdparty.io.netty.");
@@ -55,7 +49,6 @@ public final class ServerMain {
         if (System.getProperty(LOGGING_PROPERTY) == null) {
             System.setProperty(LOGGING_PROPERTY, LOGGING_RESOURCE);
         }
-        widenCommonPool(System.getProperties(), Runtime.getRuntime().availableProcessors());
         // gRPC logs by java.util.logging; only what is wrong is of interest, and belongs into the same log.
         SLF4JBridgeHandler.removeHandlersForRootLogger();
         SLF4JBridgeHandler.install();
@@ -99,16 +92,6 @@ public final class ServerMain {
     }
 
     /**
-     * Unless the operator has; by itself the pool has a thread less than there are processors. To be called before it
-     * is used.
-     */
-    static void widenCommonPool(Properties properties, int processors) {
-        if (processors <= LEAST_POOL_THREADS) {
-            properties.putIfAbsent(POOL_PROPERTY, Integer.toString(LEAST_POOL_THREADS));
-        }
-    }
-
-    /**
      * Sizes the pools that libraries would derive from the available CPUs, unless the operator has sized them. Must be
      * called before those libraries are used.
      */
@@ -119,9 +102,8 @@ public final class ServerMain {
         for (String prefix : NETTY_PREFIXES) {
             properties.putIfAbsent(prefix + "availableProcessors", Integer.toString(nettyCpus));
         }
-        int poolThreads = Math.max(LEAST_POOL_THREADS, cpus - 1);
-        if (poolThreads < availableCpus - 1) {
-            properties.putIfAbsent(POOL_PROPERTY, Integer.toString(poolThreads));
+        if (cpus < availableCpus) {
+            properties.putIfAbsent(SCHEDULER_PROPERTY, Integer.toString(Math.max(2, cpus)));
         }
     }
 

@@ -30,9 +30,6 @@ import org.slf4j.LoggerFactory;
  * their data in a temporary directory. Nothing is simulated: they elect leaders, replicate, sync to disk and serve gRPC
  * as in production. Thread-safe.
  *
- * <p>Do not block the JVM's common pool, for example with {@code CompletableFuture.runAsync(work)} without an executor.
- * The metadata Raft log is appended on that pool, which has only one thread on Java 25 with two CPUs.
- *
  * <pre>{@code
  * try (ThalwegCluster cluster = ThalwegCluster.start(3)) {
  *     ThalwegClient client = cluster.client();

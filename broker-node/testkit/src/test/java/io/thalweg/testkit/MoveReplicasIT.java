@@ -106,7 +106,6 @@ final class MoveReplicasIT {
             Ledger ledger = new Ledger();
             load.awaitAcknowledged(200);
             AtomicBoolean changed = new AtomicBoolean();
-            // Not in the common pool: Ratis appends there, and from Java 25 on it has one thread on two processors.
             CompletableFuture<Void> reading = CompletableFuture.runAsync(
                     () -> {
                         while (!changed.get()) {

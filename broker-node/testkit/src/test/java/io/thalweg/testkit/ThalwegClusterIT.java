@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.Position;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.FeatureLevels;
@@ -17,6 +18,9 @@ import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
+import java.util.concurrent.ForkJoinPool;
+import java.util.concurrent.Semaphore;
 import java.util.concurrent.TimeUnit;
 import java.util.stream.Collectors;
 import org.junit.jupiter.api.AfterAll;
@@ -143,6 +147,44 @@ final class ThalwegClusterIT {
         }
         coordinator.start();
         assertThat(description("audit").committed()).isEqualTo(committed);
+    }
+
+    @Test
+    void shouldServeWhileTheTestBlocksTheCommonPool() throws Exception {
+        int threads = ForkJoinPool.getCommonPoolParallelism();
+        CountDownLatch blocked = new CountDownLatch(threads);
+        Semaphore released = new Semaphore(0);
+        int tasks = threads + 256; // The pool may have this many spare threads.
+        for (int i = 0; i < tasks; i++) {
+            ForkJoinPool.commonPool().execute(() -> {
+                blocked.countDown();
+                released.acquireUninterruptibly();
+            });
+        }
+        try {
+            blocked.await();
+            Admin admin = cluster.client().admin();
+            ClusterBroker leader = cluster.broker(admin.describeCluster().get().metadataLeader());
+            leader.stop();
+            leader.start();
+            create("parallel");
+            try (Producer<String, Integer> producer = cluster.client()
+                    .producer(Serdes.string(), Serdes.integers())
+                    .build()) {
+                producer.send("parallel", "key", 1).get();
+            }
+
+            assertThat(admin.applyTrim(admin.planTrim("parallel", Position.latest())
+                                    .get())
+                            .get())
+                    .isNotNull();
+            assertThat(admin.planRebalance().get()).isNotNull();
+            assertThat(admin.checkStop(leader.id()).get()).isNotNull();
+            assertThat(admin.checkHealth().get()).isNotNull();
+            assertThat(admin.listGroupSettings().get()).isEmpty();
+        } finally {
+            released.release(tasks);
+        }
     }
 
     private static void create(String topic) {

@@ -130,7 +130,7 @@ public final class VoterRpcType implements RpcType {
          * {@code onFollowerSuccessAppendEntries} queues that check and records no progress.
          */
         private void scheduleStagingCheck() {
-            CompletableFuture.delayedExecutor(STAGING_CHECK_MILLIS, TimeUnit.MILLISECONDS)
+            CompletableFuture.delayedExecutor(STAGING_CHECK_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)
                     .execute(() -> {
                         if (isRunning() && getLeaderState().isFollowerBootstrapping(getFollower())) {
                             getLeaderState().onFollowerSuccessAppendEntries(getFollower());

@@ -36,10 +36,7 @@ public record CompactionConfig(long deleteRetentionMillis, long minLagMillis, lo
         minDirtyRatio = Math.round(minDirtyRatio * RATIO_STEPS) / RATIO_STEPS;
     }
 
-    /**
-     * The text goes into the image's digest, and Double.toString differs between releases of Java. BigDecimal would
-     * create the common pool before a starting broker has sized it.
-     */
+    /** The text goes into the image's digest, and Double.toString differs between releases of Java. */
     static String ratioText(double ratio) {
         String digits = Long.toString(Math.round(ratio * RATIO_STEPS) + 10_000_000);
         return (digits.charAt(1) + "." + digits.substring(2)).replaceFirst("\\.?0*$", "");

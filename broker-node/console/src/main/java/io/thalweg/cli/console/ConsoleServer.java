@@ -233,14 +233,15 @@ final class ConsoleServer implements WebConsole {
     /** No timer runs once the last client and the last session are gone. */
     private void planSweep() {
         if (!sweepPlanned.getAndSet(true)) {
-            CompletableFuture.delayedExecutor(SWEEP_SECONDS, TimeUnit.SECONDS).execute(() -> {
-                sweepPlanned.set(false);
-                boolean clientsLeft = clients.sweep();
-                boolean tokensLeft = tokens.sweep();
-                if (sessions.sweep() || tokensLeft || clientsLeft) {
-                    planSweep();
-                }
-            });
+            CompletableFuture.delayedExecutor(SWEEP_SECONDS, TimeUnit.SECONDS, Thread::startVirtualThread)
+                    .execute(() -> {
+                        sweepPlanned.set(false);
+                        boolean clientsLeft = clients.sweep();
+                        boolean tokensLeft = tokens.sweep();
+                        if (sessions.sweep() || tokensLeft || clientsLeft) {
+                            planSweep();
+                        }
+                    });
         }
     }
 

@@ -82,7 +82,6 @@ import io.thalweg.proto.v1.TrimPartitionRequest;
 import io.thalweg.proto.v1.TrimPartitionResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
-import java.util.concurrent.ForkJoinPool;
 import java.util.concurrent.TimeUnit;
 import java.util.function.Function;
 import java.util.function.IntSupplier;
@@ -177,7 +176,7 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.proposals = proposals;
         this.tiering = peers.tiering();
         this.images = new FreshImages(proposals);
-        this.trims = new PartitionTrims(partitions, hints, ForkJoinPool.commonPool());
+        this.trims = new PartitionTrims(partitions, hints, Thread::startVirtualThread);
         this.topics = new TopicDescriber(view, images, answers, hints, peers.leaders());
         this.changes = marked -> new TopicChanges(rules, images, marked, topics::describe);
         this.cluster = new ClusterDescriber(answers);
@@ -193,7 +192,8 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
                 view,
                 partitions,
                 signals,
-                CompletableFuture.delayedExecutor(LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS));
+                CompletableFuture.delayedExecutor(
+                        LOOK_AGAIN_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread));
         this.check = new ClusterCheck(self, condition, replicas);
         this.moves = marked -> new ReplicaMoves(images, marked);
         MovePace pace = new MovePace(peers.leaders(), replicas);
@@ -202,10 +202,13 @@ public final class AdminEndpoint extends AdminServiceGrpc.AdminServiceImplBase {
         this.defaults = new TopicDefaultCalls(images, proposals, settings.topicDefaults());
         this.features = new Features(images, proposals);
         this.removal = marked ->
-                new BrokerRemoval(view, images, marked, voters, pace, ForkJoinPool.commonPool(), MOVE_WAIT_MILLIS);
+                new BrokerRemoval(view, images, marked, voters, pace, Thread::startVirtualThread, MOVE_WAIT_MILLIS);
         if (CLIENT.equals(listener)) {
             view.subscribe(new PartitionJournal(
-                    self, view.image(), CompletableFuture.delayedExecutor(JOURNAL_MILLIS, TimeUnit.MILLISECONDS)));
+                    self,
+                    view.image(),
+                    CompletableFuture.delayedExecutor(
+                            JOURNAL_MILLIS, TimeUnit.MILLISECONDS, Thread::startVirtualThread)));
         }
     }
 

@@ -69,17 +69,22 @@ record GroupSettingCalls(FreshImages images, MetadataChanges proposals, int defa
     }
 
     CompletableFuture<ListGroupSettingsResponse> list(String page, Predicate<String> visible) {
-        return images.next().thenApplyAsync(image -> {
-            var response = ListGroupSettingsResponse.newBuilder();
-            image.groupSettings().tailMap(page, false).entrySet().stream()
-                    .filter(group -> visible.test(group.getKey()))
-                    .limit(PAGE_GROUPS)
-                    .forEach(group ->
-                            response.addGroupsBuilder().setGroup(group.getKey()).putAllSettings(group.getValue()));
-            if (response.getGroupsCount() == PAGE_GROUPS) {
-                response.setNextPage(response.getGroups(PAGE_GROUPS - 1).getGroup());
-            }
-            return response.build();
-        });
+        return images.next()
+                .thenApplyAsync(
+                        image -> {
+                            var response = ListGroupSettingsResponse.newBuilder();
+                            image.groupSettings().tailMap(page, false).entrySet().stream()
+                                    .filter(group -> visible.test(group.getKey()))
+                                    .limit(PAGE_GROUPS)
+                                    .forEach(group -> response.addGroupsBuilder()
+                                            .setGroup(group.getKey())
+                                            .putAllSettings(group.getValue()));
+                            if (response.getGroupsCount() == PAGE_GROUPS) {
+                                response.setNextPage(
+                                        response.getGroups(PAGE_GROUPS - 1).getGroup());
+                            }
+                            return response.build();
+                        },
+                        Thread::startVirtualThread);
     }
 }

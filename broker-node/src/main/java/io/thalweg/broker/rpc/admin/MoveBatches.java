@@ -54,22 +54,25 @@ final class MoveBatches {
 
     CompletableFuture<ReassignPartitionsResponse> step(ReassignPartitionsRequest request) {
         // Not on the thread that publishes images: this looks at every partition.
-        return images.next().thenComposeAsync(image -> {
-            try {
-                checkForm(request);
-                checkThrottle(request.getThrottle());
-                ReassignPartitionsResponse.Builder response = ReassignPartitionsResponse.newBuilder();
-                List<PlannedMove> moves = plan(image, request, response);
-                if (request.getDryRun()) {
-                    moves.forEach(move -> response.addBegun(ReplicaMoves.move(image, move)));
-                    return CompletableFuture.completedFuture(how(image, moving(image), response));
-                }
-                return pace.next(image, moves, moving(image), request.getMostMoving())
-                        .thenCompose(chosen -> begin(image, request, moves, chosen, response));
-            } catch (RejectedException e) {
-                return CompletableFuture.failedFuture(e);
-            }
-        });
+        return images.next()
+                .thenComposeAsync(
+                        image -> {
+                            try {
+                                checkForm(request);
+                                checkThrottle(request.getThrottle());
+                                ReassignPartitionsResponse.Builder response = ReassignPartitionsResponse.newBuilder();
+                                List<PlannedMove> moves = plan(image, request, response);
+                                if (request.getDryRun()) {
+                                    moves.forEach(move -> response.addBegun(ReplicaMoves.move(image, move)));
+                                    return CompletableFuture.completedFuture(how(image, moving(image), response));
+                                }
+                                return pace.next(image, moves, moving(image), request.getMostMoving())
+                                        .thenCompose(chosen -> begin(image, request, moves, chosen, response));
+                            } catch (RejectedException e) {
+                                return CompletableFuture.failedFuture(e);
+                            }
+                        },
+                        Thread::startVirtualThread);
     }
 
     /** The response to a retry: the moves that the call began, and the current progress. */

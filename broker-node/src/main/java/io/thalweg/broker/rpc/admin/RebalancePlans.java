@@ -34,11 +34,13 @@ final class RebalancePlans {
     CompletableFuture<PlanRebalanceResponse> plan() {
         // Not on the thread that publishes images: a large cluster takes a while.
         return images.next()
-                .thenComposeAsync(image -> SpreadPlanner.rebalance(image)
-                        .fold(
-                                plan -> CompletableFuture.completedFuture(describe(image, plan)),
-                                rejected -> CompletableFuture.failedFuture(
-                                        new RejectedException(Replies.failure(rejected)))));
+                .thenComposeAsync(
+                        image -> SpreadPlanner.rebalance(image)
+                                .fold(
+                                        plan -> CompletableFuture.completedFuture(describe(image, plan)),
+                                        rejected -> CompletableFuture.failedFuture(
+                                                new RejectedException(Replies.failure(rejected)))),
+                        Thread::startVirtualThread);
     }
 
     private static PlanRebalanceResponse describe(ClusterImage image, ReassignmentPlan.Planned plan) {

@@ -34,6 +34,6 @@ record StopInquiry(FreshImages images, VoterGateway voters, ReplicaAsker asker) 
         BrokerId subject = new BrokerId(brokerId);
         // The responses arrive on the session's thread, which must not scan the partitions.
         return PeerSurvey.take(image, subject, asker)
-                .thenApplyAsync(peers -> StopSafety.of(image, subject, listed, peers));
+                .thenApplyAsync(peers -> StopSafety.of(image, subject, listed, peers), Thread::startVirtualThread);
     }
 }

@@ -2,6 +2,8 @@ package io.thalweg.architecture;
 
 import static org.junit.jupiter.api.Assertions.assertFalse;
 
+import com.tngtech.archunit.base.DescribedPredicate;
+import com.tngtech.archunit.core.domain.JavaAccess;
 import com.tngtech.archunit.core.domain.JavaClass;
 import com.tngtech.archunit.core.domain.JavaClasses;
 import com.tngtech.archunit.core.importer.ClassFileImporter;
@@ -37,6 +39,13 @@ public interface ArchitectureRules {
             .haveNameMatching(".*([cC]rowd|CROWD|[sS]ettl|SETTL).*")
             .allowEmptyShould(true);
 
+    /** The application that embeds a client or a broker may block every thread of the common pool. */
+    ArchRule NO_COMMON_POOL = ArchRuleDefinition.noClasses()
+            .should()
+            .accessTargetWhere(DescribedPredicate.describe(
+                    "the target runs in the common pool", ArchitectureRules::usesCommonPool))
+            .allowEmptyShould(true);
+
     /** A package says what lives there and takes part in the null checks. */
     ArchRule DESCRIBED_PACKAGES =
             ArchRuleDefinition.classes().should(new LieInANullMarkedPackage()).allowEmptyShould(true);
@@ -61,6 +70,7 @@ public interface ArchitectureRules {
                         test("shouldHaveNoPackageCycle", cycles(imports().root()), classes),
                         test("shouldGetTimeAndChanceFromOutside", GivenFromOutside.rule(), classes),
                         test("shouldDialOtherBrokersInOnePlace", OneDialler.rule(), classes),
+                        test("shouldStayOutOfTheCommonPool", NO_COMMON_POOL, classes),
                         test("shouldNameClassesAfterWhatTheyAre", NAMES, classes),
                         test("shouldNameMembersInTheWordsOfTheField", PLAIN_WORDS, classes),
                         test("shouldDescribeAndNullMarkEveryPackage", DESCRIBED_PACKAGES, classes)),
@@ -69,6 +79,12 @@ public interface ArchitectureRules {
 
     private static DynamicTest test(String name, ArchRule rule, JavaClasses classes) {
         return DynamicTest.dynamicTest(name, () -> rule.check(classes));
+    }
+
+    private static boolean usesCommonPool(JavaAccess<?> access) {
+        String target = access.getTarget().getFullName();
+        return target.matches("java\\.util\\..*\\.(\\w+Async|delayedExecutor|commonPool|parallel|parallelStream)\\(.*")
+                && !target.endsWith("Executor)");
     }
 
     private static ArchRule cycles(String root) {

@@ -28,10 +28,12 @@ import java.util.function.Supplier;
 /** Checks changes of topics and queues against the {@link QueueConditions}, for both protocols. Thread-safe. */
 public final class QueueGuard {
     /** Gives the brokers with a waiting worker time to watch their partitions again. */
-    private static final Executor AFTER_REWATCH = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+    private static final Executor AFTER_REWATCH =
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
 
     /** A change that cannot be checked may pass, so the check waits for an ordinary failover. */
-    private static final Executor AFTER_FAILOVER = CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS);
+    private static final Executor AFTER_FAILOVER =
+            CompletableFuture.delayedExecutor(1, TimeUnit.SECONDS, Thread::startVirtualThread);
 
     private final Supplier<ClusterImage> image;
     private final ShareGroups groups;
