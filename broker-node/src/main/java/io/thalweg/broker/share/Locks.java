@@ -164,18 +164,19 @@ final class Locks {
     }
 
     private boolean holds(Acknowledgement ack, UnfinishedRange range) {
-        if (ack.claim() instanceof LockClaim.Delivery delivery) {
-            // Only the leader knows the count of a reservation. It gives one up if it cannot send the record.
-            boolean givesUp = ack.outcome() != ShareOutcome.ACCEPT && ack.outcome() != ShareOutcome.RENEW;
-            boolean locked = range.state == State.LOCKED || (range.state == State.RESERVED && givesUp);
-            // The count of a stored lock is stored before the delivery, so it identifies the delivery of any owner.
-            return locked
-                    && delivery.deliveryCount() == range.deliveries
-                    && (range.lockStored || delivery.ownerEpoch() == ownerEpoch);
-        }
-        return range.state == State.LOCKED
-                && ack.claim() instanceof LockClaim.Member member
-                && member.id().equals(range.member);
+        return switch (ack.claim()) {
+            case LockClaim.Delivery delivery -> {
+                // Only the leader knows the count of a reservation. It gives one up if it cannot send the record.
+                boolean givesUp = ack.outcome() != ShareOutcome.ACCEPT && ack.outcome() != ShareOutcome.RENEW;
+                boolean locked = range.state == State.LOCKED || (range.state == State.RESERVED && givesUp);
+                // The count of a stored lock is stored before the delivery, so it identifies it for any owner.
+                yield locked
+                        && delivery.deliveryCount() == range.deliveries
+                        && (range.lockStored || delivery.ownerEpoch() == ownerEpoch);
+            }
+            case LockClaim.Member member ->
+                range.state == State.LOCKED && member.id().equals(range.member);
+        };
     }
 
     /** An earlier owner may have delivered a record without a key, and not have stored that. */

@@ -153,31 +153,30 @@ final class OwnedState {
     }
 
     private void add(ShareRequest<?> request, PartitionPositions positions) {
-        if (request instanceof ShareRequest.Acquire acquire) {
-            deliveries.add(acquire);
-        } else if (request instanceof ShareRequest.Acknowledge acknowledge) {
-            outcomes.add(acknowledge);
-        } else if (request instanceof ShareRequest.ReleaseMember release) {
-            deliveries.cancel(release.member);
-            outcomes.add(release);
-        } else if (request instanceof ShareRequest.Figures figures) {
-            inquire(figures, () -> count(figures));
-        } else if (request instanceof ShareRequest.ListScheduled list) {
-            inquire(
-                    list,
-                    () -> new ScheduledListing(
-                                    context, list, positions, partition.settings(), this::nextDeferredOrUnread)
-                            .start());
-        } else if (request instanceof ShareRequest.Cancel cancel) {
-            outcomes.add(cancel);
-        } else if (request instanceof ShareRequest.Rescue rescue) {
-            partition.rescueBelow(rescue.endOffset);
-            inquire(
-                    rescue,
-                    () -> rescue.complete(
-                            partition.settings().deadLetterTopic() == null
-                                    ? rescue.endOffset
-                                    : Math.min(rescue.endOffset, partition.startOffset())));
+        switch (request) {
+            case ShareRequest.Acquire acquire -> deliveries.add(acquire);
+            case ShareRequest.Acknowledge acknowledge -> outcomes.add(acknowledge);
+            case ShareRequest.ReleaseMember release -> {
+                deliveries.cancel(release.member);
+                outcomes.add(release);
+            }
+            case ShareRequest.Figures figures -> inquire(figures, () -> count(figures));
+            case ShareRequest.ListScheduled list ->
+                inquire(
+                        list,
+                        () -> new ScheduledListing(
+                                        context, list, positions, partition.settings(), this::nextDeferredOrUnread)
+                                .start());
+            case ShareRequest.Cancel cancel -> outcomes.add(cancel);
+            case ShareRequest.Rescue rescue -> {
+                partition.rescueBelow(rescue.endOffset);
+                inquire(
+                        rescue,
+                        () -> rescue.complete(
+                                partition.settings().deadLetterTopic() == null
+                                        ? rescue.endOffset
+                                        : Math.min(rescue.endOffset, partition.startOffset())));
+            }
         }
     }
 

@@ -221,33 +221,34 @@ final class ShareSlot {
 
     /** Only a worker that wants records, or a cancellation, starts a group in a partition. */
     private void answerWithoutState(ShareRequest<?> request, StateLoad.Loaded loaded, PartitionPositions positions) {
-        if (request instanceof ShareRequest.Acknowledge acknowledge) {
-            acknowledge.complete(Collections.nCopies(acknowledge.acknowledgements.size(), AckResult.LOCK_LOST));
-        } else if (request instanceof ShareRequest.ReleaseMember release) {
-            release.complete(false);
-        } else if (request instanceof ShareRequest.Rescue rescue) {
-            rescue.complete(rescue.endOffset);
-        } else if (request instanceof ShareRequest.ListScheduled list) {
-            new ScheduledListing(
-                            context,
-                            list,
-                            positions,
-                            loaded.state().settings(),
-                            offset -> Math.max(offset, loaded.startOffset()))
-                    .start();
-        } else if (request instanceof ShareRequest.Figures figures) {
-            long start = loaded.startOffset();
-            ShareSettings settings = loaded.state().settings();
-            long now = context.now().wallMillis();
-            context.read(
-                    () -> UnreadRecords.from(context.ports.partitions(), key.partition(), start, settings, now),
-                    unread -> {
-                        long age = now - unread.firstDueMillis().orElse(now);
-                        figures.complete(new ShareFigures(start, unread.count(), 0, 0, age, 0, 0, 0, false)
-                                .with(ShareDiagnosis.NONE.needing(unread.minRetentionMillis())));
-                        changed.run();
-                    },
-                    figures::fail);
+        switch (request) {
+            case ShareRequest.Acquire _, ShareRequest.Cancel _ -> {}
+            case ShareRequest.Acknowledge acknowledge ->
+                acknowledge.complete(Collections.nCopies(acknowledge.acknowledgements.size(), AckResult.LOCK_LOST));
+            case ShareRequest.ReleaseMember release -> release.complete(false);
+            case ShareRequest.Rescue rescue -> rescue.complete(rescue.endOffset);
+            case ShareRequest.ListScheduled list ->
+                new ScheduledListing(
+                                context,
+                                list,
+                                positions,
+                                loaded.state().settings(),
+                                offset -> Math.max(offset, loaded.startOffset()))
+                        .start();
+            case ShareRequest.Figures figures -> {
+                long start = loaded.startOffset();
+                ShareSettings settings = loaded.state().settings();
+                long now = context.now().wallMillis();
+                context.read(
+                        () -> UnreadRecords.from(context.ports.partitions(), key.partition(), start, settings, now),
+                        unread -> {
+                            long age = now - unread.firstDueMillis().orElse(now);
+                            figures.complete(new ShareFigures(start, unread.count(), 0, 0, age, 0, 0, 0, false)
+                                    .with(ShareDiagnosis.NONE.needing(unread.minRetentionMillis())));
+                            changed.run();
+                        },
+                        figures::fail);
+            }
         }
     }
 

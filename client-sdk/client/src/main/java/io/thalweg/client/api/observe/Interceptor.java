@@ -31,7 +31,7 @@ public interface Interceptor {
      */
     default void onReceive(ConsumerRecord<?, ?> record) {}
 
-    /** Called on the library's callback thread after a commit has succeeded, also an automatic one. */
+    /** Called on a virtual thread after a commit has succeeded, also an automatic one. */
     default void onCommit(String group, Map<TopicPartition, CommittedOffset> offsets) {}
 
     /** Called by a listener before each attempt of its handler, on the handler's thread. */

@@ -7,7 +7,7 @@ import org.jspecify.annotations.Nullable;
 @FunctionalInterface
 public interface StateListener {
     /**
-     * Runs on the library's callback thread and must not block. Exceptions are logged.
+     * Runs on a virtual thread, and must not block. Exceptions are logged.
      *
      * @param cause the cause of the state {@code DISCONNECTED} or {@code REFUSED}, otherwise null
      */

@@ -1,5 +1,5 @@
 /**
- * The client's own loop, its callback thread, and the watch on the cluster's metadata that everything else relies on.
+ * The client's own loop, its callbacks, and the watch on the cluster's metadata that everything else relies on.
  * Imported by the other packages of {@code internal.runtime} and by {@code client}.
  */
 @NullMarked
