@@ -74,10 +74,6 @@ final class OtherLanguagesIT {
 
     @Test
     void shouldServePlatformatic() throws IOException {
-        assumeTrue(
-                Program.of(NODE, "-e", "process.exit(parseInt(process.versions.node) >= 22 ? 0 : 1)")
-                        .works(),
-                "needs Node.js 22 or later");
         Path script = installed("with-platformatic.js");
 
         RoundTrip.check(cluster, "platformatic", RoundTrip.EVERY_CODEC, () -> Program.of(NODE, script));
