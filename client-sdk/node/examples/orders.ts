@@ -1,6 +1,6 @@
 import { ThalwegClient } from '@thalweg/client';
 
-const client = new ThalwegClient({ bootstrap: process.env.THALWEG_BOOTSTRAP ?? '127.0.0.1:7400' });
+await using client = new ThalwegClient({ bootstrap: process.env.THALWEG_BOOTSTRAP ?? '127.0.0.1:7400' });
 for (const signal of ['SIGINT', 'SIGTERM']) process.once(signal, () => void client.close());
 
 const { topic, partition, offset } = await client.send({ topic: 'orders', key: 'c-42', value: 'an oar' });

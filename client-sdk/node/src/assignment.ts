@@ -1,12 +1,12 @@
 import { setMaxListeners } from 'node:events';
-import { typeOf } from './checks.js';
-import type { Cluster } from './cluster.js';
-import { hasReason, ThalwegError } from './errors.js';
-import { waitUnless } from './event-loop.js';
-import type { FetchOffsetsResponse__Output as Offsets } from './generated/thalweg/v1/FetchOffsetsResponse.js';
-import type { GroupOptions } from './group.js';
-import { PartitionWorker, type Work } from './partition-worker.js';
-import { partitionKey, type Partition, type Position, type RecordMetadata, type TopicPartition } from './records.js';
+import { typeOf } from './checks.ts';
+import type { Cluster } from './cluster.ts';
+import { hasReason, ThalwegError } from './errors.ts';
+import { waitUnless } from './event-loop.ts';
+import type { FetchOffsetsResponse__Output as Offsets } from './generated/thalweg/v1/FetchOffsetsResponse.ts';
+import type { GroupOptions } from './group.ts';
+import { PartitionWorker, type Work } from './partition-worker.ts';
+import { partitionKey, type Partition, type Position, type RecordMetadata, type TopicPartition } from './records.ts';
 
 /** What an assignment needs of its member. */
 export interface Member extends Pick<Work, 'handle'> {
@@ -24,12 +24,14 @@ export class Assignment {
   /** The last of the commits, which happen one after the other. Never rejects. */
   #lastCommit = Promise.resolve();
   #pendingCommits = 0;
+  private readonly cluster: Cluster;
+  private readonly options: GroupOptions<unknown, unknown>;
+  private readonly member: Member;
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly options: GroupOptions<unknown, unknown>,
-    private readonly member: Member,
-  ) {
+  constructor(cluster: Cluster, options: GroupOptions<unknown, unknown>, member: Member) {
+    this.cluster = cluster;
+    this.options = options;
+    this.member = member;
     setMaxListeners(0, this.#lost.signal);
   }
 

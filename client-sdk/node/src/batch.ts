@@ -1,9 +1,13 @@
 // The bytes of docs/design/batch-format.md.
-import crc32c from 'crc-32/crc32c.js';
-import { CODECS, compress, decompress, type Compression } from './compression.js';
-import { ThalwegError } from './errors.js';
-import { v1 } from './protocol.js';
-import type { ConsumerRecord, Partition, Position, RecordContent } from './records.js';
+import zlib from 'node:zlib';
+import { CODECS, compress, decompress, type Compression } from './compression.ts';
+import { ThalwegError } from './errors.ts';
+import { v1 } from './protocol.ts';
+import type { ConsumerRecord, Partition, Position, RecordContent } from './records.ts';
+
+// @types/node does not declare it yet.
+const { crc32c } = zlib as typeof zlib & { crc32c: typeof zlib.crc32 };
+if (!crc32c) throw new Error(`@thalweg/client needs Node.js 26.15 or later, but this is ${process.version}`);
 
 const MAGIC = 1;
 const HEADER_BYTES = 92;
@@ -59,7 +63,7 @@ export function encodeBatch(to: Partition, records: RecordContent[], sequence: S
   batch.writeBigInt64BE(sequence.producerId, AT.producerId);
   batch.writeInt32BE(sequence.producerEpoch, AT.producerEpoch);
   batch.writeBigInt64BE(sequence.base, AT.baseSequence);
-  batch.writeInt32BE(checksum(to, batch), AT.crc);
+  batch.writeUInt32BE(checksum(to, batch), AT.crc);
   return batch;
 }
 
@@ -85,7 +89,7 @@ export function* decodeBatches(from: Partition, bytes: Buffer): Generator<Batch>
 
 function decodeRecords(from: Partition, batch: Buffer, baseOffset: bigint): ConsumerRecord[] {
   if (batch[0] !== MAGIC) throw new RangeError(`format ${batch[0]} is unknown`);
-  if (batch.readInt32BE(AT.crc) !== checksum(from, batch)) throw new RangeError('wrong checksum');
+  if (batch.readUInt32BE(AT.crc) !== checksum(from, batch)) throw new RangeError('wrong checksum');
   const attributes = batch.readUInt16BE(AT.attributes);
   if (attributes & CONTROL_BIT) return [];
   const count = batch.readInt32BE(AT.count);
@@ -107,7 +111,7 @@ function checksum({ topicId, partition }: Partition, batch: Buffer): number {
   const index = Buffer.alloc(4);
   index.writeInt32BE(partition);
   const parts = [topicId, index, batch.subarray(0, AT.baseOffset), batch.subarray(AT.count)];
-  return parts.reduce((crc, part) => crc32c.buf(part, crc), 0);
+  return parts.reduce((crc, part) => crc32c(part, crc), 0);
 }
 
 function corrupt({ topic, partition }: Partition, why: string): ThalwegError {

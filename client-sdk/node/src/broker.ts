@@ -3,9 +3,9 @@ import type { EventEmitter } from 'node:events';
 import { isIP } from 'node:net';
 import { checkServerIdentity } from 'node:tls';
 import * as grpc from '@grpc/grpc-js';
-import { fromStatus } from './errors.js';
-import { v1 } from './protocol.js';
-import { readTls, type TlsOptions } from './tls.js';
+import { fromStatus } from './errors.ts';
+import { v1 } from './protocol.ts';
+import { readTls, type TlsOptions } from './tls.ts';
 
 export interface Security {
   tls?: TlsOptions;
@@ -84,12 +84,10 @@ export class Broker {
   readonly #calls = new Map<grpc.Call, { background: boolean }>();
   readonly #firstIps: Promise<string[]>;
   #isLookingUp = false;
+  readonly address: string;
 
-  constructor(
-    readonly address: string,
-    security: Security,
-    useProxy: boolean,
-  ) {
+  constructor(address: string, security: Security, useProxy: boolean) {
+    this.address = address;
     const ip = ipOf(address);
     const credentials = credentialsOf(security, ip);
     this.cluster = new v1.ClusterService(address, credentials, {

@@ -1,10 +1,10 @@
-import { requireName, requireSubscription } from './checks.js';
-import { Cluster, findPartition, type ClusterOptions } from './cluster.js';
-import { ThalwegError } from './errors.js';
-import { GroupMember } from './group-member.js';
-import type { GroupConsumer, GroupHandler, GroupOptions, Handler } from './group.js';
-import { PartitionReader, requireSeekTarget, type SeekTarget } from './partition-reader.js';
-import { Producer, type Bytes, type Headers, type Key, type ProducerOptions, type ProducerRecord } from './producer.js';
+import { requireName, requireSubscription } from './checks.ts';
+import { Cluster, findPartition, type ClusterOptions } from './cluster.ts';
+import { ThalwegError } from './errors.ts';
+import { GroupMember } from './group-member.ts';
+import type { GroupConsumer, GroupHandler, GroupOptions, Handler } from './group.ts';
+import { PartitionReader, requireSeekTarget, type SeekTarget } from './partition-reader.ts';
+import { Producer, type Bytes, type Headers, type Key, type ProducerOptions, type ProducerRecord } from './producer.ts';
 import {
   acknowledge,
   receiveAt,
@@ -12,11 +12,12 @@ import {
   type Outcome,
   type QueueRecord,
   type ReceiveOptions,
-} from './queue.js';
-import { QueueWorker, type QueueHandler, type WorkOptions } from './queue-worker.js';
-import type { ConsumerRecord, RecordMetadata } from './records.js';
-import { deserialize, requireDeserializers, type Deserializers } from './serdes.js';
-import { createTopic, describeTopic, type CreatedTopic, type NewTopic, type TopicDescription } from './topics.js';
+} from './queue.ts';
+import { QueueWorker, type QueueHandler, type WorkOptions } from './queue-worker.ts';
+import type { ConsumerRecord, RecordMetadata } from './records.ts';
+import { start, type Running } from './running.ts';
+import { deserialize, requireDeserializers, type Deserializers } from './serdes.ts';
+import { createTopic, describeTopic, type CreatedTopic, type NewTopic, type TopicDescription } from './topics.ts';
 
 export interface ClientOptions extends ClusterOptions, ProducerOptions {}
 
@@ -32,7 +33,7 @@ export interface ReadOptions<K = Buffer, V = Buffer> extends Deserializers<K, V>
 const MAX_TIMER_MILLIS = 2 ** 31 - 1;
 
 /** A cluster's client. It connects when it is first used. */
-export class ThalwegClient {
+export class ThalwegClient implements AsyncDisposable {
   readonly #cluster: Cluster;
   readonly #producer: Producer;
   readonly #unfinished = new Set<Promise<unknown>>();
@@ -99,11 +100,11 @@ export class ThalwegClient {
   consume<K = Buffer, V = Buffer>(options: GroupOptions<K, V>, handler: Handler<K, V>): GroupConsumer;
   consume<K, V>(options: GroupOptions<K, V>, handler: GroupHandler<K, V>): GroupConsumer {
     const member = new GroupMember(this.#cluster, options, handler);
-    const run = async () => {
-      const { stopped, release } = this.#until(options.signal);
+    const running = start(async (stop) => {
+      const { stopped, release } = this.#until(options.signal, stop);
       await this.#supervise(member, member.run(stopped)).finally(release);
-    };
-    return Object.assign(run(), member.controls);
+    });
+    return Object.assign(running, member.controls);
   }
 
   /** Locks available records of a queue. Returns none if the wait ends, the signal is aborted or the client closes. */
@@ -134,10 +135,12 @@ export class ThalwegClient {
    * Handles the records of a queue until the signal is aborted or the client is closed. A record is accepted when its
    * handler returns, and released when its handler throws. Its lock is renewed in the meantime.
    */
-  async work<K = Buffer, V = Buffer>(options: WorkOptions<K, V>, handler: QueueHandler<K, V>): Promise<void> {
-    const { stopped, release } = this.#until(options.signal);
-    const worker = new QueueWorker(this.#cluster, options, handler, stopped);
-    await this.#supervise(worker, worker.run()).finally(release);
+  work<K = Buffer, V = Buffer>(options: WorkOptions<K, V>, handler: QueueHandler<K, V>): Running {
+    return start(async (stop) => {
+      const { stopped, release } = this.#until(options.signal, stop);
+      const worker = new QueueWorker(this.#cluster, options, handler, stopped);
+      await this.#supervise(worker, worker.run()).finally(release);
+    });
   }
 
   /**
@@ -155,14 +158,18 @@ export class ThalwegClient {
     for (const worker of this.#workers) worker.abandon();
   }
 
+  /** Calls `close`, at the end of an `await using` block. */
+  [Symbol.asyncDispose](): Promise<void> {
+    return this.close();
+  }
+
   async #finished(): Promise<void> {
     while (this.#unfinished.size > 0) await Promise.allSettled(this.#unfinished);
   }
 
   /** A signal that comes with the caller's, or on close. */
-  #until(signal: AbortSignal | undefined): { stopped: AbortSignal; release: () => void } {
+  #until(signal: AbortSignal | undefined, stop = new AbortController()): { stopped: AbortSignal; release: () => void } {
     if (this.#closing) throw new ThalwegError('CLOSED', 'the client is closed');
-    const stop = new AbortController();
     const abort = () => stop.abort();
     if (signal?.aborted) abort();
     signal?.addEventListener('abort', abort);

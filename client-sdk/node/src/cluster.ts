@@ -1,14 +1,14 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import { addressOf, Broker, credentialsOf, type Bound, type Security } from './broker.js';
-import { numeric, requireAmount, requireText, requireType, typeOf } from './checks.js';
-import { hasReason, isRetriable, ThalwegError, warn } from './errors.js';
-import { TimeSlice } from './event-loop.js';
-import { FetchPool } from './fetch-size.js';
-import type { FindCoordinatorResponse__Output as Coordinator } from './generated/thalweg/v1/FindCoordinatorResponse.js';
-import type { MetadataUpdate__Output as Metadata } from './generated/thalweg/v1/MetadataUpdate.js';
-import type { TopicInfo__Output as Topic } from './generated/thalweg/v1/TopicInfo.js';
-import type { Partition } from './records.js';
-import { SilenceMonitor } from './silence-monitor.js';
+import { addressOf, Broker, credentialsOf, type Bound, type Security } from './broker.ts';
+import { numeric, requireAmount, requireText, requireType, typeOf } from './checks.ts';
+import { hasReason, isRetriable, ThalwegError, warn } from './errors.ts';
+import { TimeSlice } from './event-loop.ts';
+import { FetchPool } from './fetch-size.ts';
+import type { FindCoordinatorResponse__Output as Coordinator } from './generated/thalweg/v1/FindCoordinatorResponse.ts';
+import type { MetadataUpdate__Output as Metadata } from './generated/thalweg/v1/MetadataUpdate.ts';
+import type { TopicInfo__Output as Topic } from './generated/thalweg/v1/TopicInfo.ts';
+import type { Partition } from './records.ts';
+import { SilenceMonitor } from './silence-monitor.ts';
 
 export interface ClusterOptions extends Security {
   /** `HOST:PORT` of some brokers, with commas between. */

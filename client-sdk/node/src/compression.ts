@@ -1,13 +1,11 @@
-import { gunzipSync, gzipSync } from 'node:zlib';
-import * as zstd from 'fzstd';
+import { gunzipSync, gzipSync, zstdCompressSync, zstdDecompressSync } from 'node:zlib';
 import snappy from 'snappyjs';
-import { compressLz4, decompressLz4 } from './lz4.js';
+import { compressLz4, decompressLz4 } from './lz4.ts';
 
 /** In the order of their numbers in a batch's attributes. */
 export const CODECS = ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const;
 
-/** What a producer can write. */
-export type Compression = Exclude<(typeof CODECS)[number], 'zstd'>;
+export type Compression = (typeof CODECS)[number];
 
 const MAX_BYTES = 64 << 20;
 
@@ -21,6 +19,8 @@ export function compress(codec: Compression, bytes: Buffer): Buffer {
       return snappy.compress(bytes);
     case 'lz4':
       return compressLz4(bytes);
+    case 'zstd':
+      return zstdCompressSync(bytes);
   }
 }
 
@@ -35,19 +35,8 @@ export function decompress(codec: number, bytes: Buffer): Buffer {
     case 'lz4':
       return decompressLz4(bytes, MAX_BYTES);
     case 'zstd':
-      return decompressZstd(bytes);
+      return zstdDecompressSync(bytes, { maxOutputLength: MAX_BYTES });
     default:
       throw new RangeError(`codec ${codec} is unknown`);
   }
-}
-
-function decompressZstd(bytes: Buffer): Buffer {
-  const blocks: Buffer[] = [];
-  let length = 0;
-  new zstd.Decompress((block) => {
-    length += block.length;
-    if (length > MAX_BYTES) throw new RangeError(`more than ${MAX_BYTES} bytes after decompression`);
-    blocks.push(Buffer.from(block));
-  }).push(bytes, true);
-  return Buffer.concat(blocks);
 }

@@ -1,6 +1,6 @@
 import { status, type ServiceError } from '@grpc/grpc-js';
-import type { Status__Output as Status } from './generated/google/rpc/Status.js';
-import { rpc } from './protocol.js';
+import type { Status__Output as Status } from './generated/google/rpc/Status.ts';
+import { rpc } from './protocol.ts';
 
 const RETRIABLE = new Set([
   'BROKER_NOT_READY',
@@ -44,16 +44,22 @@ const TLS_FAILURES: [RegExp, string, string][] = [
 
 export class ThalwegError extends Error {
   override readonly name = 'ThalwegError';
+  /** A name of docs/errors.md. Decide by it, never by the message. */
+  readonly reason: string;
+  readonly metadata: Readonly<Record<string, string>>;
+  /** The request may have taken effect all the same. */
+  readonly outcomeUnknown: boolean;
 
   constructor(
-    /** A name of docs/errors.md. Decide by it, never by the message. */
-    readonly reason: string,
+    reason: string,
     message: string,
-    readonly metadata: Readonly<Record<string, string>> = {},
-    /** The request may have taken effect all the same. */
-    readonly outcomeUnknown = INDEFINITE.has(reason),
+    metadata: Readonly<Record<string, string>> = {},
+    outcomeUnknown = INDEFINITE.has(reason),
   ) {
     super(message);
+    this.reason = reason;
+    this.metadata = metadata;
+    this.outcomeUnknown = outcomeUnknown;
   }
 
   get retriable(): boolean {

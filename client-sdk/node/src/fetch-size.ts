@@ -14,8 +14,11 @@ export class FetchSize {
   receivedBytes = 0;
   #borrowedBytes = 0;
   #startMillis = 0;
+  private readonly pool: FetchPool;
 
-  constructor(private readonly pool: FetchPool) {}
+  constructor(pool: FetchPool) {
+    this.pool = pool;
+  }
 
   /** The limit for an attempt that starts now. The caller is done with the previous response. */
   next(nowMillis: number): number {

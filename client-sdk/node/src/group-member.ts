@@ -1,20 +1,20 @@
 import { once } from 'node:events';
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { ClientDuplexStream, ServiceError } from '@grpc/grpc-js';
-import { Assignment, isLoss } from './assignment.js';
-import type { Broker } from './broker.js';
-import { numeric, requireInt32, requireOneOf, requireSubscription, requireType } from './checks.js';
-import type { Cluster } from './cluster.js';
-import { fromStatus, hasReason, isRetriable, ThalwegError, warn } from './errors.js';
-import { waitAtMost } from './event-loop.js';
-import type { MemberAssignment__Output as Assigned } from './generated/thalweg/v1/MemberAssignment.js';
-import type { MemberCommand } from './generated/thalweg/v1/MemberCommand.js';
-import type { MemberEvent__Output as MemberEvent } from './generated/thalweg/v1/MemberEvent.js';
-import type { GroupConsumer, GroupHandler, GroupOptions, Handler } from './group.js';
-import { HandlerMonitor } from './handler-monitor.js';
-import { ENDS, requireSeekTarget } from './partition-reader.js';
-import type { ConsumerRecord, Partition, TopicPartition } from './records.js';
-import { deserialize, requireDeserializers } from './serdes.js';
+import { Assignment, isLoss } from './assignment.ts';
+import type { Broker } from './broker.ts';
+import { numeric, requireInt32, requireOneOf, requireSubscription, requireType } from './checks.ts';
+import type { Cluster } from './cluster.ts';
+import { fromStatus, hasReason, isRetriable, ThalwegError, warn } from './errors.ts';
+import { waitAtMost } from './event-loop.ts';
+import type { MemberAssignment__Output as Assigned } from './generated/thalweg/v1/MemberAssignment.ts';
+import type { MemberCommand } from './generated/thalweg/v1/MemberCommand.ts';
+import type { MemberEvent__Output as MemberEvent } from './generated/thalweg/v1/MemberEvent.ts';
+import type { GroupConsumer, GroupHandler, GroupOptions, Handler } from './group.ts';
+import { HandlerMonitor } from './handler-monitor.ts';
+import { ENDS, requireSeekTarget } from './partition-reader.ts';
+import type { ConsumerRecord, Partition, TopicPartition } from './records.ts';
+import { deserialize, requireDeserializers } from './serdes.ts';
 
 type Stream = ClientDuplexStream<MemberCommand, MemberEvent>;
 
@@ -43,12 +43,14 @@ export class GroupMember<K, V> {
   #stream: Stream | undefined;
   /** The last of the changes of the workers, which happen one after the other. */
   #changed = Promise.resolve();
+  private readonly cluster: Cluster;
+  private readonly options: GroupOptions<K, V>;
+  private readonly handler: GroupHandler<K, V>;
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly options: GroupOptions<K, V>,
-    private readonly handler: GroupHandler<K, V>,
-  ) {
+  constructor(cluster: Cluster, options: GroupOptions<K, V>, handler: GroupHandler<K, V>) {
+    this.cluster = cluster;
+    this.options = options;
+    this.handler = handler;
     this.#monitor = new HandlerMonitor(options, (error) => this.#failed.abort(error));
     this.#assignment = this.#newAssignment();
   }

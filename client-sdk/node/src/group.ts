@@ -1,9 +1,10 @@
 // What an application sees of a consumer group.
-import type { ThalwegError } from './errors.js';
-import type { HandlerOptions } from './handler-monitor.js';
-import type { End, SeekTarget } from './partition-reader.js';
-import type { ConsumerRecord, Partition, RecordMetadata, TopicPartition } from './records.js';
-import type { Deserializers } from './serdes.js';
+import type { ThalwegError } from './errors.ts';
+import type { HandlerOptions } from './handler-monitor.ts';
+import type { End, SeekTarget } from './partition-reader.ts';
+import type { ConsumerRecord, Partition, RecordMetadata, TopicPartition } from './records.ts';
+import type { Running } from './running.ts';
+import type { Deserializers } from './serdes.ts';
 
 export interface GroupOptions<K = Buffer, V = Buffer> extends HandlerOptions, Deserializers<K, V> {
   group: string;
@@ -31,8 +32,8 @@ export type Handler<K = Buffer, V = Buffer> = (record: ConsumerRecord<K, V>) => 
 /** `signal` is aborted if the partition is lost, the handler times out, or `close` stops waiting for it. */
 export type GroupHandler<K = Buffer, V = Buffer> = (record: ConsumerRecord<K, V>, signal: AbortSignal) => unknown;
 
-/** Controls a member, also from its handler and callbacks. The promise settles when the member has ended. */
-export interface GroupConsumer extends Promise<void> {
+/** Controls a member, also from its handler and callbacks. */
+export interface GroupConsumer extends Running {
   /** Starts no more handlers for these partitions; by default for all, including those that are assigned later. */
   pause(partitions?: readonly TopicPartition[]): void;
   resume(partitions?: readonly TopicPartition[]): void;

@@ -1,7 +1,7 @@
-import { requireInt32, requireType, typeOf } from './checks.js';
-import { ThalwegError, warn } from './errors.js';
-import type { MemberStall } from './generated/thalweg/v1/MemberStall.js';
-import type { RecordMetadata } from './records.js';
+import { requireInt32, requireType, typeOf } from './checks.ts';
+import { ThalwegError, warn } from './errors.ts';
+import type { MemberStall } from './generated/thalweg/v1/MemberStall.ts';
+import type { RecordMetadata } from './records.ts';
 
 export interface HandlerOptions {
   /** A handler that runs longer counts as failed with TIMED_OUT, and its signal is aborted. No limit by default. */
@@ -24,11 +24,13 @@ const STALL_WARNING_MILLIS = 30_000;
 export class HandlerMonitor {
   /** Oldest first. */
   readonly #stalled = new Set<Run>();
+  private readonly options: HandlerOptions & { group: string };
+  private readonly onFailure: (error: unknown) => void;
 
-  constructor(
-    private readonly options: HandlerOptions & { group: string },
-    private readonly onFailure: (error: unknown) => void,
-  ) {}
+  constructor(options: HandlerOptions & { group: string }, onFailure: (error: unknown) => void) {
+    this.options = options;
+    this.onFailure = onFailure;
+  }
 
   static check({ handlerTimeoutMillis, stallWarningMillis, onStall }: HandlerOptions, handler: unknown): void {
     requireInt32({ handlerTimeoutMillis, stallWarningMillis }, 1);

@@ -1,6 +1,6 @@
 // JSON that rejects what JSON.stringify and JSON.parse would change silently.
 import { randomUUID } from 'node:crypto';
-import { isRecord, typeOf } from './checks.js';
+import { isRecord, typeOf } from './checks.ts';
 
 /** From here on, JSON.stringify writes an exponent, so that no reader takes the number for an exact integer. */
 const EXPONENT_FROM = 1e21;

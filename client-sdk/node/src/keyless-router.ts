@@ -1,5 +1,5 @@
 import { randomInt } from 'node:crypto';
-import { BATCH_BYTES } from './partition-writer.js';
+import { BATCH_BYTES } from './partition-writer.ts';
 
 export const KEYLESS_ROUTINGS = ['ADAPTIVE', 'ROUND_ROBIN', 'STICKY'] as const;
 
@@ -18,8 +18,11 @@ export class KeylessRouter {
   /** The same for all runs of a round, so that the partitions get equal shares. */
   #adaptiveRunBytes = 0;
   #runsLeftInRound = 0;
+  private readonly routing: KeylessRouting;
 
-  constructor(private readonly routing: KeylessRouting) {}
+  constructor(routing: KeylessRouting) {
+    this.routing = routing;
+  }
 
   next(partitions: readonly { leader: number }[], bytes: number): number {
     const count = partitions.length;

@@ -99,11 +99,10 @@ function decompressBlock(block: Buffer, out: Output): void {
 class Output {
   bytes: Buffer;
   length = 0;
+  private readonly maxBytes: number;
 
-  constructor(
-    initialBytes: number,
-    private readonly maxBytes: number,
-  ) {
+  constructor(initialBytes: number, maxBytes: number) {
+    this.maxBytes = maxBytes;
     this.bytes = Buffer.alloc(initialBytes);
   }
 

@@ -1,12 +1,12 @@
-import { decodeBatches } from './batch.js';
-import type { Bound } from './broker.js';
-import { typeOf } from './checks.js';
-import type { Cluster } from './cluster.js';
-import { ThalwegError, warn } from './errors.js';
-import { FetchSize } from './fetch-size.js';
-import type { FetchResponse__Output as Fetched } from './generated/thalweg/v1/FetchResponse.js';
-import type { ListOffsetsResponse__Output as Listed } from './generated/thalweg/v1/ListOffsetsResponse.js';
-import type { ConsumerRecord, Partition, Position } from './records.js';
+import { decodeBatches } from './batch.ts';
+import type { Bound } from './broker.ts';
+import { typeOf } from './checks.ts';
+import type { Cluster } from './cluster.ts';
+import { ThalwegError, warn } from './errors.ts';
+import { FetchSize } from './fetch-size.ts';
+import type { FetchResponse__Output as Fetched } from './generated/thalweg/v1/FetchResponse.ts';
+import type { ListOffsetsResponse__Output as Listed } from './generated/thalweg/v1/ListOffsetsResponse.ts';
+import type { ConsumerRecord, Partition, Position } from './records.ts';
 
 export type End = 'earliest' | 'latest';
 
@@ -23,11 +23,12 @@ export class PartitionReader {
   position: Position = { offset: 0n };
   readonly #size: FetchSize;
   #hasWarned = false;
+  private readonly cluster: Cluster;
+  private readonly source: Partition;
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly source: Partition,
-  ) {
+  constructor(cluster: Cluster, source: Partition) {
+    this.cluster = cluster;
+    this.source = source;
     this.#size = new FetchSize(cluster.fetchPool);
   }
 

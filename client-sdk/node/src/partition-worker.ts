@@ -1,10 +1,10 @@
 import { setTimeout as sleep } from 'node:timers/promises';
-import type { Bound } from './broker.js';
-import type { Cluster } from './cluster.js';
-import { hasReason, ThalwegError } from './errors.js';
-import { waitUnless } from './event-loop.js';
-import { PartitionReader, type End, type SeekTarget } from './partition-reader.js';
-import type { ConsumerRecord, Partition, Position } from './records.js';
+import type { Bound } from './broker.ts';
+import type { Cluster } from './cluster.ts';
+import { hasReason, ThalwegError } from './errors.ts';
+import { waitUnless } from './event-loop.ts';
+import { PartitionReader, type End, type SeekTarget } from './partition-reader.ts';
+import type { ConsumerRecord, Partition, Position } from './records.ts';
 
 /** What a worker needs of its group. */
 export interface Work {
@@ -37,13 +37,16 @@ export class PartitionWorker {
   #state: 'running' | 'stopped' | 'abandoned' = 'running';
   #hasEnded = false;
   #wake = () => {};
+  private readonly cluster: Cluster;
+  readonly source: Partition;
+  private readonly work: Work;
+  private paused: boolean;
 
-  constructor(
-    private readonly cluster: Cluster,
-    readonly source: Partition,
-    private readonly work: Work,
-    private paused: boolean,
-  ) {
+  constructor(cluster: Cluster, source: Partition, work: Work, paused: boolean) {
+    this.cluster = cluster;
+    this.source = source;
+    this.work = work;
+    this.paused = paused;
     this.#reader = new PartitionReader(cluster, source);
     this.#done = this.#run()
       .catch(work.onFailure)

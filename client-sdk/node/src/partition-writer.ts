@@ -1,13 +1,13 @@
 import { setImmediate as nextTurn } from 'node:timers/promises';
-import { encodeBatch, type Sequence } from './batch.js';
-import type { Bound, Broker } from './broker.js';
-import type { Cluster } from './cluster.js';
-import type { Compression } from './compression.js';
-import { hasReason, ThalwegError } from './errors.js';
-import type { InitProducerResponse__Output as ProducerId } from './generated/thalweg/v1/InitProducerResponse.js';
-import type { ProduceResponse__Output as Stored } from './generated/thalweg/v1/ProduceResponse.js';
-import { pipeline, type Backlog } from './pipeline.js';
-import type { Partition, RecordContent, RecordMetadata } from './records.js';
+import { encodeBatch, type Sequence } from './batch.ts';
+import type { Bound, Broker } from './broker.ts';
+import type { Cluster } from './cluster.ts';
+import type { Compression } from './compression.ts';
+import { hasReason, ThalwegError } from './errors.ts';
+import type { InitProducerResponse__Output as ProducerId } from './generated/thalweg/v1/InitProducerResponse.ts';
+import type { ProduceResponse__Output as Stored } from './generated/thalweg/v1/ProduceResponse.ts';
+import { pipeline, type Backlog } from './pipeline.ts';
+import type { Partition, RecordContent, RecordMetadata } from './records.ts';
 
 export interface Pending {
   readonly content: RecordContent;
@@ -35,12 +35,15 @@ export class PartitionWriter {
   #storedAt = 0;
   /** A compacted topic rejects a whole batch for one record without a key, so such records get their own batches. */
   #separatesKeyless = false;
+  private readonly cluster: Cluster;
+  private readonly target: Partition;
+  private readonly compression: Compression;
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly target: Partition,
-    private readonly compression: Compression,
-  ) {}
+  constructor(cluster: Cluster, target: Partition, compression: Compression) {
+    this.cluster = cluster;
+    this.target = target;
+    this.compression = compression;
+  }
 
   add(record: Pending): void {
     this.#waiting.push(record);

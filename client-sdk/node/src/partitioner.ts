@@ -1,5 +1,5 @@
-import type { RecordContent } from './records.js';
-import { bytesOf } from './serdes.js';
+import type { RecordContent } from './records.ts';
+import { bytesOf } from './serdes.ts';
 
 /** Returns a partition below `partitions` for a serialized record. `defaultPartition` gives the client's choice. */
 export type Partitioner = (

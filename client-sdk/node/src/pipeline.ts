@@ -1,8 +1,8 @@
 import type { ServiceError } from '@grpc/grpc-js';
-import { ATTEMPT_MILLIS, type Broker } from './broker.js';
-import { fromResult, fromStatus, ThalwegError } from './errors.js';
-import type { ProduceRequest } from './generated/thalweg/v1/ProduceRequest.js';
-import type { ProduceResponse__Output as Stored } from './generated/thalweg/v1/ProduceResponse.js';
+import { ATTEMPT_MILLIS, type Broker } from './broker.ts';
+import { fromResult, fromStatus, ThalwegError } from './errors.ts';
+import type { ProduceRequest } from './generated/thalweg/v1/ProduceRequest.ts';
+import type { ProduceResponse__Output as Stored } from './generated/thalweg/v1/ProduceResponse.ts';
 
 /** A leader detects duplicates among this many batches of a producer. */
 const MAX_IN_FLIGHT = 16;

@@ -7,16 +7,16 @@ import {
   requireText,
   requireType,
   typeOf,
-} from './checks.js';
-import { findPartition, type Cluster } from './cluster.js';
-import { CODECS, type Compression } from './compression.js';
-import { ThalwegError } from './errors.js';
-import type { TopicInfo__Output as Topic } from './generated/thalweg/v1/TopicInfo.js';
-import { KEYLESS_ROUTINGS, KeylessRouter, type KeylessRouting } from './keyless-router.js';
-import { PartitionWriter, type Pending } from './partition-writer.js';
-import { partitionOf, type Partitioner } from './partitioner.js';
-import { partitionKey, type RecordContent, type RecordMetadata } from './records.js';
-import { bytesOf, serialize, serializeKey, type Serializer } from './serdes.js';
+} from './checks.ts';
+import { findPartition, type Cluster } from './cluster.ts';
+import { CODECS, type Compression } from './compression.ts';
+import { ThalwegError } from './errors.ts';
+import type { TopicInfo__Output as Topic } from './generated/thalweg/v1/TopicInfo.ts';
+import { KEYLESS_ROUTINGS, KeylessRouter, type KeylessRouting } from './keyless-router.ts';
+import { PartitionWriter, type Pending } from './partition-writer.ts';
+import { partitionOf, type Partitioner } from './partitioner.ts';
+import { partitionKey, type RecordContent, type RecordMetadata } from './records.ts';
+import { bytesOf, serialize, serializeKey, type Serializer } from './serdes.ts';
 
 export interface ProducerOptions {
   /** `none` by default. */
@@ -60,7 +60,6 @@ interface Unrouted extends Pending {
 
 const RECORD_OVERHEAD_BYTES = 64;
 const MAX_RECORD_BYTES = 8 << 20;
-const COMPRESSIONS = CODECS.filter((codec) => codec !== 'zstd');
 
 /** Bounds what waits, and hands each record to the writer of its partition. */
 export class Producer {
@@ -69,11 +68,12 @@ export class Producer {
   readonly #routed = new Map<string, Promise<void>>();
   #bufferedBytes = 0;
   readonly #routers = new Map<string, KeylessRouter>();
+  private readonly cluster: Cluster;
+  private readonly options: ProducerOptions;
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly options: ProducerOptions,
-  ) {
+  constructor(cluster: Cluster, options: ProducerOptions) {
+    this.cluster = cluster;
+    this.options = options;
     const { bufferBytes, keyless, partitioner } = options;
     // NaN, as `Number` makes of an unset variable, sets no limit.
     requireAmount({ bufferBytes: Number.isNaN(bufferBytes) ? Infinity : numeric(bufferBytes) });
@@ -85,7 +85,7 @@ export class Producer {
     const { topic, partition } = record;
     requireName('topic', topic);
     // Not in the constructor: a client that only reads may name any codec.
-    requireOneOf('compression', this.options.compression, COMPRESSIONS);
+    requireOneOf('compression', this.options.compression, CODECS);
     const content = contentOf(record);
     const bytes = sizeOf(content);
     if (bytes > MAX_RECORD_BYTES) throw new ThalwegError('RECORD_TOO_LARGE', `${bytes} bytes exceed the 8 MiB limit`);

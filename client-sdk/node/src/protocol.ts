@@ -1,7 +1,7 @@
 import { loadPackageDefinition } from '@grpc/grpc-js';
 import { fromJSON } from '@grpc/proto-loader';
-import type { ProtoGrpcType } from './generated/client.js';
-import { DESCRIPTORS } from './generated/descriptors.js';
+import type { ProtoGrpcType } from './generated/client.ts';
+import { DESCRIPTORS } from './generated/descriptors.ts';
 
 // The options are those with which package.json generates the types. A number cannot hold 64 bits.
 const definition = fromJSON(JSON.parse(DESCRIPTORS), {

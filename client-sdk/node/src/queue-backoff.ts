@@ -1,6 +1,6 @@
-import type { Cluster } from './cluster.js';
-import type { DescribeQueueResponse__Output as Queue } from './generated/thalweg/v1/DescribeQueueResponse.js';
-import type { QueueRecord } from './queue.js';
+import type { Cluster } from './cluster.ts';
+import type { DescribeQueueResponse__Output as Queue } from './generated/thalweg/v1/DescribeQueueResponse.ts';
+import type { QueueRecord } from './queue.ts';
 
 /** Between the five deliveries that a queue with a dead-letter topic allows by default. */
 const DELAYS_MILLIS = [1_000, 4_000, 16_000, 45_000];
@@ -14,11 +14,13 @@ const LOOKUP_MILLIS = 10_000;
 export class QueueBackoff {
   #hasDefaults = Promise.resolve(false);
   #expires = -Infinity;
+  private readonly cluster: Cluster;
+  private readonly group: string;
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly group: string,
-  ) {}
+  constructor(cluster: Cluster, group: string) {
+    this.cluster = cluster;
+    this.group = group;
+  }
 
   /** Undefined for the queue's back-off. Never rejects. */
   async delayMillis({ attempt }: QueueRecord): Promise<number | undefined> {

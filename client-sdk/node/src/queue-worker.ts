@@ -1,11 +1,11 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import { inspect } from 'node:util';
-import { requireSubscription, requireType } from './checks.js';
-import type { Cluster } from './cluster.js';
-import { hasReason, isRetriable, ThalwegError } from './errors.js';
-import { waitAtMost } from './event-loop.js';
-import { HandlerMonitor, type HandlerOptions } from './handler-monitor.js';
-import { QueueBackoff } from './queue-backoff.js';
+import { requireSubscription, requireType } from './checks.ts';
+import type { Cluster } from './cluster.ts';
+import { hasReason, isRetriable, ThalwegError } from './errors.ts';
+import { waitAtMost } from './event-loop.ts';
+import { HandlerMonitor, type HandlerOptions } from './handler-monitor.ts';
+import { QueueBackoff } from './queue-backoff.ts';
 import {
   acknowledge,
   receiveAt,
@@ -13,8 +13,8 @@ import {
   type Outcome,
   type QueueOptions,
   type QueueRecord,
-} from './queue.js';
-import { deserialize, requireDeserializers, type Deserializers } from './serdes.js';
+} from './queue.ts';
+import { deserialize, requireDeserializers, type Deserializers } from './serdes.ts';
 
 export interface WorkOptions<K = Buffer, V = Buffer> extends QueueOptions, HandlerOptions, Deserializers<K, V> {
   /** How many handlers run at the same time. 16 by default. */
@@ -58,13 +58,14 @@ export class QueueWorker<K, V> {
   readonly #backoff: QueueBackoff;
   #hasReceived = false;
   #onFreeHandler = () => {};
+  private readonly cluster: Cluster;
+  private readonly options: WorkOptions<K, V>;
+  private readonly handler: QueueHandler<K, V>;
 
-  constructor(
-    private readonly cluster: Cluster,
-    private readonly options: WorkOptions<K, V>,
-    private readonly handler: QueueHandler<K, V>,
-    signal: AbortSignal,
-  ) {
+  constructor(cluster: Cluster, options: WorkOptions<K, V>, handler: QueueHandler<K, V>, signal: AbortSignal) {
+    this.cluster = cluster;
+    this.options = options;
+    this.handler = handler;
     this.#stopping = AbortSignal.any([signal, this.#failed.signal]);
     this.#concurrency = options.concurrency ?? 16;
     this.#monitor = new HandlerMonitor(options, (error) => this.#failed.abort(error));

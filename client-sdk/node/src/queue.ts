@@ -1,11 +1,11 @@
-import type { Bound, Broker } from './broker.js';
-import { requireInt32 } from './checks.js';
-import type { Cluster } from './cluster.js';
-import { fromResult } from './errors.js';
-import type { AcknowledgeResponse__Output as Results } from './generated/thalweg/v1/AcknowledgeResponse.js';
-import type { ReceivedRecord__Output as Received } from './generated/thalweg/v1/ReceivedRecord.js';
-import type { ReceiveResponse__Output as Delivery } from './generated/thalweg/v1/ReceiveResponse.js';
-import type { ConsumerRecord } from './records.js';
+import type { Bound, Broker } from './broker.ts';
+import { requireInt32 } from './checks.ts';
+import type { Cluster } from './cluster.ts';
+import { fromResult } from './errors.ts';
+import type { AcknowledgeResponse__Output as Results } from './generated/thalweg/v1/AcknowledgeResponse.ts';
+import type { ReceivedRecord__Output as Received } from './generated/thalweg/v1/ReceivedRecord.ts';
+import type { ReceiveResponse__Output as Delivery } from './generated/thalweg/v1/ReceiveResponse.ts';
+import type { ConsumerRecord } from './records.ts';
 
 export interface QueueOptions {
   /** A share group. */

@@ -1,9 +1,9 @@
 import { isUtf8 } from 'node:buffer';
 import { isAnyArrayBuffer, isTypedArray, isUint8Array } from 'node:util/types';
-import { requireText, requireType, typeOf } from './checks.js';
-import { ThalwegError } from './errors.js';
-import { parseJson, stringifyJson } from './json.js';
-import type { ConsumerRecord } from './records.js';
+import { requireText, requireType, typeOf } from './checks.ts';
+import { ThalwegError } from './errors.ts';
+import { parseJson, stringifyJson } from './json.ts';
+import type { ConsumerRecord } from './records.ts';
 
 /** Is never called with null, which stands for no key or a tombstone. */
 export interface Serializer<T> {

@@ -1,6 +1,6 @@
-import { addressOf, type Bound, type Broker } from './broker.js';
-import { hasReason } from './errors.js';
-import type { MetadataUpdate__Output as Metadata } from './generated/thalweg/v1/MetadataUpdate.js';
+import { addressOf, type Bound, type Broker } from './broker.ts';
+import { hasReason } from './errors.ts';
+import type { MetadataUpdate__Output as Metadata } from './generated/thalweg/v1/MetadataUpdate.ts';
 
 const CHECK_MILLIS = 250;
 const PING_AFTER_CHECKS = 5;
@@ -18,11 +18,16 @@ const QUESTION_MILLIS = 2_000;
 export class SilenceMonitor {
   #timer: NodeJS.Timeout | undefined;
   #checks = 0;
+  private readonly brokers: Map<string, Broker>;
+  private readonly metadataBeside: (silent: Broker, bound: Bound) => Promise<Metadata | undefined>;
 
   constructor(
-    private readonly brokers: Map<string, Broker>,
-    private readonly metadataBeside: (silent: Broker, bound: Bound) => Promise<Metadata | undefined>,
-  ) {}
+    brokers: Map<string, Broker>,
+    metadataBeside: (silent: Broker, bound: Bound) => Promise<Metadata | undefined>,
+  ) {
+    this.brokers = brokers;
+    this.metadataBeside = metadataBeside;
+  }
 
   start(): void {
     this.#timer ??= setInterval(() => {

@@ -1,10 +1,10 @@
 import { randomUUID } from 'node:crypto';
 import { Metadata } from '@grpc/grpc-js';
-import { isRecord, requireInt32, requireText, typeOf } from './checks.js';
-import type { Cluster } from './cluster.js';
-import { isRetriable, ThalwegError } from './errors.js';
-import type { CreateTopicResponse__Output as Created } from './generated/thalweg/v1/CreateTopicResponse.js';
-import type { DescribeTopicResponse__Output as Described } from './generated/thalweg/v1/DescribeTopicResponse.js';
+import { isRecord, requireInt32, requireText, typeOf } from './checks.ts';
+import type { Cluster } from './cluster.ts';
+import { isRetriable, ThalwegError } from './errors.ts';
+import type { CreateTopicResponse__Output as Created } from './generated/thalweg/v1/CreateTopicResponse.ts';
+import type { DescribeTopicResponse__Output as Described } from './generated/thalweg/v1/DescribeTopicResponse.ts';
 
 export interface NewTopic {
   name: string;

@@ -3,12 +3,12 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test, type TestContext } from 'node:test';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
-import { encodeBatch } from '../src/batch.js';
-import type { AcknowledgeRequest__Output as Acks } from '../src/generated/thalweg/v1/AcknowledgeRequest.js';
-import type { CommitOffsetsRequest__Output as Commit } from '../src/generated/thalweg/v1/CommitOffsetsRequest.js';
-import type { MemberCommand__Output as Command } from '../src/generated/thalweg/v1/MemberCommand.js';
-import { Serdes, type ThalwegClient, type ThalwegError } from '../src/index.js';
-import { connect, LIMIT, LOG, rejection, serve, until, type Done } from './fake-broker.js';
+import { encodeBatch } from '../src/batch.ts';
+import type { AcknowledgeRequest__Output as Acks } from '../src/generated/thalweg/v1/AcknowledgeRequest.ts';
+import type { CommitOffsetsRequest__Output as Commit } from '../src/generated/thalweg/v1/CommitOffsetsRequest.ts';
+import type { MemberCommand__Output as Command } from '../src/generated/thalweg/v1/MemberCommand.ts';
+import { Serdes, type ThalwegClient, type ThalwegError } from '../src/index.ts';
+import { connect, LIMIT, LOG, rejection, serve, until, type Done } from './fake-broker.ts';
 
 const GROUP = { group: 'billing', topics: [LOG.topic] };
 const COUNT = 20;
@@ -227,4 +227,36 @@ test('spreads the default five deliveries over a minute, but respects the settin
   assert.equal(await totalDelay(native), 0);
   assert.equal(await totalDelay({ ...deadLetters, 'retry.backoff.ms': '200' }), 0);
   assert.equal(await totalDelay({ ...deadLetters, 'share.delivery.count.limit': '3' }), 0);
+});
+
+for (const method of ['consume', 'work'] as const) {
+  test(`await using stops ${method} after its running handler, and closes the client`, LIMIT, async (t) => {
+    const { broker, client } = await start(t);
+    const [entered, gate] = [Promise.withResolvers<void>(), Promise.withResolvers<void>()];
+    const [options, handler] = [{ ...GROUP, concurrency: 1 }, () => (entered.resolve(), gate.promise)];
+
+    {
+      await using _ = method === 'work' ? client.work(options, handler) : client.consume(options, handler);
+      await entered.promise;
+      setImmediate(gate.resolve);
+    }
+    assert.equal(broker.committed + broker.acks.length, 1);
+    {
+      await using _ = client;
+    }
+    await assert.rejects(client.work(options, handler), { reason: 'CLOSED' });
+  });
+}
+
+test('await using throws the failure of a consumer once', LIMIT, async (t) => {
+  const { client } = await start(t);
+  const failure = new Error('database down');
+
+  for (const awaits of [true, false]) {
+    await assert.rejects(async () => {
+      const entered = Promise.withResolvers<void>();
+      await using consumer = client.consume(GROUP, () => (entered.resolve(), Promise.reject(failure)));
+      await (awaits ? consumer : entered.promise);
+    }, failure);
+  }
 });

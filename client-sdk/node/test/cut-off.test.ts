@@ -2,9 +2,9 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import * as grpc from '@grpc/grpc-js';
-import { encodeBatch } from '../src/batch.js';
-import { ThalwegClient } from '../src/client.js';
-import { v1 } from '../src/protocol.js';
+import { encodeBatch } from '../src/batch.ts';
+import { ThalwegClient } from '../src/client.ts';
+import { v1 } from '../src/protocol.ts';
 
 type Done = grpc.sendUnaryData<object>;
 

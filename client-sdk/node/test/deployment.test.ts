@@ -11,9 +11,9 @@ import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import type { Metadata } from '@grpc/grpc-js';
 import { build } from 'esbuild';
-import { CODECS } from '../src/compression.js';
-import type { ThalwegError } from '../src/index.js';
-import { connect, LIMIT, LOG, rejection, serve, until, type Done } from './fake-broker.js';
+import { CODECS } from '../src/compression.ts';
+import type { ThalwegError } from '../src/index.ts';
+import { connect, LIMIT, LOG, rejection, serve, until, type Done } from './fake-broker.ts';
 
 const createTopic = (_: unknown, done: Done) => done(null, { partitions: 1 });
 

@@ -2,9 +2,9 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
 import { test } from 'node:test';
-import { decodeBatches } from '../src/batch.js';
-import { CODECS } from '../src/compression.js';
-import { murmur2, partitionOf } from '../src/partitioner.js';
+import { decodeBatches } from '../src/batch.ts';
+import { CODECS } from '../src/compression.ts';
+import { murmur2, partitionOf } from '../src/partitioner.ts';
 
 const PAGE = readFileSync('../../docs/other-languages.md', 'utf8');
 const SOURCE = { topic: 'rivers', topicId: Buffer.from('00112233445566778899aabbccddeeff', 'hex'), partition: 7 };

@@ -5,9 +5,9 @@ import { createServer, type AddressInfo, type Server } from 'node:net';
 import { test, type TestContext } from 'node:test';
 import { createServer as createTlsServer } from 'node:tls';
 import { Metadata, status, type ServiceError } from '@grpc/grpc-js';
-import type { Security } from '../src/broker.js';
-import { Cluster } from '../src/cluster.js';
-import { fromStatus, type ThalwegError } from '../src/errors.js';
+import type { Security } from '../src/broker.ts';
+import { Cluster } from '../src/cluster.ts';
+import { fromStatus, type ThalwegError } from '../src/errors.ts';
 
 /** The first error of a client whose server replies with these bytes and closes. */
 async function firstError(t: TestContext, reply: Buffer, security: Security): Promise<ThalwegError> {

@@ -3,8 +3,8 @@ import type { TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
 import { promisify } from 'node:util';
 import * as grpc from '@grpc/grpc-js';
-import { ThalwegClient, type ClientOptions } from '../src/index.js';
-import { rpc, v1 } from '../src/protocol.js';
+import { ThalwegClient, type ClientOptions } from '../src/index.ts';
+import { rpc, v1 } from '../src/protocol.ts';
 
 export type Done = grpc.sendUnaryData<object>;
 

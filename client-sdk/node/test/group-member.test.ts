@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test } from 'node:test';
 import { promisify } from 'node:util';
 import { Server, ServerCredentials, type sendUnaryData, type ServerDuplexStream } from '@grpc/grpc-js';
-import { ThalwegClient } from '../src/client.js';
-import { v1 } from '../src/protocol.js';
+import { ThalwegClient } from '../src/client.ts';
+import { v1 } from '../src/protocol.ts';
 
 test('repeats a join that a live coordinator never answers', { timeout: 30_000 }, async (t) => {
   const server = new Server();

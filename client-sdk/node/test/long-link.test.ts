@@ -5,10 +5,10 @@ import type { AddressInfo } from 'node:net';
 import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import * as grpc from '@grpc/grpc-js';
-import { encodeBatch } from '../src/batch.js';
-import { ThalwegClient } from '../src/client.js';
-import { FetchPool, FetchSize } from '../src/fetch-size.js';
-import { rpc, v1 } from '../src/protocol.js';
+import { encodeBatch } from '../src/batch.ts';
+import { ThalwegClient } from '../src/client.ts';
+import { FetchPool, FetchSize } from '../src/fetch-size.ts';
+import { rpc, v1 } from '../src/protocol.ts';
 
 type Done = grpc.sendUnaryData<object>;
 type Stream = grpc.ServerDuplexStream<{ batch: Buffer }, object>;

@@ -1,8 +1,8 @@
 import assert from 'node:assert/strict';
 import { test } from 'node:test';
-import { Cluster } from '../src/cluster.js';
-import { PartitionReader } from '../src/partition-reader.js';
-import { LIMIT, LOG, rejection, serve, type Done } from './fake-broker.js';
+import { Cluster } from '../src/cluster.ts';
+import { PartitionReader } from '../src/partition-reader.ts';
+import { LIMIT, LOG, rejection, serve, type Done } from './fake-broker.ts';
 
 test('warns once of a damaged object, and not of an outage of the bucket', LIMIT, async (t) => {
   const warn = t.mock.method(process, 'emitWarning', () => {});

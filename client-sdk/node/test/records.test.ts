@@ -2,10 +2,11 @@
 import assert from 'node:assert/strict';
 import { createHash } from 'node:crypto';
 import { test, type TestContext } from 'node:test';
-import { Serdes, ThalwegClient, type ClientOptions, type ProducerRecord } from '../src/index.js';
-import { KeylessRouter, type KeylessRouting } from '../src/keyless-router.js';
-import { compressLz4, decompressLz4 } from '../src/lz4.js';
-import { connect, LOG, serve } from './fake-broker.js';
+import { CODECS, compress, decompress } from '../src/compression.ts';
+import { Serdes, ThalwegClient, type ClientOptions, type ProducerRecord } from '../src/index.ts';
+import { KeylessRouter, type KeylessRouting } from '../src/keyless-router.ts';
+import { compressLz4, decompressLz4 } from '../src/lz4.ts';
+import { connect, LOG, serve } from './fake-broker.ts';
 
 const hex = (bytes: Uint8Array) => Buffer.from(bytes).toString('hex');
 const open = async (t: TestContext, options?: Partial<ClientOptions>) => connect(t, await serve(t, {}), options);
@@ -129,6 +130,14 @@ test('skips partitions without a leader only by default', () => {
   assert.deepEqual(counts('ROUND_ROBIN', [1, 0, 1]), [2, 2, 2]);
   assert.equal(spread(new KeylessRouter('ROUND_ROBIN'), 1_200).runs, 1_200);
   assert.equal(spread(new KeylessRouter('STICKY'), 2_000).runs, 2);
+});
+
+test('reads its own zstd frames, if they are whole and within the limit', () => {
+  const [codec, text] = [CODECS.indexOf('zstd'), Buffer.from('order '.repeat(50_000))];
+
+  assert.ok(decompress(codec, compress('zstd', text)).equals(text));
+  assert.throws(() => decompress(codec, compress('zstd', text).subarray(0, -1)), /unexpected end/);
+  assert.throws(() => decompress(codec, compress('zstd', Buffer.alloc((64 << 20) + 1))), /larger than 67108864/);
 });
 
 test('reads its own LZ4 frames, within a limit', () => {

@@ -2,10 +2,10 @@
 import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import type { ServerDuplexStream } from '@grpc/grpc-js';
-import { encodeBatch } from '../src/batch.js';
-import type { MemberCommand__Output as Command } from '../src/generated/thalweg/v1/MemberCommand.js';
-import type { ClientOptions, ConsumerRecord, Handler, ProducerRecord } from '../src/index.js';
-import { connect, LIMIT, LOG, serve, type Done } from './fake-broker.js';
+import { encodeBatch } from '../src/batch.ts';
+import type { MemberCommand__Output as Command } from '../src/generated/thalweg/v1/MemberCommand.ts';
+import type { ClientOptions, ConsumerRecord, Handler, ProducerRecord } from '../src/index.ts';
+import { connect, LIMIT, LOG, serve, type Done } from './fake-broker.ts';
 
 const GROUP = { group: 'billing', topics: [LOG.topic] };
 const RECORD = { key: null, value: Buffer.from('tea'), headers: [], timestamp: 0 };
@@ -32,7 +32,7 @@ async function start(t: TestContext, options: object = {}) {
 }
 
 test('takes numbers as strings, names as numbers, and false for a callback', LIMIT, async (t) => {
-  const { joins, client } = await start(t, { bufferBytes: '100', onRetry: false, compression: 'zstd' });
+  const { joins, client } = await start(t, { bufferBytes: '100', onRetry: false, compression: 'brotli' });
 
   for (const sessionTimeoutMillis of ['30000', 30_000.5, NaN, '']) {
     const stop = new AbortController();

@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { test, type TestContext } from 'node:test';
 import { promisify } from 'node:util';
 import { Server, ServerCredentials, type sendUnaryData } from '@grpc/grpc-js';
-import { Cluster } from '../src/cluster.js';
-import { v1 } from '../src/protocol.js';
+import { Cluster } from '../src/cluster.ts';
+import { v1 } from '../src/protocol.ts';
 
 function serve(t: TestContext, getMetadata: (call: unknown, done: sendUnaryData<object>) => void): Promise<number> {
   const server = new Server();

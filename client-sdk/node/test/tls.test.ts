@@ -2,8 +2,8 @@ import assert from 'node:assert/strict';
 import { generateKeyPairSync, X509Certificate } from 'node:crypto';
 import { test } from 'node:test';
 import { rootCertificates } from 'node:tls';
-import { credentialsOf } from '../src/broker.js';
-import { readTls, type TlsOptions } from '../src/tls.js';
+import { credentialsOf } from '../src/broker.ts';
+import { readTls, type TlsOptions } from '../src/tls.ts';
 
 const [CA = ''] = rootCertificates;
 const { privateKey } = generateKeyPairSync('ec', { namedCurve: 'P-256' });

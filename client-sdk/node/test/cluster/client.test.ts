@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { Broker } from '../../src/broker.js';
-import { Serdes, ThalwegClient, ThalwegError } from '../../src/index.js';
-import type { ClientOptions, ConsumerRecord, GroupConsumer, Serde } from '../../src/index.js';
-import { OPTIONS } from './options.js';
+import { Broker } from '../../src/broker.ts';
+import { Serdes, ThalwegClient, ThalwegError } from '../../src/index.ts';
+import type { ClientOptions, ConsumerRecord, GroupConsumer, Serde } from '../../src/index.ts';
+import { OPTIONS } from './options.ts';
 
 function open(t: TestContext, options: Partial<ClientOptions> = {}): ThalwegClient {
   const client = new ThalwegClient({ ...OPTIONS, ...options });
@@ -43,12 +43,12 @@ async function until(condition: () => boolean): Promise<void> {
 }
 
 test('writes with each codec, and tells an empty value from none', async (t) => {
-  for (const compression of ['none', 'gzip', 'snappy', 'lz4'] as const) {
+  for (const compression of ['none', 'gzip', 'snappy', 'lz4', 'zstd'] as const) {
     const client = open(t, { compression });
     await Promise.all(['', null].map((value) => client.send({ topic: 'records', partition: 0, value })));
   }
 
-  assert.deepEqual(await stored(open(t), 0), Array(4).fill(['', undefined]).flat());
+  assert.deepEqual(await stored(open(t), 0), Array(5).fill(['', undefined]).flat());
 });
 
 test('reads committed transactions, and skips aborted ones', async (t) => {
@@ -303,7 +303,7 @@ test('gives a key the bytes and the partition that Java gives it', async (t) => 
 });
 
 test('writes large values for Java to decompress', async (t) => {
-  for (const compression of ['snappy', 'lz4'] as const) {
+  for (const compression of ['snappy', 'lz4', 'zstd'] as const) {
     await open(t, { compression }).send({ topic: 'compressed', value: numbers(20_000).join(' order ') });
   }
 });

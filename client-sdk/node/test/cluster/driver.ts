@@ -1,6 +1,6 @@
 // This client's driver for the scenarios of docs/client-contract.md.
 import { createInterface } from 'node:readline';
-import { Serdes, ThalwegClient, type ThalwegError } from '../../src/index.js';
+import { Serdes, ThalwegClient, type ThalwegError } from '../../src/index.ts';
 
 type Arguments = [string, string, string, string, string];
 

@@ -1,6 +1,6 @@
 import assert from 'node:assert/strict';
 import { readFileSync } from 'node:fs';
-import type { ClientOptions } from '../../src/index.js';
+import type { ClientOptions } from '../../src/index.ts';
 
 function variable(name: string): string {
   return process.env[name] ?? assert.fail(`${name} is missing: NodeClientIT starts the cluster and sets it`);

@@ -3,10 +3,10 @@ import assert from 'node:assert/strict';
 import { once } from 'node:events';
 import { describe, test, type TestContext } from 'node:test';
 import { setTimeout as sleep } from 'node:timers/promises';
-import { RejectRecord, ThalwegClient } from '../../src/index.js';
-import type { Outcome, QueueRecord, ReceiveOptions, ThalwegError } from '../../src/index.js';
-import { OPTIONS } from './options.js';
-import { startProxy } from './proxy.js';
+import { RejectRecord, ThalwegClient } from '../../src/index.ts';
+import type { Outcome, QueueRecord, ReceiveOptions, ThalwegError } from '../../src/index.ts';
+import { OPTIONS } from './options.ts';
+import { startProxy } from './proxy.ts';
 
 function open(t: TestContext, bootstrap = OPTIONS.bootstrap): ThalwegClient {
   const client = new ThalwegClient({ ...OPTIONS, bootstrap });

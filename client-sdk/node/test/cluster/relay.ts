@@ -1,6 +1,6 @@
 // A member that copies the topic "in" to "out" until its input is closed.
-import { ThalwegClient } from '../../src/index.js';
-import { OPTIONS } from './options.js';
+import { ThalwegClient } from '../../src/index.ts';
+import { OPTIONS } from './options.ts';
 
 const client = new ThalwegClient({ ...OPTIONS, compression: 'lz4' });
 process.stdin.resume().once('end', () => void client.close());

@@ -15,8 +15,6 @@ import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashMap;
@@ -27,7 +25,6 @@ import java.util.concurrent.CompletableFuture;
 import java.util.regex.Pattern;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
-import java.util.stream.Stream;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.Nested;
 import org.junit.jupiter.api.Test;
@@ -62,7 +59,7 @@ final class NodeClientIT {
     final class Scenarios extends ClientScenarios {
         @Override
         List<String> driverCommand() {
-            return List.of("node", "../../client-sdk/node/target/test/cluster/driver.js");
+            return List.of("node", "../../client-sdk/node/test/cluster/driver.ts");
         }
     }
 
@@ -89,7 +86,7 @@ final class NodeClientIT {
             createQueues(cluster);
             writeTransactions(cluster.client());
             writeKeys(cluster.client());
-            try (var node = new NodeProcess("node --test " + compiledTests(), environment(cluster))) {
+            try (var node = new NodeProcess("node --test test/**/*.test.ts", environment(cluster))) {
                 node.assertSuccess();
             }
             assertCompressedValues(cluster.client());
@@ -105,7 +102,7 @@ final class NodeClientIT {
             Map<Integer, List<String>> sent = sendWithEachCodec(client);
             Map<Integer, List<String>> relayed = new HashMap<>();
 
-            try (var relay = new NodeProcess("node target/test/cluster/relay.js", environment(cluster));
+            try (var relay = new NodeProcess("node test/cluster/relay.ts", environment(cluster));
                     var consumer = client.consumer(Serdes.string(), Serdes.string())
                             .group("check")
                             .build()) {
@@ -119,17 +116,6 @@ final class NodeClientIT {
 
             assertThat(relayed).isEqualTo(sent);
             assertThat(client.admin().describeGroup("relay").join().members()).isEmpty();
-        }
-    }
-
-    /** Derived from the sources, so that no new test is forgotten and no deleted one is run. */
-    private static String compiledTests() throws IOException {
-        Path node = Path.of("../../client-sdk/node");
-        try (Stream<Path> files = Files.walk(node.resolve("test"))) {
-            return files.map(file -> node.relativize(file).toString())
-                    .filter(name -> name.endsWith(".test.ts"))
-                    .map(name -> "target/" + name.replace(".test.ts", ".test.js"))
-                    .collect(Collectors.joining(" "));
         }
     }
 
@@ -147,7 +133,7 @@ final class NodeClientIT {
         }
     }
 
-    /** The Node.js tests have written one value of several blocks with snappy, and one with LZ4. */
+    /** The Node.js tests have written one value of several blocks with each of snappy, LZ4 and zstd. */
     private static void assertCompressedValues(ThalwegClient client) {
         String expected = IntStream.range(0, 20_000).mapToObj(String::valueOf).collect(Collectors.joining(" order "));
         List<Boolean> matches = new ArrayList<>();
@@ -155,11 +141,11 @@ final class NodeClientIT {
                 .group("compressed")
                 .build()) {
             consumer.subscribe(List.of("compressed"));
-            while (matches.size() < 2) {
+            while (matches.size() < 3) {
                 consumer.poll(Duration.ofSeconds(1)).forEach(record -> matches.add(expected.equals(record.value())));
             }
         }
-        assertThat(matches).containsExactly(true, true);
+        assertThat(matches).containsExactly(true, true, true);
     }
 
     /** Commits, aborts and commits one record each in the topic "ledger". */
