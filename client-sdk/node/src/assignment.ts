@@ -51,7 +51,8 @@ export class Assignment {
     const key = partitionKey(partition);
     if (this.#workers.has(key)) return;
     const work: Work = {
-      from: this.options.from ?? 'earliest',
+      group: String(this.options.group),
+      from: this.options.from,
       committed: (signal) => this.#committed(partition, signal),
       handle: this.member.handle,
       commit: () => this.#commitMarked(),

@@ -16,6 +16,7 @@ import {
 import { QueueWorker, type QueueHandler, type WorkOptions } from './queue-worker.ts';
 import type { ConsumerRecord, RecordMetadata } from './records.ts';
 import { start, type Running } from './running.ts';
+import { Sends } from './sends.ts';
 import { deserialize, requireDeserializers, type Deserializers } from './serdes.ts';
 import { createTopic, describeTopic, type CreatedTopic, type NewTopic, type TopicDescription } from './topics.ts';
 
@@ -36,6 +37,7 @@ const MAX_TIMER_MILLIS = 2 ** 31 - 1;
 export class ThalwegClient implements AsyncDisposable {
   readonly #cluster: Cluster;
   readonly #producer: Producer;
+  readonly #sends = new Sends();
   readonly #unfinished = new Set<Promise<unknown>>();
   /** One for each reader, member and worker. */
   readonly #stops = new Set<AbortController>();
@@ -49,7 +51,13 @@ export class ThalwegClient implements AsyncDisposable {
 
   /** Resolves when all holders have the record. Records of a partition are stored once, in the order of the calls. */
   send<K = Key, V = Bytes>(record: ProducerRecord<K, V, Headers>): Promise<RecordMetadata> {
-    return this.#track(this.#producer.send(record));
+    return this.#sends.track(this.#producer.send(record));
+  }
+
+  /** Waits for the outcome of every earlier send. Rejects if sends have failed that nothing has awaited or caught. */
+  async flush(): Promise<void> {
+    await this.#sends.settle();
+    this.#sends.report();
   }
 
   /** Resolves when the topic is ready. Rejects with TOPIC_EXISTS only if another call has created it. */
@@ -145,7 +153,7 @@ export class ThalwegClient implements AsyncDisposable {
 
   /**
    * Ends readers, members and workers, and waits for handlers and for the outcome of every send, but no longer than the
-   * timeout. Then the rest fails with CLOSED. No handler should await it.
+   * timeout. Then the rest fails with CLOSED. It finally rejects as `flush` does. No handler should await it.
    */
   async close(timeoutMillis = 10_000): Promise<void> {
     this.#closing = true;
@@ -156,6 +164,7 @@ export class ThalwegClient implements AsyncDisposable {
     clearTimeout(timer);
     this.#cluster.close();
     for (const worker of this.#workers) worker.abandon();
+    await this.flush();
   }
 
   /** Calls `close`, at the end of an `await using` block. */
@@ -164,7 +173,9 @@ export class ThalwegClient implements AsyncDisposable {
   }
 
   async #finished(): Promise<void> {
-    while (this.#unfinished.size > 0) await Promise.allSettled(this.#unfinished);
+    while (this.#unfinished.size > 0 || this.#sends.hasPending) {
+      await Promise.allSettled([...this.#unfinished, this.#sends.settle()]);
+    }
   }
 
   /** A signal that comes with the caller's, or on close. */

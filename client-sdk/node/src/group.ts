@@ -9,7 +9,10 @@ import type { Deserializers } from './serdes.ts';
 export interface GroupOptions<K = Buffer, V = Buffer> extends HandlerOptions, Deserializers<K, V> {
   group: string;
   topics: string[];
-  /** Where to begin without a committed offset, or with one that is out of range. `earliest` by default. */
+  /**
+   * Where to begin without a committed offset, and where to continue if unread records have expired. By default, a
+   * member begins at `earliest`, and fails with OFFSET_OUT_OF_RANGE after such a loss.
+   */
   from?: End;
   /** 10 000 by default. A handler must not block the event loop for so long. */
   sessionTimeoutMillis?: number;

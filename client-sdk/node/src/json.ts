@@ -4,8 +4,7 @@ import { isRecord, typeOf } from './checks.ts';
 
 /** From here on, JSON.stringify writes an exponent, so that no reader takes the number for an exact integer. */
 const EXPONENT_FROM = 1e21;
-const MAY_NOT_FIT = /\d{16}|\d[eE]\+?\d{3}/;
-const STRING_OR_NUMBER = /"[^"\\]*(?:\\.[^"\\]*)*"|-?\d+(\.\d+)?([eE][+-]?\d+)?/g;
+const MAY_NOT_FIT = /[\d.]{16}|\d[eE][+-]?\d{3}/;
 const BIGINTS = 'use Serdes.json({ bigints: true })';
 
 export function stringifyJson(root: unknown, bigints: boolean): string {
@@ -39,21 +38,25 @@ function problemOf(original: unknown, value: unknown): string | undefined {
   return `of type ${typeOf(value)}; convert it to an array, a plain object or a string`;
 }
 
-export function parseJson(text: string, bigints: boolean): unknown {
-  const parsed: unknown = JSON.parse(text);
-  if (!MAY_NOT_FIT.test(text)) return parsed;
-  const marker = randomUUID();
-  const marked = text.replace(STRING_OR_NUMBER, (token, fraction?: string, exponent?: string) => {
-    if (token.startsWith('"') || Number.isSafeInteger(Number(token))) return token;
-    if (fraction || exponent) {
-      if (Number.isFinite(Number(token))) return token;
-      throw new RangeError(`the number ${token} is too large for JavaScript`);
+export function parseJson(text: string, bigints: boolean, roundDecimals: boolean): unknown {
+  if (!MAY_NOT_FIT.test(text)) return JSON.parse(text);
+  return JSON.parse(text, (_, value: unknown, { source = '' }: { source?: string } = {}) => {
+    if (typeof value !== 'number') return value;
+    if (/^-?\d+$/.test(source)) {
+      if (Number.isSafeInteger(value)) return value;
+      if (bigints) return BigInt(source);
+      throw new RangeError(`the integer ${source} is beyond 2^53, and may be rounded; ${BIGINTS}`);
     }
-    if (!bigints) throw new RangeError(`the integer ${token} is beyond 2^53, and may be rounded; ${BIGINTS}`);
-    return `"${marker}${token}"`;
+    if (!Number.isFinite(value)) throw new RangeError(`the number ${source} is too large for JavaScript`);
+    if (roundDecimals || keepsDigits(source, value)) return value;
+    const remedy = 'write it as a string, or use Serdes.json({ roundDecimals: true })';
+    throw new RangeError(`the decimal ${source} would be rounded to ${value}; ${remedy}`);
   });
-  if (marked === text) return parsed;
-  return JSON.parse(marked, (_, value: unknown) =>
-    typeof value === 'string' && value.startsWith(marker) ? BigInt(value.slice(marker.length)) : value,
-  );
+}
+
+/** True for a double that was printed with any precision, such as C's 0.10000000000000001. */
+function keepsDigits(source: string, value: number): boolean {
+  const digitsOf = (text: string) => text.replace(/e.*|[-.]/gi, '').replace(/^0+|(?<!0)0+$/g, '');
+  const digits = digitsOf(source);
+  return digits === digitsOf(String(value)) || digits === digitsOf(value.toPrecision(Math.min(digits.length, 100)));
 }

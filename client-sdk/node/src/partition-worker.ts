@@ -1,14 +1,17 @@
 import { setTimeout as sleep } from 'node:timers/promises';
 import type { Bound } from './broker.ts';
 import type { Cluster } from './cluster.ts';
-import { hasReason, ThalwegError } from './errors.ts';
+import { hasReason, ThalwegError, warn } from './errors.ts';
 import { waitUnless } from './event-loop.ts';
+import { RecordsExpired } from './expiry.ts';
 import { PartitionReader, type End, type SeekTarget } from './partition-reader.ts';
 import type { ConsumerRecord, Partition, Position } from './records.ts';
 
 /** What a worker needs of its group. */
 export interface Work {
-  readonly from: End;
+  readonly group: string;
+  /** The application's choice, with which it accepts the loss of expired records. */
+  readonly from: End | undefined;
   committed(signal: AbortSignal): Promise<Position | undefined>;
   /** False if the record was not processed. */
   handle(record: ConsumerRecord, abort: AbortController): Promise<boolean>;
@@ -47,7 +50,7 @@ export class PartitionWorker {
     this.source = source;
     this.work = work;
     this.paused = paused;
-    this.#reader = new PartitionReader(cluster, source);
+    this.#reader = new PartitionReader(cluster, source, work.group);
     this.#done = this.#run()
       .catch(work.onFailure)
       .finally(() => this.#reader.close());
@@ -109,7 +112,8 @@ export class PartitionWorker {
         else await this.#place({ deadline: Infinity, signal });
       } catch (error) {
         if (signal.aborted) continue;
-        if (hasReason(error, 'OFFSET_OUT_OF_RANGE') && !isSeek) this.#target = 'reset';
+        if (error instanceof RecordsExpired) this.#acceptLoss(error);
+        else if (hasReason(error, 'OFFSET_OUT_OF_RANGE') && !isSeek) this.#target = 'reset';
         // Either the topic is too new for the broker that was asked, or it is gone and will be revoked.
         else if (hasReason(error, 'TOPIC_NOT_FOUND')) await sleep(UNKNOWN_TOPIC_PAUSE_MILLIS);
         else throw error;
@@ -120,6 +124,12 @@ export class PartitionWorker {
     if (this.#state === 'stopped' && this.#hasSeek) {
       await this.#place({ deadline: performance.now() + LAST_SEEK_MILLIS });
     }
+  }
+
+  #acceptLoss(error: RecordsExpired): void {
+    if (this.work.from === undefined) throw error;
+    warn('RECORDS_EXPIRED', error.loss);
+    if (!error.isGap) this.#target = 'reset';
   }
 
   get #hasSeek(): boolean {
@@ -146,7 +156,7 @@ export class PartitionWorker {
     const [target = 'committed', isSeek] = [this.#target, this.#hasSeek];
     if (target === 'committed') this.committed = await this.work.committed(this.#step.signal);
     const found = target === 'committed' ? this.committed : undefined;
-    const place = target === 'committed' || target === 'reset' ? this.work.from : target;
+    const place = target === 'committed' || target === 'reset' ? (this.work.from ?? 'earliest') : target;
     const position = found ?? (await this.#reader.locate(place, bound));
     bound.signal?.throwIfAborted();
     this.#reader.position = position;

@@ -74,13 +74,17 @@ export const Serdes = {
 
   /**
    * JSON in UTF-8. Nothing checks that a record has the type `T`. With `bigints`, a bigint is written as an integer, and
-   * an integer beyond 2^53 is read as a bigint. Without it, both are rejected.
+   * an integer beyond 2^53 is read as a bigint. Without it, both are rejected. A decimal with more digits than a number
+   * holds is rejected, unless `roundDecimals` is set.
    */
-  json: <T = unknown>({ bigints = false }: { bigints?: boolean } = {}): Serde<T> => {
-    requireType('boolean', { bigints });
+  json: <T = unknown>({
+    bigints = false,
+    roundDecimals = false,
+  }: { bigints?: boolean; roundDecimals?: boolean } = {}): Serde<T> => {
+    requireType('boolean', { bigints, roundDecimals });
     return {
       serialize: (value) => Buffer.from(stringifyJson(value, bigints)),
-      deserialize: (bytes) => parseJson(readText(bytes), bigints) as T,
+      deserialize: (bytes) => parseJson(readText(bytes), bigints, roundDecimals) as T,
     };
   },
 } as const;

@@ -103,6 +103,17 @@ test('does not round the integers of JSON', () => {
   assert.equal(String(exact.serialize(value)), text);
 });
 
+test('rounds a decimal of JSON only on request', () => {
+  const read = (text: string, options = {}) => Serdes.json(options).deserialize(Buffer.from(text));
+  const doubles = '[19.99,0.30000000000000004,0.10000000000000001,1.50000000000000000000,0.00000000000000000,5e-324]';
+
+  assert.deepEqual(read(doubles), JSON.parse(doubles));
+  for (const text of ['1234567890123456.78', '1.000000000000000001', '9007199254740993.0', '1e-999']) {
+    assert.throws(() => read(`{"total":${text}}`), /would be rounded .* roundDecimals/);
+    assert.equal(read(text, { roundDecimals: true }), Number(text));
+  }
+});
+
 /** The records that each partition gets of a burst. */
 function spread(router: KeylessRouter, records: number, leaders = [1, 1, 1, 1, 1, 1]) {
   const partitions = leaders.map((leader) => ({ leader }));
