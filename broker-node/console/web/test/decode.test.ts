@@ -6,6 +6,8 @@ import protobuf from "protobufjs";
 import { avroDecoder } from "../src/decode/avro.ts";
 import { parseProto } from "../src/decode/proto-file.ts";
 import { protobufByNumbers, protobufDecoder } from "../src/decode/protobuf.ts";
+import type { FoundRecord } from "../src/protos.d.ts";
+import { fieldMatch } from "../src/records/match.ts";
 import { AVRO_BASE64, AVRO_SCHEMA } from "./support/avro.ts";
 
 const AVRO = Buffer.from(AVRO_BASE64, "base64");
@@ -49,6 +51,28 @@ test("Protobuf is read by its schema, bare or framed, and fields that it lacks b
   assert.equal(decode(Uint8Array.of(0, 0, 0, 0, 9, 2, 2, ...ORDER)), ORDER_JSON);
   assert.equal(decode(Uint8Array.of(8, 1, 80, 2)), '{"id":1,"10":2}');
   assert.match(protobufByNumbers(ORDER), /"3":\{"1":"ü"}/);
+});
+
+test("a Protobuf field without presence has its default value, unless the record is cut", () => {
+  const fields = `enum State { PLACED = 0; } bool paid = 1; double total = 2; string note = 3; State state = 4;
+    map<string, int32> counts = 5; M parent = 6; oneof price { int32 cents = 7; } repeated int32 steps = 8;`;
+  const proto3 = protobufDecoder(`syntax = "proto3"; message M { ${fields} optional int32 tip = 9; }`, "");
+  const edition = `edition = "2023"; option features.field_presence = IMPLICIT;
+    message M { ${fields} int32 tip = 9 [features.field_presence = EXPLICIT]; }`;
+  const defaults = '"paid":false,"total":0,"note":"","state":"PLACED"';
+  const nested = Uint8Array.of(42, 0, 50, 0);
+
+  assert.equal(proto3(nested), `{${defaults},"counts":[{"key":"","value":0}],"parent":{${defaults}}}`);
+  assert.equal(protobufDecoder(edition, "")(nested), proto3(nested));
+  assert.equal(proto3(Uint8Array.of(8, 1, 17), true), '{"paid":true}');
+  assert.equal(protobufDecoder('edition = "2023"; message M { int32 a = 1; }', "")(new Uint8Array()), "{}");
+});
+
+test("a search finds a Protobuf value that is empty, because all its fields have their defaults", () => {
+  const decode = protobufDecoder('syntax = "proto3"; message M { bool paid = 1; }', "");
+  const record = { value: "", valueSize: 0, headers: [] } as unknown as FoundRecord;
+
+  assert.ok(fieldMatch("paid=false", { schema: { format: "Protobuf", decode } })(record));
 });
 
 test("a schema that does not fit says so", () => {

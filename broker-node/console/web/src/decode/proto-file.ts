@@ -5,6 +5,8 @@ export interface ProtoField {
   name: string;
   type: string;
   repeated: boolean;
+  /** Without presence: if it is a scalar or an enum, a writer omits its default value. */
+  implicit: boolean;
 }
 
 export interface ProtoType {
@@ -35,6 +37,8 @@ class Parser {
   private readonly types: ProtoTypes = new Map();
   /** The next one last. */
   private readonly tokens: string[];
+  /** Whether the fields of the current file lack presence by default. */
+  private implicit = false;
 
   constructor(text: string) {
     this.tokens = (text.match(TOKEN) ?? []).filter((token) => !/^\/[/*]/.test(token)).reverse();
@@ -48,8 +52,10 @@ class Parser {
       else if (word === "message" || word === "enum") this.define(word, scope);
       else if (word === "syntax" || word === "edition") {
         scope = "";
+        this.implicit = /^.proto3.$/.test(this.tokens.at(-2) ?? "");
         this.skip(word);
-      } else if (SKIPPED.includes(word)) this.skip(word);
+      } else if (word === "option") this.implicit = this.skip(word) ?? this.implicit;
+      else if (SKIPPED.includes(word)) this.skip(word);
       else fail(`\`${word}\` is unexpected in a .proto file`);
     }
     return this.types;
@@ -60,13 +66,15 @@ class Parser {
     return expected && token !== expected ? fail(`expected \`${expected}\`, but found \`${token}\``) : token;
   }
 
-  /** To the end of the statement or block that begins so. */
-  private skip(first: string) {
+  /** To the end of the statement or block that begins so. Returns whether its options make presence implicit. */
+  private skip(first: string): boolean | undefined {
     let depth = 0;
+    let implicit: boolean | undefined;
     for (let token = first; ; token = this.next()) {
       if (token === "{" || token === "[") depth++;
       if (token === "}" || token === "]") depth--;
-      if (depth === 0 && (token === ";" || token === "}")) return;
+      if (/^(features\.)?field_presence$/.test(token)) implicit = this.tokens.at(-2) === "IMPLICIT";
+      if (depth === 0 && (token === ";" || token === "}")) return implicit;
     }
   }
 
@@ -80,18 +88,20 @@ class Parser {
     this.body(this.add(kind, within(scope, this.next())));
   }
 
-  private body(type: ProtoType) {
+  private body(type: ProtoType, implicit = this.implicit) {
     this.next("{");
     for (let word = this.next(); word !== "}"; word = this.next()) {
       if (word === "option" && this.tokens.at(-1) === "map_entry" && this.tokens.at(-3) === "true") type.kind = "entry";
       if (SKIPPED.includes(word)) this.skip(word);
-      else if (type.kind === "enum") this.field(type, "", false, word);
+      else if (type.kind === "enum") this.field(type, { type: "", repeated: false, implicit: false }, word);
       else if (word === "message" || word === "enum") this.define(word, type.name);
       else if (word === "map") this.map(type);
       else if (word === "oneof") {
         this.next();
-        this.body(type);
-      } else this.field(type, /^(repeated|optional|required)$/.test(word) ? this.next() : word, word === "repeated");
+        this.body(type, false);
+      } else if (/^(repeated|optional|required)$/.test(word)) {
+        this.field(type, { type: this.next(), repeated: word === "repeated", implicit: false });
+      } else this.field(type, { type: word, repeated: false, implicit });
     }
   }
 
@@ -99,18 +109,18 @@ class Parser {
   private map(owner: ProtoType) {
     const entry = this.add("map", within(owner.name, `map-${owner.fields.size}`));
     this.next("<");
-    entry.fields.set(1, { name: "key", type: this.next(), repeated: false });
+    entry.fields.set(1, { name: "key", type: this.next(), repeated: false, implicit: true });
     this.next(",");
-    entry.fields.set(2, { name: "value", type: this.next(), repeated: false });
+    entry.fields.set(2, { name: "value", type: this.next(), repeated: false, implicit: true });
     this.next(">");
-    this.field(owner, `.${entry.name}`, true);
+    this.field(owner, { type: `.${entry.name}`, repeated: true, implicit: false });
   }
 
-  private field(owner: ProtoType, type: string, repeated: boolean, name = this.next()) {
+  private field(owner: ProtoType, field: Omit<ProtoField, "name">, name = this.next()) {
     this.next("=");
     const number = Number(this.next());
     if (!Number.isInteger(number)) fail(`\`${name}\` has no number`);
-    if (!owner.fields.has(number)) owner.fields.set(number, { name, type, repeated });
-    this.skip(this.next());
+    const implicit = this.skip(this.next()) ?? field.implicit;
+    if (!owner.fields.has(number)) owner.fields.set(number, { ...field, name, implicit });
   }
 }

@@ -6,6 +6,9 @@ import { DEEPEST, type Decode, fail, floatText, numberText, Reader, viewOf, zigz
 
 const [VARINT, FIXED_64, SIZED, FIXED_32] = [0, 1, 2, 5];
 const NO_BYTES = new Uint8Array();
+const ZEROS = new Uint8Array(8);
+/** Default values can make a small record very large. */
+const MAX_JSON_CHARACTERS = 1 << 26;
 
 /** A field as it is on the wire. */
 interface Item {
@@ -87,7 +90,8 @@ function scalarOf(types: ProtoTypes, owner: ProtoType, field: ProtoField, depth:
   const known = SCALARS.get(field.type.replace(/^\./, ""));
   const type = findType(types, owner.name, field.type);
   if (known || !type) return known;
-  if (type.kind !== "enum") return [SIZED, ({ bytes }) => message(types, type, itemsOf(bytes), depth + 1)];
+  if (type.kind !== "enum")
+    return [SIZED, ({ bytes }) => message(types, type, withDefaults(types, type, itemsOf(bytes)), depth + 1)];
   const constant = (number: number) => JSON.stringify(type.fields.get(number)?.name ?? number);
   return [VARINT, ({ number }) => constant(Number(BigInt.asIntN(32, number)))];
 }
@@ -101,14 +105,32 @@ function unpacked(item: Item, wire: number, field: ProtoField): Item[] {
   return items;
 }
 
+/** Adds the fields that a writer omits at their default value. In a record that is cut, they may yet follow. */
+function withDefaults(types: ProtoTypes, type: ProtoType, stored: Map<number, Item[]>, cut = false) {
+  if (cut) return stored;
+  const fields = [...stored];
+  for (const [number, field] of type.fields) {
+    if (!field.implicit || stored.has(number)) continue;
+    const isEnum = findType(types, type.name, field.type)?.kind === "enum";
+    const wire = isEnum ? VARINT : field.type.includes(".") ? undefined : SCALARS.get(field.type)?.[0];
+    if (wire !== undefined) fields.push([number, [{ wire, number: 0n, bytes: wire === SIZED ? NO_BYTES : ZEROS }]]);
+  }
+  return new Map(fields.sort(([a], [b]) => a - b));
+}
+
 function message(types: ProtoTypes, type: ProtoType | undefined, fields: Map<number, Item[]>, depth: number): string {
   if (depth > DEEPEST) fail("the messages are nested too deeply");
+  let characters = 0;
+  const counted = (json: string) => {
+    characters += json.length;
+    return characters > MAX_JSON_CHARACTERS ? fail("the message is too large") : json;
+  };
   const members = [...fields].map(([number, items]) => {
     const field = type?.fields.get(number);
     const scalar = type && field && scalarOf(types, type, field, depth);
     const values =
       field && scalar
-        ? items.flatMap((item) => unpacked(item, scalar[0], field)).map(scalar[1])
+        ? items.flatMap((item) => unpacked(item, scalar[0], field)).map((item) => counted(scalar[1](item)))
         : items.map((item) => guessed(item, depth));
     return `${JSON.stringify(field?.name ?? `${number}`)}:${field?.repeated || values.length > 1 ? `[${values}]` : values}`;
   });
@@ -134,7 +156,7 @@ export function protobufDecoder(schema: string, name: string): Decode {
     messages.find((each) => !name || each.name === name) ??
     messages.find((each) => each.name.endsWith(`.${name}`)) ??
     fail(`the schema has no message ${name}`);
-  return (bytes, cut) => message(types, type, itemsOf(unframed(bytes), cut), 0);
+  return (bytes, cut) => message(types, type, withDefaults(types, type, itemsOf(unframed(bytes), cut), cut), 0);
 }
 
 /** Reads message indexes: a count, then the position of a message at each level of nesting. */
@@ -196,7 +218,11 @@ export function registeredProtobuf(text: string, imports: string[], mixedWriters
           if (meanings.some(({ name }) => name === type.name)) continue;
           const items = itemsOf(reader.take(reader.left()), cut);
           const hasUnknownFields = [...items.keys()].some((number) => !type.fields.has(number));
-          meanings.push({ name: type.name, json: message(types, type, items, 0), hasUnknownFields });
+          meanings.push({
+            name: type.name,
+            json: message(types, type, withDefaults(types, type, items, cut), 0),
+            hasUnknownFields,
+          });
         } catch (thrown) {
           failure ??= thrown;
         }

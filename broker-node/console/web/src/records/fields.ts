@@ -15,9 +15,9 @@ function parseExactly(json: string): unknown {
   }
 }
 
-/** Undefined if the value is not a document. */
+/** Undefined if the value is not a document. A Protobuf message with only default values is empty. */
 export const documentOf = ({ value, valueSize, headers }: FoundRecord, reading: Reading): unknown =>
-  value
+  value !== undefined
     ? parseExactly(
         textOf(fromBase64(value), valueSize, { ...readingFor(reading, "value", { headers }), format: undefined }).text,
       )

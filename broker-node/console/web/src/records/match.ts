@@ -18,7 +18,7 @@ export const isDecoded = (decoding: Decoding) =>
 export function textMatch(text: string, decoding: Decoding): Match {
   const wanted = fold(text);
   const isIn = (base64?: string, reading: Reading = {}) => {
-    if (!base64) return false;
+    if (base64 === undefined) return false;
     const bytes = fromBase64(base64);
     return (
       fold(FORMATS.text.print(bytes)).includes(wanted) ||

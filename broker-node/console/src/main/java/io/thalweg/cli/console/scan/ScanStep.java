@@ -131,25 +131,11 @@ public final class ScanStep {
 
     private void begin(OffsetRange.Builder range) {
         range.setSpan(filter.takesAll() ? Math.min(request.getLimit(), maxRecords()) + 1 : FIRST_SPAN_OF_SEARCH);
+        // Timestamps need not be in order, so only the earliest time narrows the range.
         if (request.hasSinceMillis()) {
-            range.setFrom(Math.max(range.getFrom(), offsetAt(range, request.getSinceMillis())));
+            Position since = Position.time(Instant.ofEpochMilli(request.getSinceMillis()));
+            range.setFrom(Math.max(range.getFrom(), log.offsetOf(range.getPartition(), since)));
         }
-        if (request.hasUntilMillis()) {
-            range.setTo(Math.min(range.getTo(), endOfBatch(range, offsetAt(range, request.getUntilMillis()))));
-        }
-    }
-
-    /** Earlier records may follow in that batch: times need not be in order, and a large batch is found whole. */
-    private long endOfBatch(OffsetRange.Builder range, long offset) {
-        byte[] data = offset < range.getTo() ? log.fetch(range.getPartition(), offset, 1) : new byte[0];
-        var partition = new TopicPartition(request.getTopic(), range.getPartition());
-        return data.length == 0
-                ? range.getTo()
-                : FetchedBatch.at(data, 0, data.length, partition).nextOffset();
-    }
-
-    private long offsetAt(OffsetRange.Builder range, long millis) {
-        return log.offsetOf(range.getPartition(), Position.time(Instant.ofEpochMilli(millis)));
     }
 
     /** The next batches of the range in the order of the search, without a gap to what was scanned; perhaps none. */
@@ -177,7 +163,7 @@ public final class ScanStep {
         }
         if (reached < rest.getTo()) {
             rest.setSpan((int) Math.max(1, (rest.getTo() - start) / 2));
-            return List.of();
+            return new ArrayList<>();
         }
         if (used < FETCH_BYTES / 2) {
             rest.setSpan((int) Math.min(LONGEST_SPAN, 2L * rest.getSpan()));

@@ -93,6 +93,17 @@ final class ScanStepTest {
     }
 
     @Test
+    void shouldFindEarlyTimestampsBehindLaterOnes() {
+        for (long millis : new long[] {900, 100, 900, 200}) {
+            log.append(Codec.NONE, new RawRecord(null, null, Headers.empty(), millis));
+        }
+        request.setUntilMillis(500);
+
+        assertThat(search(false)).map(FoundRecord::getOffset).containsExactly(1L, 3L);
+        assertThat(search(true)).map(FoundRecord::getOffset).containsExactly(3L, 1L);
+    }
+
+    @Test
     void shouldKeepOnlyTheFirstOfVeryManyHeaders() {
         Headers many = Headers.of(Collections.nCopies(50_000, new Header("h", new byte[0])));
         log.append(Codec.ZSTD, new RawRecord(null, null, many, 0));
