@@ -60,7 +60,7 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
         var reader =
                 SegmentReader.ofStored(store, keys, uid, root.inheritance()).searching();
         TierFailure found =
-                SegmentCheck.of(root, reader, end - 1, root.endOffset(), 1).damage();
+                SegmentCheck.of(root, reader, end - 1, root.endOffset(), 1, Set.of()).damage();
         return found instanceof DamagedSegment segment ? segment : null;
     }
 }

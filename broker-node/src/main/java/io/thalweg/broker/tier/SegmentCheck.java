@@ -1,5 +1,6 @@
 package io.thalweg.broker.tier;
 
+import java.util.Set;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
@@ -20,9 +21,10 @@ public record SegmentCheck(
     /**
      * Reads the trailers of the segments that end above one offset, and not above another. Blocks.
      *
+     * @param suspects the ends of the segments whose blocks are read too
      * @throws TierFailure if the bucket is unavailable
      */
-    public static SegmentCheck of(TierRoot root, SegmentReader reader, long from, long to, int maxSegments) {
+    public static SegmentCheck of(TierRoot root, SegmentReader reader, long from, long to, int maxSegments, Set<Long> suspects) {
         TierSegment intact = null;
         try {
             List<TierSegment> segments = new ArrayList<>();
@@ -35,6 +37,11 @@ public record SegmentCheck(
                     return new SegmentCheck(intact, segment.nextOffset(), null);
                 }
                 reader.verifyTrailer(segment);
+                if (suspects.contains(segment.nextOffset())) {
+                    for (TierBlock block : reader.index(segment).blocks()) {
+                        var _ = reader.block(segment, block);
+                    }
+                }
                 intact = segment;
             }
             return new SegmentCheck(intact, 0, null);

@@ -1,5 +1,6 @@
 package io.thalweg.broker.tier;
 
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.record.RecordBatch;
@@ -16,12 +17,14 @@ import org.jspecify.annotations.Nullable;
  * @param localStart the local log has every batch from here to the tier end
  * @param released the root's segment that ends at {@code localStart}, if known; the lost objects may be needed to find
  *     it
+ * @param suspects as in {@link SegmentCheck#of}
  */
 public record TierRepair(
         TierRoot root,
         long logStart,
         long localStart,
-        @Nullable TierSegment released) {
+        @Nullable TierSegment released,
+ Set<Long> suspects) {
     /**
      * Returns the root without the segments to replace, or null if none of the local records is missing from the
      * bucket. Blocks.
@@ -31,7 +34,7 @@ public record TierRepair(
      */
     public @Nullable TierRoot intactPart(SegmentReader reader, BatchSource local, Predicate<RecordBatch> aborted) {
         SegmentCheck check =
-                SegmentCheck.of(root, reader, Math.max(logStart, localStart), root.endOffset(), Integer.MAX_VALUE);
+                SegmentCheck.of(root, reader, Math.max(logStart, localStart), root.endOffset(), Integer.MAX_VALUE, suspects);
         TierFailure damage = check.damage();
         if (damage == null) {
             return null;

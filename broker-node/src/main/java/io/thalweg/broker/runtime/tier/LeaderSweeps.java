@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime.tier;
 
+import java.util.function.BinaryOperator;
+import java.util.Comparator;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
@@ -55,7 +57,10 @@ final class LeaderSweeps {
         Map<PartitionUid, DamagedSegment> found = new LinkedHashMap<>();
         sweeps.forEach((uid, sweep) ->
                 found.computeIfAbsent(uid, unused -> sweep.scan().damage()));
-        sweeps.keySet().forEach(uid -> found.computeIfAbsent(uid, scrub::damage));
+        // The later segment is the one that the disks may still have.
+        scrub.damage()
+                .forEach((uid, corrupt) -> found.merge(
+                        uid, corrupt, BinaryOperator.maxBy(Comparator.comparingLong(DamagedSegment::nextOffset))));
         damage = found;
         int expiredPages = 0;
         int otherPages = 0;

@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime.tier;
 
+import java.util.HashSet;
+import java.util.Set;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.tier.DamagedSegment;
@@ -32,6 +34,9 @@ final class LocalRelease {
 
     private @Nullable TierSegment released;
     private @Nullable CompletableFuture<SegmentCheck> check;
+    /** The ends of the local segments that were reported as damaged. Their checks include the blocks. */
+    private final Set<Long> suspects = new HashSet<>();
+
     private long startedMillis;
     private @Nullable Throwable failure;
     private int failures;
@@ -42,8 +47,16 @@ final class LocalRelease {
         this.jobs = jobs;
     }
 
+    /** Keeps the records of a segment until all its blocks are intact. A running check does not read those. */
+    void suspect(DamagedSegment segment) {
+        if (suspects.add(segment.nextOffset())) {
+            check = null;
+        }
+    }
+
     /** Releases what a finished check has confirmed. */
     void poll(LedPartition led, long nowMillis) {
+        suspects.removeIf(end -> end <= localStart(led));
         CompletableFuture<SegmentCheck> done = check;
         if (done == null || !done.isDone()) {
             return;
@@ -83,7 +96,7 @@ final class LocalRelease {
             return null;
         }
         return new DueJob(failures, Long.MAX_VALUE, () -> {
-            check = jobs.check(keys, partition, from, to);
+            check = jobs.check(keys, partition, from, to, Set.copyOf(suspects));
             startedMillis = failures == 0 ? now : startedMillis;
         });
     }
@@ -129,7 +142,7 @@ final class LocalRelease {
         nextEnd = 0;
         long start = localStart(led);
         return new TierRepair(
-                root, logStart, start, released != null && released.nextOffset() == start ? released : null);
+                root, logStart, start, released != null && released.nextOffset() == start ? released : null, Set.copyOf(suspects));
     }
 
     long failingMillis(long nowMillis) {

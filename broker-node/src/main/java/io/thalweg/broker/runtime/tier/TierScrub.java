@@ -1,5 +1,8 @@
 package io.thalweg.broker.runtime.tier;
 
+import java.util.stream.Collectors;
+import java.util.ArrayList;
+import java.util.List;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.TierBlock;
@@ -30,32 +33,29 @@ final class TierScrub {
 
     private final long intervalMillis;
 
-    /** The first finding in each partition. */
-    private final Map<PartitionUid, Finding> findings = new HashMap<>();
+    /** In each partition, the first finding, and the one with the highest offset, which the disks may still have. */
+    private final List<Finding> findings = new ArrayList<>();
 
     private long nextMillis = Long.MIN_VALUE;
     private int uid = -1;
     private long offset;
 
     /** @param offset in the block that has failed */
-    private record Finding(DamagedSegment damage, long offset) {}
+    private record Finding(PartitionUid uid, DamagedSegment damage, long offset) {}
 
     /** @param intervalMillis 0 for no scrub */
     TierScrub(long intervalMillis) {
         this.intervalMillis = intervalMillis;
     }
 
-    @Nullable
-    DamagedSegment damage(PartitionUid partition) {
-        Finding found = findings.get(partition);
-        return found == null ? null : found.damage();
+    /** The finding with the highest offset in each partition. */
+    Map<PartitionUid, DamagedSegment> damage() {
+        return findings.stream().collect(Collectors.toMap(Finding::uid, Finding::damage, (_, later) -> later));
     }
 
     /** @param led partitions of the step's safe image, whose segments no sweep has deleted */
     void run(SweepStep step, Collection<PartitionUid> led) {
-        findings.entrySet()
-                .removeIf(found -> !led.contains(found.getKey())
-                        || found.getValue().offset() < startOf(partition(step, found.getKey())));
+        findings.removeIf(found -> !led.contains(found.uid()) || found.offset() < startOf(partition(step, found.uid())));
         if (nextMillis == Long.MIN_VALUE) {
             nextMillis = step.nowMillis() + intervalMillis;
         }
@@ -64,7 +64,7 @@ final class TierScrub {
         }
         nextMillis = step.nowMillis() + intervalMillis;
         try {
-            findings.entrySet().removeIf(found -> isRepaired(step, found.getKey(), found.getValue()));
+            findings.removeIf(found -> isRepaired(step, found));
             Partition next = advance(step, led);
             if (next != null) {
                 verifySegment(step, next);
@@ -117,14 +117,26 @@ final class TierScrub {
             }
             offset = segment.nextOffset();
         } catch (DamagedSegment damage) {
-            LOG.warn("{} Restore the object, and run `thalweg backup verify`", damage.problem());
-            findings.putIfAbsent(partition.uid(), new Finding(damage, from));
+            LOG.warn(
+                    "{} The leader uploads it again if the disks have its records. Otherwise restore the object, and"
+                            + " run `thalweg backup verify`",
+                    damage.problem());
+            add(new Finding(partition.uid(), damage, from));
             offset = Math.max(from + 1, damage.nextOffset());
         }
     }
 
-    private static boolean isRepaired(SweepStep step, PartitionUid uid, Finding finding) {
-        Partition partition = partition(step, uid);
+    private void add(Finding finding) {
+        List<Finding> known =
+                findings.stream().filter(each -> each.uid().equals(finding.uid())).toList();
+        if (known.isEmpty() || finding.offset() > known.getLast().offset()) {
+            known.stream().skip(1).forEach(findings::remove);
+            findings.add(finding);
+        }
+    }
+
+    private static boolean isRepaired(SweepStep step, Finding finding) {
+        Partition partition = partition(step, finding.uid());
         TierRoot root = partition.tier();
         if (root.isEmpty() || finding.offset() >= root.endOffset()) {
             return true;

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
+import java.util.Set;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
@@ -185,7 +186,7 @@ final class LostSegmentsTest {
         log.append(100);
         TierRoot root = uploadElsewhere(log.root(), 200, new Random(2)::nextLong);
         loseFrom(root, 170);
-        var repair = new TierRepair(root, 0, 150, null);
+        var repair = new TierRepair(root, 0, 150, null, Set.of());
         BatchSource local = BatchSource.of(log.log().store(), log.log().id());
 
         assertThatThrownBy(() -> repair.intactPart(reader().searching(), local, batch -> false))

@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.broker.tier.TierFailure;
+import java.util.Map;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
@@ -15,7 +17,16 @@ import org.junit.jupiter.params.provider.ValueSource;
 final class TierScrubTest {
     private static final Duration INTERVAL = Duration.ofMinutes(10);
 
-    private final MemoryTierStore bucket = new MemoryTierStore();
+    private boolean rejectsSegments;
+    private final MemoryTierStore bucket = new MemoryTierStore() {
+        @Override
+        public void put(String key, Body body) {
+            if (rejectsSegments && key.startsWith(TieredProcess.TIER)) {
+                throw new TierFailure(TierFailure.Kind.UNAVAILABLE, "the bucket is full");
+            }
+            super.put(key, body);
+        }
+    };
 
     @ParameterizedTest
     @ValueSource(ints = {0, 2, 4})
@@ -36,6 +47,36 @@ final class TierScrubTest {
         bucket.objects().put(key, intact);
         pass(cluster, 2);
         assertThat(cluster.sweeper.damage()).isEmpty();
+    }
+
+    /** The first segment is corrupt too, and only in the bucket. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldKeepTheLocalCopyOfACorruptBlockAndUploadItAgain(boolean uploadsFail) {
+        TieredProcess cluster = start(INTERVAL);
+        String released = cluster.segments().getFirst();
+        byte[] intact = corrupt(released);
+        pass(cluster, 6);
+        cluster.broker.alter(Map.of("local.retention.ms", "-1"));
+        cluster.log.append(20);
+        pass(cluster, 1);
+        assertThat(cluster.log.storedStart).isEqualTo(50);
+        corrupt(cluster.segments().get(5));
+        rejectsSegments = uploadsFail;
+        pass(cluster, 8);
+
+        cluster.broker.alter(Map.of("local.retention.ms", "0"));
+        pass(cluster, 1);
+        assertThat(cluster.log.storedStart).isEqualTo(uploadsFail ? 50 : 70);
+        rejectsSegments = false;
+        pass(cluster, 2);
+
+        assertThat(cluster.log.storedStart).isEqualTo(70);
+        assertThat(cluster.sweeper.damage().values())
+                .singleElement()
+                .satisfies(damage -> assertThat(damage.problem()).contains(released));
+        bucket.objects().put(released, intact);
+        assertThat(cluster.readTier()).isEqualTo(70);
     }
 
     @Test
