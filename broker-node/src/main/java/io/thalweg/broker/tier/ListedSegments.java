@@ -48,7 +48,7 @@ record ListedSegments(TierStore store, TierKeys keys, PartitionUid uid) {
                 TierKeys.SegmentName name = keys.parse(key);
                 if (name != null && name.baseOffset() >= to) {
                     return names;
-                } else if (name != null && key.equals(keys.segment(name))) {
+                } else if (name != null && !name.isProducers() && key.equals(keys.segment(name))) {
                     names.add(name);
                 }
                 after = key;

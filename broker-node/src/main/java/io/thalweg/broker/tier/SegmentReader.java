@@ -1,5 +1,6 @@
 package io.thalweg.broker.tier;
 
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Inheritance;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
@@ -160,7 +161,23 @@ public final class SegmentReader implements TierParts {
             return length <= 0 || length > SegmentProducers.MAX_BYTES
                     ? null
                     : SegmentProducers.decode(
-                            ByteBuffer.wrap(store.get(key, (long) position + Integer.BYTES, length)), segment);
+                            ByteBuffer.wrap(store.get(key, (long) position + Integer.BYTES, length)), SegmentCodec.entryCrc(segment));
+        } catch (TierFailure failure) {
+            if (!failure.isDamage()) {
+                throw failure;
+            }
+            return null;
+        }
+    }
+
+    @Override
+    public @Nullable SegmentProducers producersAtEnd(TierRoot root) {
+        long end = root.endOffset();
+        if (!root.isEmpty() || end == 0) {
+            return TierParts.super.producersAtEnd(root);
+        }
+        try {
+            return SegmentProducers.decode(ByteBuffer.wrap(store.get(keys.producers(uid, end))), Long.hashCode(end));
         } catch (TierFailure failure) {
             if (!failure.isDamage()) {
                 throw failure;

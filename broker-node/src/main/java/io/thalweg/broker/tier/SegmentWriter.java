@@ -45,7 +45,10 @@ public final class SegmentWriter {
             directory = new TierLog(root, parts)
                     .directoryOf(newest, oldest.nextOffset())
                     .after(newest, sizes.pageEntries());
-            producers = Objects.requireNonNullElse(parts.producers(newest), producers);
+        }
+        // Above the tier end, records have expired without an upload, and the table would have outdated sequences.
+        if (logStart <= root.endOffset()) {
+            producers = Objects.requireNonNullElse(parts.producersAtEnd(root), producers);
         }
     }
 

@@ -22,6 +22,8 @@ import org.jspecify.annotations.Nullable;
  *       {@linkplain TierKeys#keepMark keep mark}.
  * </ul>
  *
+ * <p>A {@linkplain TierKeys#producers producer table} becomes garbage only when the tier end has passed it.
+ *
  * <p>A commit adds only objects of its own version, and uids are never reused, so garbage stays garbage in all later
  * images. Any broker may therefore delete it, however stale its image or its listing is. Keys of another form are left
  * alone. Each method handles one page of a listing, blocks, and throws {@link TierFailure}.
@@ -161,7 +163,7 @@ public record TierGarbage(
 
     private boolean isGarbage(TierLog log, String key, TierKeys.SegmentName name) {
         TierRoot root = log.root();
-        if (name.version() > root.version()) {
+        if (name.version() > root.version() || (name.isProducers() && name.baseOffset() >= root.endOffset())) {
             return false;
         }
         try {

@@ -30,6 +30,14 @@ public record TierKeys(String tierId) {
         return partition(uid) + KEEP_MARK;
     }
 
+    /**
+     * The key of the producer table that outlives the segments up to an offset. It has the form of a segment's key, so
+     * that every release deletes it with its partition, and the version 0, which no segment has.
+     */
+    public String producers(PartitionUid uid, long endOffset) {
+        return segment(new SegmentName(uid, endOffset, 0, 0));
+    }
+
     public String segment(PartitionUid uid, TierSegment segment) {
         return segment(new SegmentName(uid, segment.baseOffset(), segment.version(), segment.nonce()));
     }
@@ -60,5 +68,9 @@ public record TierKeys(String tierId) {
     }
 
     /** The components of a segment's key. */
-    public record SegmentName(PartitionUid uid, long baseOffset, long version, long nonce) {}
+    public record SegmentName(PartitionUid uid, long baseOffset, long version, long nonce) {
+        public boolean isProducers() {
+            return version == 0;
+        }
+    }
 }

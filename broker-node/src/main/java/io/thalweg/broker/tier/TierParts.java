@@ -1,5 +1,6 @@
 package io.thalweg.broker.tier;
 
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
@@ -17,6 +18,11 @@ public interface TierParts {
     /** A table that the caller may change; null if the segment has no readable one. */
     default @Nullable SegmentProducers producers(TierSegment segment) {
         return null;
+    }
+
+    /** As {@link #producers}, at the end of a root, also if all its segments are deleted. */
+    default @Nullable SegmentProducers producersAtEnd(TierRoot root) {
+        return root.last() == null ? null : producers(root.last());
     }
 
     /** These parts for one task, with lost directories replaced as far as they can be. */

@@ -241,7 +241,7 @@ final class TieringIT {
         assertValues("expiring", 71, 100);
 
         alter("expiring", "retention.ms", 1_000);
-        soon(() -> assertThat(objects(prefix)).isZero());
+        soon(() -> assertThat(objects(prefix)).as("at most the producer table").isLessThanOrEqualTo(1));
         assertThat(logStart("expiring")).isEqualTo(100);
 
         alter("expiring", "retention.ms", -1);

@@ -26,8 +26,6 @@ final class CommittedLog {
     private final Map<Integer, Long> minOffsetsByCrc = new HashMap<>();
     private boolean everLost;
     private long minNewOffset;
-    private long emptiedTierEnd;
-    private long forgottenEnd;
 
     CommittedLog(String name) {
         this.name = name;
@@ -92,18 +90,6 @@ final class CommittedLog {
     /** A leader restarts its log at the tier end, which loses the producers of expired segments. */
     void producersLost() {
         everLost = true;
-        forgottenEnd = emptiedTierEnd;
-    }
-
-    /** Retention has deleted every segment, and with the last one the tier's table of producers. */
-    void tierEmptied(long endOffset) {
-        emptiedTierEnd = endOffset;
-    }
-
-    /** Whether neither a log nor the tier knows a producer whose batches were committed. */
-    boolean hasForgotten(long producerId) {
-        Map<Long, Long> offsets = offsetsByProducer.getOrDefault(producerId, Map.of());
-        return !offsets.isEmpty() && offsets.values().stream().allMatch(offset -> offset < forgottenEnd);
     }
 
     /** Whether a recovery lost something committed, before it or after. */

@@ -108,11 +108,6 @@ final class SimProducer {
         if (batch.producerId != producerId && acks != Acks.NONE) {
             return;
         }
-        // Real producers give up long before retention has emptied the tier; docs/design/tiering.md has the limit.
-        if (batch.firstSequence == 0 && simulation.oracle().committed(uid).hasForgotten(batch.producerId)) {
-            takeNewId();
-            return;
-        }
         long deadline = leader.monotonicMillis() + 200;
         RecordBatch built = build(batch, attempt.token);
         // Some batches come without hashes, as copies do.
@@ -196,10 +191,6 @@ final class SimProducer {
                                 ? RareEvents.Kind.PRODUCER_FORGOTTEN_BY_A_RECOVERY
                                 : RareEvents.Kind.ACKNOWLEDGED_BY_LEADER_ALONE_AND_LOST,
                         true);
-        takeNewId();
-    }
-
-    private void takeNewId() {
         producerId = simulation.nextProducerId();
         nextSequence = 0;
         acknowledged = -1;

@@ -130,10 +130,9 @@ final class TierOracle {
             }
             loseSomeNewSegments(old.tier(), partition);
             TierSegment first = root.first();
-            if (root.isEmpty() && !old.tier().isEmpty()) {
-                simulation.rare().seen(Kind.TIER_EMPTIED, true);
-                simulation.oracle().committed(partition.uid()).tierEmptied(root.endOffset());
-            }
+            simulation
+                    .rare()
+                    .seen(Kind.TIER_EMPTIED, root.isEmpty() && !old.tier().isEmpty());
             simulation
                     .rare()
                     .seen(
@@ -255,6 +254,7 @@ final class TierOracle {
         referenced.values().forEach(keys::removeAll);
         for (Partition partition : simulation.metadata().image().partitions()) {
             TierRoot root = partition.tier();
+            keys.remove(SimTiering.KEYS.producers(partition.uid(), root.endOffset()));
             if (root.inheritance().isAttached()) {
                 keys.add("the origin of " + partition);
             }

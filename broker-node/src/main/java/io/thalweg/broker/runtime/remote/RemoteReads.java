@@ -179,7 +179,7 @@ public final class RemoteReads {
     private void awaitProducers(
             RemoteLog log, long sinceMillis, AtomicReference<ProducerRows> partial, Consumer<ProducerRows> listener) {
         var key = new ProducersKey(log.uid(), log.root().endOffset());
-        if (log.root().isEmpty()) {
+        if (log.root().endOffset() == 0) {
             listener.accept(ProducerRows.NONE);
         } else if (search(log, key, tier -> TierHistory.producers(tier, partial::set))
                 instanceof Outcome.Found<Object> found) {

@@ -81,8 +81,11 @@ final class TierHistory {
      * @param partial first receives the state from the last segment alone, in case the others take too long
      */
     static ProducerRows producers(TierLog log, Consumer<ProducerRows> partial) {
-        TierSegment last = Objects.requireNonNull(log.root().last());
-        SegmentProducers stored = log.parts().producers(last);
+        TierSegment last = log.root().last();
+        SegmentProducers stored = log.parts().producersAtEnd(log.root());
+        if (last == null) {
+            return stored == null ? ProducerRows.NONE : stored.table().rows();
+        }
         ProducerRows ofLast = stored == null
                 ? producersIn(log, List.of(last))
                 : stored.table().rows();

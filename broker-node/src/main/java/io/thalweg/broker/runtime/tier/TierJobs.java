@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.broker.tier.SegmentProducers;
+import java.util.Set;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.tier.BatchSource;
@@ -158,6 +160,10 @@ final class TierJobs {
         Consumer<SegmentUpload> send = upload -> sendRewritten(upload, keys, partition);
         CompletableFuture<TierProposal> result = submit(() -> {
             TierRoot next = erase ? expiry.erase(parts, ports.random().getAsLong(), send) : expiry.expire(parts);
+            if (next.isEmpty()) {
+                SegmentProducers.keep(
+                        expiry.root(), parts, ports.store(), keys.producers(partition.uid(), next.endOffset()));
+            }
             return proposal(partition, expiry, next);
         });
         return track(
@@ -195,9 +201,9 @@ final class TierJobs {
     }
 
     /** Checks that the segments between two offsets are in the bucket. */
-    CompletableFuture<SegmentCheck> check(TierKeys keys, Partition partition, long from, long to) {
+    CompletableFuture<SegmentCheck> check(TierKeys keys, Partition partition, long from, long to, Set<Long> suspects) {
         SegmentReader reader = reader(keys, partition);
-        return track(submit(() -> SegmentCheck.of(partition.tier(), reader, from, to, MAX_CHECKED_SEGMENTS)), 0);
+        return track(submit(() -> SegmentCheck.of(partition.tier(), reader, from, to, MAX_CHECKED_SEGMENTS, suspects)), 0);
     }
 
     /** The same job, for one that may read from an origin. Few run at once, and their failures are no outage. */

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.broker.tier.SegmentProducers;
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.RetentionLimits;
@@ -104,10 +105,13 @@ final class TierLeader {
         return throttled;
     }
 
-    /** Takes the finding of the {@link DamageScan}. Each finding causes at most one repair. */
+    /** Takes the finding of the {@link DamageScan} or the {@link TierScrub}. Each finding causes at most one repair. */
     void onScan(@Nullable DamagedSegment damage) {
         scannedIsNew |= !Objects.equals(damage, scanned);
         scanned = damage;
+        if (damage != null && damage.nextOffset() > localStart) {
+            release.suspect(damage);
+        }
     }
 
     /** As {@link TierPass#mayExpire}. */
@@ -197,9 +201,13 @@ final class TierLeader {
             return null;
         }
         boolean expired = !root.isEmpty() && logStart >= tierEnd;
-        if (expired || change.hasAbandoned() || adoption.hasProgress(root)) {
+        // Otherwise an expiry first keeps the producers. It needs the bucket, for which the log start does not wait.
+        boolean empties =
+                expired && !SegmentProducers.mayBeRetried(Objects.requireNonNull(root.last()), time.earliestMillis());
+        boolean deletes = empties || (expired && logStart > partition.trimmedTo());
+        if (deletes || change.hasAbandoned() || adoption.hasProgress(root)) {
             merges.setHeld(merges.isHeld() && !expired);
-            TierRoot next = expired ? root.emptied() : adoption.withProgress(root.unchanged());
+            TierRoot next = empties ? root.emptied() : adoption.withProgress(root.unchanged());
             change.propose(
                     new TierProposal(partition.uid(), partition.leaderEpoch(), next, expired ? logStart : 0), now);
             return null;

@@ -1,5 +1,9 @@
 package io.thalweg.broker.runtime.remote;
 
+import io.thalweg.broker.tier.AttachMarks;
+import io.thalweg.broker.tier.TierGarbage;
+import io.thalweg.broker.tier.SegmentProducers;
+import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.LogChanges;
@@ -64,6 +68,24 @@ final class TierProducersTest {
     }
 
     @Test
+    void shouldKeepTheProducersWhenAllSegmentsAreDeleted() {
+        upload(1, 0, 1);
+        SegmentProducers.keep(root, reader, bucket, KEYS.producers(UID, root.endOffset()));
+        root = root.emptied();
+        var garbage = new TierGarbage(bucket, KEYS, Map.of(), new AttachMarks().listing());
+        var _ = garbage.sweep(UID, root, root, "");
+
+        assertThat(bucket.objects()).containsOnlyKeys(KEYS.producers(UID, 1));
+        assertThat(recovered()).hasSize(1).containsExactlyElementsOf(expected.rows().rows());
+
+        upload(2, 0, 2);
+        var _ = garbage.sweep(UID, root, root, "");
+
+        assertThat(bucket.objects()).hasSize(1).doesNotContainKey(KEYS.producers(UID, 1));
+        assertThat(recovered()).hasSize(2).containsExactlyElementsOf(expected.rows().rows());
+    }
+
+    @Test
     void shouldNotCarryProducersForMoreThanADay() {
         for (int hour = 1; hour < 100; hour++) {
             upload(hour, 0, 60 * hour);
@@ -125,7 +147,7 @@ final class TierProducersTest {
         chain = batch.chainAfter(chain);
         store.write(new LogChanges().append(LOG, batch, chain));
         expected.add(batch);
-        var writer = new SegmentWriter(root, reader, 0, SegmentSizes.DEFAULT, () -> offset);
+        var writer = new SegmentWriter(root, reader, root.startOffset(), SegmentSizes.DEFAULT, () -> offset);
         writer.add(BatchSource.of(store, LOG), any -> false, offset, offset + 1).send(bucket, KEYS, UID);
         root = writer.root(chain);
     }
