@@ -1,5 +1,8 @@
 package io.thalweg.broker.tier;
 
+import io.thalweg.metadata.model.Endpoint;
+import java.util.stream.Stream;
+import java.util.Collections;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.metadata.image.ClusterImage;
@@ -108,6 +111,35 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
     /** Whether a broker of the other cluster has run since the common history, which makes that one the original. */
     public boolean provesCopy() {
         return field(newestHeartbeat(), 1) > committed() && field(newestHeartbeat(), 2) <= committed();
+    }
+
+    /**
+     * Whether no active broker has the address that it had in the newest catalog. The cluster has then moved as a whole,
+     * or is a copy of one that may only be stopped. A quorum recovery has already asked the operator.
+     */
+    public boolean hasMoved() {
+        if (newestCatalog().isEmpty() || recoveredAt() == committed()) {
+            return false;
+        }
+        try {
+            List<String> stored =
+                    addresses(Catalog.read(store, tierId(), newestCatalog(), false).image().brokers().stream());
+            return Collections.disjoint(stored, addresses(image.brokers().stream().filter(Broker::active)));
+        } catch (TierFailure e) {
+            if (!e.isDamage()) {
+                throw e;
+            }
+            return false;
+        }
+    }
+
+    /** A single broker may have a loopback address for its peers, so the clients' host counts too. */
+    static List<String> addresses(Stream<Broker> brokers) {
+        return brokers.map(broker -> {
+                    Endpoint client = broker.listener("client");
+                    return broker.listener("peer") + " " + (client == null ? "" : client.host());
+                })
+                .toList();
     }
 
     public boolean lacksDispute() {

@@ -20,7 +20,8 @@ import org.slf4j.LoggerFactory;
  *
  * <p>A cluster commits a catalog only if the bucket has no heartbeat with a higher index, so one that has fallen behind
  * stays behind. A broker that has seen no commit since its start first waits for two intervals without a new heartbeat,
- * so a running original always wins. For the thread of the {@link CatalogPass}, except {@link #isOwner}.
+ * so a running original always wins. A stopped original cannot, so a cluster that starts at other addresses also waits
+ * for a claim. For the thread of the {@link CatalogPass}, except {@link #isOwner}.
  */
 final class TierOwnership {
     private static final Logger LOG = LoggerFactory.getLogger(TierOwnership.class);
@@ -33,6 +34,7 @@ final class TierOwnership {
     private @Nullable String newestKeys;
     private int quietChecks;
     private boolean copy;
+    private boolean claimed;
 
     /** A command without effect, after which the image is known to be newer than the last listing. */
     private @Nullable CompletableFuture<Proposed> barrier;
@@ -62,6 +64,7 @@ final class TierOwnership {
             owner = committedIndex >= startIndex;
             barrier = null;
             copy = false;
+            claimed = false;
         }
     }
 
@@ -80,16 +83,18 @@ final class TierOwnership {
         newestKeys = marks.newestHeartbeat() + marks.newestCatalog();
         quietChecks = newestKeys.equals(previous) ? Math.min(quietChecks + 1, QUIET_CHECKS) : 0;
         String foreign = marks.foreignObject();
-        if (foreign == null && (owner || committedIndex == 0 || quietChecks == QUIET_CHECKS)) {
+        if (foreign == null && (owner || committedIndex == 0)) {
             return true;
         }
-        if (foreign == null && (previous == null || quietChecks > 0)) {
-            return false;
+        boolean moved = foreign == null && quietChecks == QUIET_CHECKS && !claimed && marks.hasMoved();
+        if (foreign == null && !moved && (previous == null || quietChecks > 0)) {
+            return quietChecks == QUIET_CHECKS;
         }
         owner = false;
         if (marks.isClaimed() && quietChecks == QUIET_CHECKS) {
             LOG.warn("Taking over the tier, as {} requests", marks.claimKey());
             marks.takeOver();
+            claimed = true;
             newestKeys = null;
             return false;
         }
@@ -107,11 +112,14 @@ final class TierOwnership {
             refusedIndex = committedIndex;
             return false;
         }
+        String cause = moved
+                ? "This cluster has other addresses than the one that last used the tier"
+                : "This cluster has not written " + Objects.requireNonNullElse(foreign, marks.newestHeartbeat());
         throw new TierFailure(
                 TierFailure.Kind.UNAVAILABLE,
-                "This cluster has not written " + Objects.requireNonNullElse(foreign, marks.newestHeartbeat())
-                        + ", so it does not change the bucket. If this persists, it or another cluster was started"
-                        + " from disk snapshots. Stop the copy. To give the tier to this cluster, read \"Copies of a"
+                cause + ", so it does not change the bucket. If this persists, it or another cluster was started"
+                        + " from disk snapshots" + (moved ? ", or it has moved" : "")
+                        + ". Stop any copy. To give the tier to this cluster, read \"Copies of a"
                         + " cluster\" in docs/operations/tiering.md, and create the empty object " + marks.claimKey());
     }
 

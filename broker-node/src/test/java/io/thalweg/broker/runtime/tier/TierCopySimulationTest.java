@@ -1,5 +1,7 @@
 package io.thalweg.broker.runtime.tier;
 
+import org.junit.jupiter.api.Test;
+import io.thalweg.metadata.model.Endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
@@ -113,6 +115,41 @@ final class TierCopySimulationTest {
         rest(original);
         assertThat(original.readTier()).isGreaterThanOrEqualTo(10);
         assertThat(original.error()).isEmpty();
+    }
+
+    @ParameterizedTest
+    @MethodSource("seeds")
+    void shouldKeepACopyAtOtherAddressesFromChangingTheBucketOfAStoppedOriginal(long seed) {
+        takeSnapshot(seed);
+        TieredProcess copy = startCopy();
+        copy.broker.moveTo(new Endpoint("staging", 7401));
+        int changes = changes();
+
+        run(300, copy);
+        rest(copy);
+
+        assertThat(changes()).isEqualTo(changes);
+        assertThat(copy.error()).contains("other addresses");
+        original = original.start(snapshot, 2);
+        rest(original);
+        assertOwns(original);
+    }
+
+    @Test
+    void shouldLetAMovedClusterClaimItsTierOnce() {
+        takeSnapshot(1);
+        original = original.start(snapshot, 2);
+        original.broker.moveTo(new Endpoint("new", 7401));
+        rest(original);
+
+        claim();
+        rest(original);
+        assertThat(original.catalogs.ownsTier()).isTrue();
+
+        original = original.start(original.snapshot(), 3);
+        original.broker.moveTo(new Endpoint("new", 7401));
+        rest(original);
+        assertOwns(original);
     }
 
     private void takeSnapshot(long seed) {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.tier;
 
+import io.thalweg.metadata.model.Endpoint;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.compaction.LogLayout;
@@ -131,14 +132,25 @@ final class TieredBroker {
         pass = new TierPass(SELF, settings, ports);
     }
 
+    /** Registers the process again, with this address for its peers. */
+    void moveTo(Endpoint peer) {
+        var reply = (CommandReply.Accepted) register(metadata, 99, FeatureLevel.SUPPORTED, Map.of("peer", peer));
+        metadata.apply(new Command.ActivateBroker(new BrokerIdentity(SELF, reply.brokerEpoch())));
+    }
+
     /** The first registration sets the cluster's feature level. */
     static CommandReply register(DirectMetadata metadata, long seed, int featureLevel) {
+        return register(metadata, seed, featureLevel, Map.of());
+    }
+
+    private static CommandReply register(
+            DirectMetadata metadata, long seed, int featureLevel, Map<String, Endpoint> listeners) {
         Broker before = metadata.image().broker(SELF);
         return metadata.apply(new Command.RegisterBroker(new BrokerRegistration(
                 SELF,
                 new UUID(2, seed),
                 new UUID(3, 3),
-                new TreeMap<>(),
+                new TreeMap<>(listeners),
                 "",
                 before == null ? RestartKind.LOSSY : RestartKind.CLEAN,
                 before == null ? BrokerEpoch.NONE : before.epoch(),
