@@ -19,7 +19,7 @@ final class ArchitectureTest implements ArchitectureRules {
                 .row("apply", ABOVE)
                 .row("planning", "model", "command", "image", "apply")
                 .row("quorum", "model", "command", "image")
-                .row("controller", "model", "command", "image", "apply", "quorum")
+                .row("controller", "model", "command", "image", "apply", "planning", "quorum")
                 .row("codec", "model", "command", "image", PROTO)
                 .shell("consensus", ABOVE)
                 .shell("rpc", ABOVE, PROTO)

@@ -1,5 +1,6 @@
 package io.thalweg.broker.app;
 
+import io.thalweg.metadata.model.LostNumbers;
 import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
@@ -57,6 +58,7 @@ class PowerCutIT {
                         .allSatisfy(evidence -> assertThat(evidence.logEnd()).isPositive());
             });
             assertThat(partition(cluster, "synced").recoveryEpoch()).isZero();
+            assertThat(recovered.skipTo()).isGreaterThan(LostNumbers.MIN_OFFSETS);
             produce(cluster, "lazy", 5);
             await().atMost(LONGEST)
                     .until(() ->

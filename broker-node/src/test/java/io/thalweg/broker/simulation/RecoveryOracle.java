@@ -50,6 +50,9 @@ final class RecoveryOracle {
         recoveries.put(partition.uid(), partition.recoveryEpoch());
         simulation.rare().seen(RareEvents.Kind.RECOVERED_BY_FORCE, recover.forced());
         simulation.rare().seen(RareEvents.Kind.RECOVERED_BY_EVIDENCE, !recover.forced());
+        if (!recover.forced()) {
+            simulation.oracle().committed(partition.uid()).forbidReuse();
+        }
         boolean loses = adopt(partition, recover);
         simulation.rare().seen(RareEvents.Kind.COMMITTED_AND_LOST, loses);
     }

@@ -25,7 +25,7 @@ final class SimLostNumbers {
         return numbers.skip(recovered);
     }
 
-    /** Only a quorum recovery writes wide gaps in the simulation. */
+    /** Only a recovery writes wide gaps in the simulation. */
     static boolean isSkip(RecordBatch batch) {
         return batch.isControl() && batch.isSparse();
     }

@@ -1,5 +1,6 @@
 package io.thalweg.metadata.controller;
 
+import io.thalweg.metadata.planning.SkippedOffsets;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
@@ -113,8 +114,10 @@ public final class RecoveryDuty {
     private static void propose(ClusterImage image, Partition partition, List<RecoveryEvidence> found, Due due) {
         boolean forced = partition.awaitsRecovery() && isConclusive(partition, found);
         String reason = forced ? "quorum recovery" : "";
+        // A quorum recovery has chosen the gap of the partitions that it has marked.
+        long skipTo = partition.awaitsRecovery() ? 0 : SkippedOffsets.end(image, partition, found);
         Command command = new Command.RecoverLeader(
-                partition.uid(), partition.leaderEpoch(), partition.version(), found, forced, reason, null, 0);
+                partition.uid(), partition.leaderEpoch(), partition.version(), found, forced, reason, null, skipTo);
         if (CommandApply.apply(image, command, image.index() + 1).reply().accepted()) {
             due.recoveries.add(command);
         }

@@ -26,8 +26,8 @@ public final class SkippedOffsets {
         return topic != null && !topic.hidden();
     }
 
-    /** The end of the gap after an operator has recovered one partition; 0 if it gets none. */
-    static long end(ClusterImage image, Partition partition, List<RecoveryEvidence> evidence) {
+    /** The end of the gap after the recovery of one partition; 0 if it gets none. */
+    public static long end(ClusterImage image, Partition partition, List<RecoveryEvidence> evidence) {
         if (obstacle(image) != null || !covers(image.topic(partition.topic()))) {
             return 0;
         }

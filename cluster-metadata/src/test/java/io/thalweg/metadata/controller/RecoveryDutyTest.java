@@ -1,5 +1,6 @@
 package io.thalweg.metadata.controller;
 
+import io.thalweg.metadata.model.LostNumbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.apply.ClusterFixture;
@@ -74,6 +75,7 @@ final class RecoveryDutyTest {
         assertThat(recoveries).hasSize(1);
         cluster.accept(recoveries.get(0));
         assertThat(cluster.leader(lazy)).isEqualTo(2);
+        assertThat(cluster.now(lazy).skipTo()).isGreaterThan(80 + LostNumbers.MIN_OFFSETS);
         assertThat(due()).isEqualTo(RecoveryDuty.Due.NOTHING);
     }
 

@@ -291,8 +291,8 @@ public interface Admin {
     /**
      * Forces the election of a leader for a partition that has no eligible replica. <b>Acknowledged records may be
      * lost.</b> Fails with {@code RECOVERY_NOT_NEEDED} if the partition has a leader. Unless forced, it fails with
-     * {@code WOULD_LOSE_DATA} if a replica has not reported its state. New records can get the offsets of lost ones;
-     * {@link #recover} prevents that.
+     * {@code WOULD_LOSE_DATA} if a replica has not reported its state. New records follow a gap, so that none gets the
+     * offset of a lost one.
      */
     CompletableFuture<RecoveryOutcome> recoverPartition(PartitionRecovery recovery);
 

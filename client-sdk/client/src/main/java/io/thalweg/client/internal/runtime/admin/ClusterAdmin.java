@@ -330,12 +330,12 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<RecoveryOutcome> planRecovery(PartitionRecovery recovery) {
-        return recover(recovery, false, true).thenApply(RecoveryOutcome.WithGap::outcome);
+        return recover(recovery, true, true).thenApply(RecoveryOutcome.WithGap::outcome);
     }
 
     @Override
     public CompletableFuture<RecoveryOutcome> recoverPartition(PartitionRecovery recovery) {
-        return recover(recovery, false, false).thenApply(RecoveryOutcome.WithGap::outcome);
+        return recover(recovery, true, false).thenApply(RecoveryOutcome.WithGap::outcome);
     }
 
     @Override
