@@ -188,15 +188,15 @@ public final class SettingCatalogue {
                             + " it leads."),
             new Setting(
                     ERASE_AFTER,
-                    "never",
+                    "30d",
                     "a duration such as 12h or 30d, from 1s to 3650d, or never",
                     "How long deleted records may remain in the files of this broker."),
             new Setting(
                     TIER_DELETION_DELAY,
                     "1d",
                     "a duration from 0s to 7d",
-                    "How long deleted records stay in the bucket, where they can be restored. At most a fifth of"
-                            + " storage.erase.after applies. Use the same value on all brokers."),
+                    "How long deleted records stay in the bucket, where they can be restored. If storage.erase.after"
+                            + " is below 28d, at most a fifth of it applies. Use the same value on all brokers."),
             new Setting(
                     DIRECT_WRITES,
                     "true",

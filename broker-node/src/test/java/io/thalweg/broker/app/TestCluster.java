@@ -77,7 +77,7 @@ public final class TestCluster implements AutoCloseable {
         }
     }
 
-    Map<String, String> settings(int id) {
+    public Map<String, String> settings(int id) {
         Ports own = portsOf(id);
         String voters = ports.entrySet().stream()
                 .map(entry -> entry.getKey() + "@127.0.0.1:" + entry.getValue().peer() + ":"

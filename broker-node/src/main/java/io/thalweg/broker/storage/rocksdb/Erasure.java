@@ -13,10 +13,14 @@ import org.jspecify.annotations.Nullable;
 /**
  * Bounds how long deleted records stay on the disk. Every half of the limit a sweep begins, which ends the open journal
  * file and copies every table that has a dead batch. A record that dies just after one sweep has begun goes with the
- * next one, which has the other half of the limit to finish. For one thread at a time.
+ * next one, which has the other half of the limit to finish.
+ *
+ * <p>If that half is longer than a week, the copying waits for the last week. Retention has then deleted the tables of
+ * short-lived topics, which would otherwise be copied in every sweep. For one thread at a time.
  */
 final class Erasure {
     private static final long NEVER = Long.MIN_VALUE;
+    private static final long COPY_MILLIS = Duration.ofDays(7).toMillis();
 
     private final SerialWriter writer;
     private final Database database;
@@ -34,6 +38,9 @@ final class Erasure {
     private long countBeganMillis = NEVER;
 
     private boolean foundTables;
+
+    /** When the current sweep begins to copy. */
+    private long copyFromMillis = NEVER;
 
     Erasure(Database database, SerialWriter writer, @Nullable Duration limit) {
         this.database = database;
@@ -58,6 +65,11 @@ final class Erasure {
 
     /** Begins a sweep. {@link #counted} follows when all tables have been counted after this time. */
     void beginSweep(long nowMillis) {
+        long halfMillis = limit == null ? 0 : limit.toMillis() / 2;
+        long waitMillis = Math.max(0, halfMillis - COPY_MILLIS);
+        // The wait counts from when the sweep became due, so that a restart does not repeat it.
+        long dueMillis = erasedAtMillis == NEVER ? nowMillis : Math.min(nowMillis, erasedAtMillis + halfMillis);
+        copyFromMillis = waitMillis == 0 ? NEVER : dueMillis + waitMillis;
         if (limit != null && pending.isEmpty()) {
             // The stored time is that of the last sweep with work, and the broker may have been down since.
             erasedAtMillis =
@@ -76,10 +88,18 @@ final class Erasure {
         countBeganMillis = NEVER;
         tables.stream().filter(TableUsage::hasDeadBatches).forEach(table -> pending.add(table.first()));
         foundTables |= !pending.isEmpty();
+        if (!pending.isEmpty() && limit != null && copyFromMillis > sweepBeganMillis) {
+            // After a restart, the sweep is due again at once, and copies from the same time.
+            long erasedMillis = copyFromMillis + COPY_MILLIS - limit.toMillis();
+            writer.note(StateRows.CollectorValue.ERASED_AT.key(), StateRows.number(erasedMillis));
+        }
     }
 
     /** Returns the first tables that the sweep has yet to copy. */
-    List<TableUsage> pending(Map<Long, TableUsage> tables) {
+    List<TableUsage> pending(Map<Long, TableUsage> tables, long nowMillis) {
+        if (nowMillis < copyFromMillis) {
+            return List.of();
+        }
         return pending.stream()
                 .limit(Candidates.WINDOW)
                 .map(tables::get)

@@ -336,7 +336,7 @@ final class GarbageCollector implements AutoCloseable {
     private boolean runNextJob(Pass pass) {
         CollectionPolicy.Job job = toFreeSpace(pass);
         if (job.sources().isEmpty()) {
-            job = policy.toCopy(candidates.firstOf(erasure.pending(catalog.usages())), space());
+            job = policy.toCopy(candidates.firstOf(erasure.pending(catalog.usages(), pass.nowMillis())), space());
         }
         if (!job.sources().isEmpty()) {
             return copy(job, pass);

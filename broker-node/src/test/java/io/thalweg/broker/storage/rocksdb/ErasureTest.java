@@ -1,5 +1,10 @@
 package io.thalweg.broker.storage.rocksdb;
 
+import io.thalweg.broker.app.TestCluster;
+import io.thalweg.broker.config.SettingsException;
+import io.thalweg.broker.config.ServerSettings;
+import org.jspecify.annotations.Nullable;
+import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.LogChanges;
@@ -20,6 +25,7 @@ import org.junit.jupiter.params.provider.ValueSource;
 /** Deleted records leave the disk within the limit, however they were deleted and wherever they lay. */
 class ErasureTest {
     private static final int LIMIT_PASSES = 10;
+    private static final long DAY_MILLIS = Duration.ofDays(1).toMillis();
     private static final int KEPT = 1;
     private static final int SECRET = 2;
 
@@ -136,6 +142,53 @@ class ErasureTest {
         }
 
         assertThat(broker.isOnDisk(SECRET, 0)).isFalse();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldEraseWithinThirtyDaysByDefault(boolean restarts) throws IOException, SettingsException {
+        try (var byDefault = new VirtualBroker(directory.resolve("default"), 1L << 40, defaultLimit(), false)) {
+            byDefault.create(KEPT, VirtualBroker.FOR_EVER);
+            byDefault.pass();
+            byDefault.create(SECRET, VirtualBroker.FOR_EVER);
+            byDefault.append(SECRET, 10);
+            IntStream.range(0, 20).forEach(batch -> byDefault.append(KEPT, 100_000));
+            byDefault.delete(SECRET);
+
+            for (int step = 0; step < 10; step++) {
+                if (restarts) {
+                    byDefault.restart();
+                }
+                byDefault.passAfter(3 * DAY_MILLIS);
+                assertThat(byDefault.usage().erasureOverdueMillis()).isZero();
+            }
+
+            assertThat(byDefault.isOnDisk(SECRET, 0)).isFalse();
+            byDefault.assertComplete();
+        }
+    }
+
+    /** Each table also has a batch that dies within a day, as the coordinators' compaction causes. */
+    @ParameterizedTest
+    @CsvSource({"7, 0.1", "1000, 1.1"})
+    void shouldRewriteOnlyLongLivedRecordsByDefaultAndThoseOnce(int retainedDays, double maxCopied) throws SettingsException {
+        try (var byDefault = new VirtualBroker(directory.resolve("default"), 1L << 40, defaultLimit(), false)) {
+            byDefault.create(KEPT, retainedDays * 1_000_000L);
+            byDefault.create(SECRET, 0);
+
+            for (int day = 0; day < 60; day++) {
+                byDefault.append(SECRET, 10);
+                IntStream.range(0, 10).forEach(batch -> byDefault.append(KEPT, 100_000));
+                byDefault.passAfter(DAY_MILLIS);
+            }
+
+            System.out.println("COST " + retainedDays + " " + byDefault.copiedPerProduced());
+            assertThat(byDefault.copiedPerProduced()).isLessThan(maxCopied);
+        }
+    }
+
+    private @Nullable Duration defaultLimit() throws SettingsException {
+        return ServerSettings.of(TestCluster.unstarted(directory, 1).settings(1)).node().eraseAfter();
     }
 
     @Test
