@@ -160,7 +160,8 @@ public final class CatalogWriter {
         // The uid counter reveals a topic that came and went in between, which another writer's catalog may contain.
         return before.counters().nextPartitionUid() == after.counters().nextPartitionUid()
                 && restoresAlike(requireNonNull(before.tiering()), requireNonNull(after.tiering()))
-                && OwnerMarks.addresses(before.brokers().stream()).equals(OwnerMarks.addresses(after.brokers().stream()))
+                && OwnerMarks.addresses(before.brokers().stream())
+                        .equals(OwnerMarks.addresses(after.brokers().stream()))
                 && before.access().equals(after.access())
                 && before.schemas().revision() == after.schemas().revision()
                 && before.groupSettings().equals(after.groupSettings())

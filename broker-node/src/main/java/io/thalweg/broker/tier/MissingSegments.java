@@ -59,8 +59,8 @@ public record MissingSegments(TierStore store, TierKeys keys, PartitionUid uid, 
         }
         var reader =
                 SegmentReader.ofStored(store, keys, uid, root.inheritance()).searching();
-        TierFailure found =
-                SegmentCheck.of(root, reader, end - 1, root.endOffset(), 1, Set.of()).damage();
+        TierFailure found = SegmentCheck.of(root, reader, end - 1, root.endOffset(), 1, Set.of())
+                .damage();
         return found instanceof DamagedSegment segment ? segment : null;
     }
 }

@@ -1,16 +1,16 @@
 package io.thalweg.broker.tier;
 
-import io.thalweg.metadata.model.Endpoint;
-import java.util.stream.Stream;
-import java.util.Collections;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.Endpoint;
+import java.util.Collections;
 import java.util.List;
 import java.util.Locale;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -124,7 +124,8 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
         try {
             List<String> stored =
                     addresses(Catalog.read(store, tierId(), newestCatalog(), false).image().brokers().stream());
-            return Collections.disjoint(stored, addresses(image.brokers().stream().filter(Broker::active)));
+            return Collections.disjoint(
+                    stored, addresses(image.brokers().stream().filter(Broker::active)));
         } catch (TierFailure e) {
             if (!e.isDamage()) {
                 throw e;

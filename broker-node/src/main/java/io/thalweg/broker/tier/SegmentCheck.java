@@ -1,10 +1,10 @@
 package io.thalweg.broker.tier;
 
-import java.util.Set;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -24,7 +24,8 @@ public record SegmentCheck(
      * @param suspects the ends of the segments whose blocks are read too
      * @throws TierFailure if the bucket is unavailable
      */
-    public static SegmentCheck of(TierRoot root, SegmentReader reader, long from, long to, int maxSegments, Set<Long> suspects) {
+    public static SegmentCheck of(
+            TierRoot root, SegmentReader reader, long from, long to, int maxSegments, Set<Long> suspects) {
         TierSegment intact = null;
         try {
             List<TierSegment> segments = new ArrayList<>();

@@ -1,7 +1,7 @@
 package io.thalweg.broker.tier;
 
-import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.broker.producer.RebuiltProducers;
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.concurrent.TimeUnit;
@@ -52,7 +52,8 @@ public record SegmentProducers(long fromOffset, RebuiltProducers table) {
                 .putInt(0)
                 .putLong(fromOffset)
                 .put(rows);
-        return out.putInt(0, SegmentCodec.crc(out.position(Integer.BYTES)) ^ owner).array();
+        return out.putInt(0, SegmentCodec.crc(out.position(Integer.BYTES)) ^ owner)
+                .array();
     }
 
     /** Null if the bytes fail their checksum. */

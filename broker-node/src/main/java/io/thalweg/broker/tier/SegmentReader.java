@@ -1,9 +1,9 @@
 package io.thalweg.broker.tier;
 
-import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Inheritance;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.nio.ByteBuffer;
 import java.util.Map;
@@ -161,7 +161,8 @@ public final class SegmentReader implements TierParts {
             return length <= 0 || length > SegmentProducers.MAX_BYTES
                     ? null
                     : SegmentProducers.decode(
-                            ByteBuffer.wrap(store.get(key, (long) position + Integer.BYTES, length)), SegmentCodec.entryCrc(segment));
+                            ByteBuffer.wrap(store.get(key, (long) position + Integer.BYTES, length)),
+                            SegmentCodec.entryCrc(segment));
         } catch (TierFailure failure) {
             if (!failure.isDamage()) {
                 throw failure;

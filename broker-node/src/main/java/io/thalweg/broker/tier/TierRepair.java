@@ -1,11 +1,11 @@
 package io.thalweg.broker.tier;
 
-import java.util.Set;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -24,7 +24,7 @@ public record TierRepair(
         long logStart,
         long localStart,
         @Nullable TierSegment released,
- Set<Long> suspects) {
+        Set<Long> suspects) {
     /**
      * Returns the root without the segments to replace, or null if none of the local records is missing from the
      * bucket. Blocks.
@@ -33,8 +33,8 @@ public record TierRepair(
      *     repair would hide earlier objects
      */
     public @Nullable TierRoot intactPart(SegmentReader reader, BatchSource local, Predicate<RecordBatch> aborted) {
-        SegmentCheck check =
-                SegmentCheck.of(root, reader, Math.max(logStart, localStart), root.endOffset(), Integer.MAX_VALUE, suspects);
+        SegmentCheck check = SegmentCheck.of(
+                root, reader, Math.max(logStart, localStart), root.endOffset(), Integer.MAX_VALUE, suspects);
         TierFailure damage = check.damage();
         if (damage == null) {
             return null;

@@ -1,12 +1,12 @@
 package io.thalweg.broker.app;
 
-import io.thalweg.metadata.model.LostNumbers;
 import static io.thalweg.broker.app.TestCluster.soon;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.storage.folder.BootId;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;

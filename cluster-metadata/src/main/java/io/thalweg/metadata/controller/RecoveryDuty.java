@@ -1,6 +1,5 @@
 package io.thalweg.metadata.controller;
 
-import io.thalweg.metadata.planning.SkippedOffsets;
 import io.thalweg.metadata.apply.CommandApply;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.image.ClusterImage;
@@ -13,6 +12,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.planning.SkippedOffsets;
 import java.util.ArrayList;
 import java.util.LinkedHashMap;
 import java.util.List;

@@ -1,11 +1,11 @@
 package io.thalweg.metadata.controller;
 
-import io.thalweg.metadata.model.LostNumbers;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.apply.ClusterFixture;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RecoveryEvidence;
 import io.thalweg.metadata.model.RestartKind;

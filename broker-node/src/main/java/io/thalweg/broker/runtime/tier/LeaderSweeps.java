@@ -1,17 +1,17 @@
 package io.thalweg.broker.runtime.tier;
 
-import java.util.function.BinaryOperator;
-import java.util.Comparator;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
+import java.util.Comparator;
 import java.util.LinkedHashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.BinaryOperator;
 import java.util.function.Consumer;
 
 /** Runs the {@link PartitionSweep} of each led partition in turn. For one thread at a time, except {@link #request}. */

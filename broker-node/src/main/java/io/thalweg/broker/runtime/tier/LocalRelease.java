@@ -1,7 +1,5 @@
 package io.thalweg.broker.runtime.tier;
 
-import java.util.HashSet;
-import java.util.Set;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.tier.DamagedSegment;
@@ -12,6 +10,8 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import io.thalweg.metadata.model.TopicConfig;
+import java.util.HashSet;
+import java.util.Set;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
 import org.jspecify.annotations.Nullable;
@@ -142,7 +142,11 @@ final class LocalRelease {
         nextEnd = 0;
         long start = localStart(led);
         return new TierRepair(
-                root, logStart, start, released != null && released.nextOffset() == start ? released : null, Set.copyOf(suspects));
+                root,
+                logStart,
+                start,
+                released != null && released.nextOffset() == start ? released : null,
+                Set.copyOf(suspects));
     }
 
     long failingMillis(long nowMillis) {

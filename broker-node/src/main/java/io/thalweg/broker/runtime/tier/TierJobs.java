@@ -1,7 +1,5 @@
 package io.thalweg.broker.runtime.tier;
 
-import io.thalweg.broker.tier.SegmentProducers;
-import java.util.Set;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.tier.BatchSource;
@@ -9,6 +7,7 @@ import io.thalweg.broker.tier.JobSegment;
 import io.thalweg.broker.tier.SegmentAdoption;
 import io.thalweg.broker.tier.SegmentCheck;
 import io.thalweg.broker.tier.SegmentLineage;
+import io.thalweg.broker.tier.SegmentProducers;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentUpload;
 import io.thalweg.broker.tier.SegmentWriter;
@@ -23,6 +22,7 @@ import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Set;
 import java.util.UUID;
 import java.util.concurrent.CancellationException;
 import java.util.concurrent.CompletableFuture;
@@ -203,7 +203,8 @@ final class TierJobs {
     /** Checks that the segments between two offsets are in the bucket. */
     CompletableFuture<SegmentCheck> check(TierKeys keys, Partition partition, long from, long to, Set<Long> suspects) {
         SegmentReader reader = reader(keys, partition);
-        return track(submit(() -> SegmentCheck.of(partition.tier(), reader, from, to, MAX_CHECKED_SEGMENTS, suspects)), 0);
+        return track(
+                submit(() -> SegmentCheck.of(partition.tier(), reader, from, to, MAX_CHECKED_SEGMENTS, suspects)), 0);
     }
 
     /** The same job, for one that may read from an origin. Few run at once, and their failures are no outage. */

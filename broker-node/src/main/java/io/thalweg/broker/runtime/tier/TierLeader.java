@@ -1,11 +1,11 @@
 package io.thalweg.broker.runtime.tier;
 
-import io.thalweg.broker.tier.SegmentProducers;
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.ExpirySchedule;
+import io.thalweg.broker.tier.SegmentProducers;
 import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.tier.TierFailure;
 import io.thalweg.broker.tier.TierKeys;
@@ -51,6 +51,9 @@ final class TierLeader {
 
     /** As {@link #expiredTo}, until the next pass has checked the segments below it; 0 for none. */
     private long tailExpiredTo;
+
+    /** Since when the log start has been at or above the end of a root with segments. */
+    private long expiredSinceMillis = Long.MAX_VALUE;
 
     /** The last job, if it was an expiry. */
     private @Nullable StartedExpiry lastExpiry;
@@ -201,9 +204,8 @@ final class TierLeader {
             return null;
         }
         boolean expired = !root.isEmpty() && logStart >= tierEnd;
-        // Otherwise an expiry first keeps the producers. It needs the bucket, for which the log start does not wait.
-        boolean empties =
-                expired && !SegmentProducers.mayBeRetried(Objects.requireNonNull(root.last()), time.earliestMillis());
+        expiredSinceMillis = expired ? Math.min(expiredSinceMillis, now) : Long.MAX_VALUE;
+        boolean empties = expired && !awaitsProducers(root, led, time);
         boolean deletes = empties || (expired && logStart > partition.trimmedTo());
         if (deletes || change.hasAbandoned() || adoption.hasProgress(root)) {
             merges.setHeld(merges.isHeld() && !expired);
@@ -234,6 +236,16 @@ final class TierLeader {
             change.idle();
         }
         return due;
+    }
+
+    /**
+     * Whether the last segment stays until an expiry has kept its producers. That needs the bucket, and the disks keep
+     * the expired records meanwhile, so the wait ends after the producers' timeouts, or sooner on a filling disk.
+     */
+    private boolean awaitsProducers(TierRoot root, LedPartition led, PassTime time) {
+        long maxMillis = settings.repairMillis() * (led.diskPressure() ? 1 : 15);
+        return SegmentProducers.mayBeRetried(Objects.requireNonNull(root.last()), time.earliestMillis())
+                && time.monotonicMillis() - expiredSinceMillis < maxMillis;
     }
 
     /**

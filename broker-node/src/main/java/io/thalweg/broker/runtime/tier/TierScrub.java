@@ -1,8 +1,5 @@
 package io.thalweg.broker.runtime.tier;
 
-import java.util.stream.Collectors;
-import java.util.ArrayList;
-import java.util.List;
 import io.thalweg.broker.tier.DamagedSegment;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.TierBlock;
@@ -12,13 +9,15 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
+import java.util.ArrayList;
 import java.util.Collection;
-import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
 import java.util.Objects;
 import java.util.SplittableRandom;
 import java.util.TreeMap;
+import java.util.stream.Collectors;
 import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
@@ -55,7 +54,8 @@ final class TierScrub {
 
     /** @param led partitions of the step's safe image, whose segments no sweep has deleted */
     void run(SweepStep step, Collection<PartitionUid> led) {
-        findings.removeIf(found -> !led.contains(found.uid()) || found.offset() < startOf(partition(step, found.uid())));
+        findings.removeIf(
+                found -> !led.contains(found.uid()) || found.offset() < startOf(partition(step, found.uid())));
         if (nextMillis == Long.MIN_VALUE) {
             nextMillis = step.nowMillis() + intervalMillis;
         }
@@ -127,8 +127,9 @@ final class TierScrub {
     }
 
     private void add(Finding finding) {
-        List<Finding> known =
-                findings.stream().filter(each -> each.uid().equals(finding.uid())).toList();
+        List<Finding> known = findings.stream()
+                .filter(each -> each.uid().equals(finding.uid()))
+                .toList();
         if (known.isEmpty() || finding.offset() > known.getLast().offset()) {
             known.stream().skip(1).forEach(findings::remove);
             findings.add(finding);

@@ -87,7 +87,9 @@ public record TierSettings(
     /** An erasure needs half of its time for the rewrite, and up to a quarter for catalogs. */
     public long undoMillis() {
         // From four weeks on, the longest delay of a week is at most half of the time that remains after a rewrite.
-        return Math.min(deletionDelay.toMillis(), eraseAfter == null || eraseAfter.toDays() >= 28 ? Long.MAX_VALUE : eraseAfter.toMillis() / 5);
+        return Math.min(
+                deletionDelay.toMillis(),
+                eraseAfter == null || eraseAfter.toDays() >= 28 ? Long.MAX_VALUE : eraseAfter.toMillis() / 5);
     }
 
     /** The delay after consecutive failures: 1 s after the first, and at most 8 s, by default. */

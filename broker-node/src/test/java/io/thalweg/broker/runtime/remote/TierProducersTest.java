@@ -1,9 +1,5 @@
 package io.thalweg.broker.runtime.remote;
 
-import io.thalweg.broker.tier.AttachMarks;
-import io.thalweg.broker.tier.TierGarbage;
-import io.thalweg.broker.tier.SegmentProducers;
-import java.util.Map;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.LogChanges;
@@ -14,11 +10,14 @@ import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.ChainHash;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.tier.AttachMarks;
 import io.thalweg.broker.tier.BatchSource;
 import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.SegmentProducers;
 import io.thalweg.broker.tier.SegmentReader;
 import io.thalweg.broker.tier.SegmentSizes;
 import io.thalweg.broker.tier.SegmentWriter;
+import io.thalweg.broker.tier.TierGarbage;
 import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.broker.tier.TierLog;
 import io.thalweg.metadata.model.PartitionUid;
@@ -26,6 +25,7 @@ import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TierSegment;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.Objects;
 import java.util.concurrent.TimeUnit;
 import org.junit.jupiter.api.BeforeEach;
@@ -76,13 +76,17 @@ final class TierProducersTest {
         var _ = garbage.sweep(UID, root, root, "");
 
         assertThat(bucket.objects()).containsOnlyKeys(KEYS.producers(UID, 1));
-        assertThat(recovered()).hasSize(1).containsExactlyElementsOf(expected.rows().rows());
+        assertThat(recovered())
+                .hasSize(1)
+                .containsExactlyElementsOf(expected.rows().rows());
 
         upload(2, 0, 2);
         var _ = garbage.sweep(UID, root, root, "");
 
         assertThat(bucket.objects()).hasSize(1).doesNotContainKey(KEYS.producers(UID, 1));
-        assertThat(recovered()).hasSize(2).containsExactlyElementsOf(expected.rows().rows());
+        assertThat(recovered())
+                .hasSize(2)
+                .containsExactlyElementsOf(expected.rows().rows());
     }
 
     @Test

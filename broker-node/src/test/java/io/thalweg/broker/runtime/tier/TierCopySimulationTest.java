@@ -1,12 +1,11 @@
 package io.thalweg.broker.runtime.tier;
 
-import org.junit.jupiter.api.Test;
-import io.thalweg.metadata.model.Endpoint;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import ch.qos.logback.classic.Level;
 import ch.qos.logback.classic.Logger;
 import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.metadata.model.Endpoint;
 import java.time.Duration;
 import java.util.List;
 import java.util.Map;
@@ -14,6 +13,7 @@ import java.util.Random;
 import java.util.SplittableRandom;
 import java.util.stream.LongStream;
 import org.junit.jupiter.api.AfterEach;
+import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
 import org.junit.jupiter.params.provider.MethodSource;
 import org.slf4j.LoggerFactory;

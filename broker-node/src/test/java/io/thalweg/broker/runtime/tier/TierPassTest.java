@@ -181,8 +181,11 @@ final class TierPassTest {
         assertThat(log.expire(22)).isFalse();
         broker.run(2);
 
-        assertThat(log.root().isEmpty()).isTrue();
         assertThat(log.partition().trimmedTo()).isEqualTo(22);
+        assertThat(log.root().isEmpty()).as("while producers may retry").isFalse();
+        broker.nowMillis += HOUR / 4;
+        broker.run(3);
+        assertThat(log.root().isEmpty()).isTrue();
         assertThat(log.expire(23)).isTrue();
     }
 

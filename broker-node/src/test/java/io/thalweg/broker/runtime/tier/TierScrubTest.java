@@ -1,13 +1,13 @@
 package io.thalweg.broker.runtime.tier;
 
-import io.thalweg.broker.tier.TierFailure;
-import java.util.Map;
 import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.broker.tier.MemoryTierStore.Request;
+import io.thalweg.broker.tier.TierFailure;
 import java.time.Duration;
+import java.util.Map;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;

@@ -1,6 +1,5 @@
 package io.thalweg.broker.runtime.tier;
 
-import io.thalweg.metadata.model.Endpoint;
 import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.compaction.LogLayout;
@@ -24,6 +23,7 @@ import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
+import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;

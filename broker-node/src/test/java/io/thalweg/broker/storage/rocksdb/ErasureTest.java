@@ -1,12 +1,10 @@
 package io.thalweg.broker.storage.rocksdb;
 
-import io.thalweg.broker.app.TestCluster;
-import io.thalweg.broker.config.SettingsException;
-import io.thalweg.broker.config.ServerSettings;
-import org.jspecify.annotations.Nullable;
-import org.junit.jupiter.params.provider.CsvSource;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.app.TestCluster;
+import io.thalweg.broker.config.ServerSettings;
+import io.thalweg.broker.config.SettingsException;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.ReclaimControl;
 import io.thalweg.broker.record.LogId;
@@ -14,11 +12,13 @@ import java.io.IOException;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.stream.IntStream;
+import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.BeforeEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.EnumSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
@@ -170,8 +170,9 @@ class ErasureTest {
 
     /** Each table also has a batch that dies within a day, as the coordinators' compaction causes. */
     @ParameterizedTest
-    @CsvSource({"7, 0.1", "1000, 1.1"})
-    void shouldRewriteOnlyLongLivedRecordsByDefaultAndThoseOnce(int retainedDays, double maxCopied) throws SettingsException {
+    @CsvSource({"7, 0.01", "1000, 1"})
+    void shouldRewriteOnlyLongLivedRecordsByDefaultAndThoseOnce(int retainedDays, double maxCopied)
+            throws SettingsException {
         try (var byDefault = new VirtualBroker(directory.resolve("default"), 1L << 40, defaultLimit(), false)) {
             byDefault.create(KEPT, retainedDays * 1_000_000L);
             byDefault.create(SECRET, 0);
@@ -182,13 +183,14 @@ class ErasureTest {
                 byDefault.passAfter(DAY_MILLIS);
             }
 
-            System.out.println("COST " + retainedDays + " " + byDefault.copiedPerProduced());
             assertThat(byDefault.copiedPerProduced()).isLessThan(maxCopied);
         }
     }
 
     private @Nullable Duration defaultLimit() throws SettingsException {
-        return ServerSettings.of(TestCluster.unstarted(directory, 1).settings(1)).node().eraseAfter();
+        return ServerSettings.of(TestCluster.unstarted(directory, 1).settings(1))
+                .node()
+                .eraseAfter();
     }
 
     @Test
