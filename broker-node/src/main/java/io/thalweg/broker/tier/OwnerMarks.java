@@ -114,8 +114,8 @@ public record OwnerMarks(TierStore store, ClusterImage image, List<String> liste
     }
 
     /**
-     * Whether no active broker has the address that it had in the newest catalog. The cluster has then moved as a whole,
-     * or is a copy of one that may only be stopped. A quorum recovery has already asked the operator.
+     * Whether no active broker has the address that it had in the newest catalog. The cluster has then moved as a
+     * whole, or is a copy of one that may only be stopped. A quorum recovery has already asked the operator.
      */
     public boolean hasMoved() {
         if (newestCatalog().isEmpty() || recoveredAt() == committed()) {
