@@ -20,7 +20,8 @@ public enum RowKind {
     SHARE_HEAD(16),
     SHARE_PAGE(17),
     CALL_RESULT(18),
-    GROUP_IDLE(19);
+    GROUP_IDLE(19),
+    TRANSACTIONAL_TOPIC(20);
 
     private static final RowKind[] ALL = values();
 

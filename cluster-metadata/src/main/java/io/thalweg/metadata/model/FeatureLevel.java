@@ -99,6 +99,9 @@ public final class FeatureLevel {
     /** The lowest level at which a broker serves. {@code thalweg server --upgrade} raises a cluster to it. */
     public static final int OLDEST_SERVED = 6;
 
+    /** The coordinators store the topics in which they have committed a transaction. */
+    public static final int TRANSACTIONAL_TOPICS = 7;
+
     /** The highest level that this software supports. A new cluster starts at it. */
     public static final int SUPPORTED = 7;
 

@@ -37,7 +37,7 @@ final class BackupOutageIT {
             await().pollInterval(Duration.ofSeconds(1))
                     .atMost(PATIENCE)
                     .untilAsserted(() -> CommandRun.of(arguments("backup list -o json", bucket))
-                            .ended(0, "\"partial\"", "\"behind\":[{\"topic\":\"scratch\"", "cannot rule out"));
+                            .ended(0, "\"partial\"", "\"behind\":[{\"topic\":\"scratch\"", "which were unavailable"));
             CommandRun.of(arguments("backup verify -o json", bucket)).ended(0, "\"behind\":[{\"topic\":\"scratch\"");
 
             try (var target = CopiedCluster.open(folder.resolve("target"), Map.of())) {

@@ -119,7 +119,7 @@ final class RoundTripIT {
             "they throttle reassignments between the brokers of the source",
             "ClusterImage.retriedCalls ClusterImage.callResults CALL_RESULT",
             "they fence attempts of calls that were sent to the source",
-            "TRANSACTIONAL_ID TRANSACTION PARTICIPANT PENDING_OFFSET ENDED_TRANSACTION",
+            "TRANSACTIONAL_ID TRANSACTION PARTICIPANT PENDING_OFFSET ENDED_TRANSACTION TRANSACTIONAL_TOPIC",
             "a copy waits for open transactions, and has only their outcome",
             "ClusterImage.brokers ClusterImage.tombstones Topic.internal ImageCounters.featureLevel AccessImage.mode",
             "they describe the target's own installation",

@@ -15,6 +15,7 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.function.BiConsumer;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -59,25 +60,17 @@ public record CutCoverage(
     }
 
     public boolean isPartial() {
-        return !behind.isEmpty();
+        return !behind.isEmpty() || positions != null;
     }
 
-    /** The time of the log that is furthest behind. */
+    /** The time of the log, or of the offsets, that are furthest behind. */
     public Optional<Instant> oldest() {
-        return behind.values().stream().min(Comparator.naturalOrder());
+        return Stream.concat(behind.values().stream(), Stream.ofNullable(positions))
+                .min(Comparator.naturalOrder());
     }
 
     public static String lacks(Instant time) {
         return time.equals(Instant.EPOCH) ? "was never backed up completely" : "has only its state of " + time;
-    }
-
-    /** Nothing shows whether a transaction has written to a log since its last read. */
-    private static String uncertainty(Instant time) {
-        return "The backup had seen no transaction in this topic, but cannot rule out a later one, which a restore"
-                + " would have only in part"
-                + (time.equals(Instant.EPOCH)
-                        ? ""
-                        : "; if transactions write to this topic, restore with --as-of " + time);
     }
 
     /** Passes the name of a topic and a note for everything that a restore of the cut would lack. */
@@ -106,8 +99,8 @@ public record CutCoverage(
                                     .map(log -> log.partition().partition())
                                     .toList()
                             + (transactional.contains(topic.shape().id())
-                                    ? "; a partition with transactions was unavailable"
-                                    : ", which were unavailable. " + uncertainty(time))));
+                                    ? "; a partition that may have transactions was unavailable"
+                                    : ", which were unavailable")));
             if (positions != null) {
                 notes.accept(
                         name,

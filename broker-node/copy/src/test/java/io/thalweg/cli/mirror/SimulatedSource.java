@@ -237,7 +237,7 @@ final class SimulatedSource extends SimulatedLogs {
                                 1)));
         return request.with(
                 new ReaderPositions(groups, Map.of(), GroupSettings.NONE),
-                new ClusterCut(0, topics, logs, Map.of(1L, barrier + 1), groups));
+                new ClusterCut(0, topics, logs, Map.of(1L, barrier + 1), groups, Set.of(SCRATCH.topicId())));
     }
 
     /** Returns -1 for positions in other topics. */

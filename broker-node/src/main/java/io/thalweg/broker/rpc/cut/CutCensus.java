@@ -4,6 +4,7 @@ import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
@@ -73,6 +74,9 @@ public final class CutCensus {
 
     private CompletableFuture<TakeCutResponse> runRounds(TakeCutRequest request) {
         partial = request.getPartial();
+        if (request.getLogsOnly()) {
+            return readOnlyLogs(request);
+        }
         return readLogs(false, before)
                 .thenCompose(done -> awaitBarrier())
                 .thenCompose(done -> readLogs(true, after))
@@ -81,9 +85,26 @@ public final class CutCensus {
                     checkCoordinators(newest, marks);
                     addTopics(newest, CutMessages.topics(request.getTopicIdsList()));
                     marks.forEach(report -> cut.addAllExcluded(report.getExcludedList()));
+                    addPlainTopics(marks);
                     return visiblePage(cut.getBarrier(), marks);
                 }))
                 .thenApply(page -> cut.setOffsets(page).build());
+    }
+
+    private CompletableFuture<TakeCutResponse> readOnlyLogs(TakeCutRequest request) {
+        cut.setTimeMillis(thread.wallMillis());
+        return readLogs(false, before).thenCompose(_ -> readLogs(true, after)).thenApply(_ -> {
+            addTopics(view.image(), CutMessages.topics(request.getTopicIdsList()));
+            return cut.addAllExcluded(open).build();
+        });
+    }
+
+    private void addPlainTopics(Collection<ReportMarksResponse> marks) {
+        if (image.counters().featureLevel() >= FeatureLevel.TRANSACTIONAL_TOPICS) {
+            Set<ByteString> plain = new LinkedHashSet<>(scope.readable());
+            marks.forEach(report -> report.getTransactionalTopicIdsList().forEach(plain::remove));
+            cut.addAllPlainTopicIds(plain);
+        }
     }
 
     public CompletableFuture<CutOffsetPage> offsetsAfter(long barrier, CutOffset last) {

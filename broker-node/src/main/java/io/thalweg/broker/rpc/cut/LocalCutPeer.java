@@ -201,6 +201,10 @@ public final class LocalCutPeer implements CutPeer {
                                 report.excluded()
                                         .forEach(owner -> response.addExcluded(CutMessages.transaction(owner)));
                             });
+                            reports.values().stream()
+                                    .flatMap(report -> report.transactional().stream())
+                                    .distinct()
+                                    .forEach(topic -> response.addTransactionalTopicIds(CutMessages.bytes(topic)));
                             return response.build();
                         },
                         worker);

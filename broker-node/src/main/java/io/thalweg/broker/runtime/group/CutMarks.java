@@ -41,8 +41,14 @@ public final class CutMarks implements Shard {
      *
      * @param commits the transactions whose pending offsets are in the cut
      * @param excluded transactions that are outside the cut, as are the later ones of their producers
+     * @param transactional those of the cut's topics that are {@link TransactionalTopics}
      */
-    public record Report(long leaderEpoch, OffsetSnapshot offsets, Set<Owner> commits, List<Owner> excluded) {}
+    public record Report(
+            long leaderEpoch,
+            OffsetSnapshot offsets,
+            Set<Owner> commits,
+            List<Owner> excluded,
+            List<TopicId> transactional) {}
 
     /** A producer's first commit after a mark, and the topics of all its commits since. */
     private record LaterCommits(long firstNumber, Set<TopicId> topics) {}
@@ -67,15 +73,17 @@ public final class CutMarks implements Shard {
     private final Term term;
     private final TransactionShard transactions;
     private final GroupShard groups;
+    private final TransactionalTopics transactional;
     /** By barrier, the least recently used first. */
     private final Map<Long, Mark> marks = new LinkedHashMap<>(2, 0.75f, true);
 
     private @Nullable Deferral deferral;
 
-    CutMarks(Term term, TransactionShard transactions, GroupShard groups) {
+    CutMarks(Term term, TransactionShard transactions, GroupShard groups, TransactionalTopics transactional) {
         this.term = term;
         this.transactions = transactions;
         this.groups = groups;
+        this.transactional = transactional;
         transactions.observeCommits(this::onCommit);
     }
 
@@ -149,7 +157,8 @@ public final class CutMarks implements Shard {
                 excluded.add(new Owner(producerId, later.firstNumber()));
             }
         });
-        return Optional.of(new Report(term.leaderEpoch(), mark.offsets, commits, excluded));
+        return Optional.of(
+                new Report(term.leaderEpoch(), mark.offsets, commits, excluded, transactional.among(topics)));
     }
 
     private void onCommit(TransactionRef transaction, Set<PartitionId> participants) {

@@ -33,11 +33,13 @@ final class Drivers implements Iterable<Shard> {
         transactions = new TransactionDriver(term, context, consumers, memory);
         groups = new GroupDriver(term, consumers, memory, transactions::onMemberRemoved);
         shares = new ShareDriver(term, queues, memory, () -> context.recoveryEpoch(term.partition()));
-        cuts = new CutMarks(term, transactions.shard(), consumers.shard());
+        var topics = new TransactionalTopics(term, context.storesTopics);
+        transactions.shard().storeWithCommits(topics::onCommit);
+        cuts = new CutMarks(term, transactions.shard(), consumers.shard(), topics);
         var expiry =
                 new ExpiryDriver(term, consumers.shard(), retention, () -> context.recoveryEpoch(term.partition()));
         // The first owner of a row restores it, and the groups claim every kind that they do not know.
-        all = List.of(new CallDriver(calls), groups, transactions, shares, cuts, expiry);
+        all = List.of(new CallDriver(calls), topics, groups, transactions, shares, cuts, expiry);
     }
 
     @Override

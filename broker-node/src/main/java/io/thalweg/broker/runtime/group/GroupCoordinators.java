@@ -25,6 +25,7 @@ import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.share.coordinator.ShardLimits;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicId;
@@ -87,10 +88,12 @@ public final class GroupCoordinators implements GroupAccess {
         NewestPolicy policy = new NewestPolicy(image);
         ReadRights rights =
                 (user, roles, topic) -> policy.get().permits(user, roles, Right.topic(Operation.READ, topic));
-        this.context = new TransactionContext(id -> {
-            Partition partition = image.get().partition(id);
-            return partition == null ? 0 : partition.recoveryEpoch();
-        });
+        this.context = new TransactionContext(
+                id -> {
+                    Partition partition = image.get().partition(id);
+                    return partition == null ? 0 : partition.recoveryEpoch();
+                },
+                () -> image.get().counters().featureLevel() >= FeatureLevel.TRANSACTIONAL_TOPICS);
         this.retention = new OffsetRetention(image);
         this.hosted = new HostedCoordinators<>(
                 image,

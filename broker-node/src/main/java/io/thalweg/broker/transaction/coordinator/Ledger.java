@@ -10,6 +10,7 @@ import java.util.OptionalLong;
 import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
+import java.util.function.Function;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -28,6 +29,8 @@ final class Ledger {
     long firstConnection;
     BooleanSupplier memoryFull = () -> false;
     BiConsumer<TransactionRef, Set<PartitionId>> commitObserver = (transaction, participants) -> {};
+
+    Function<Set<PartitionId>, List<Row>> commitRows = _ -> List.of();
 
     private final MarkerDelivery markers;
     /** The removals of finished transactions. They go with the next write, since losing them only repeats markers. */
@@ -223,6 +226,7 @@ final class Ledger {
         draft.row(TransactionRows.of(transaction));
         if (commit) {
             commitObserver.accept(transaction.ref, transaction.participants);
+            commitRows.apply(transaction.participants).forEach(draft::row);
         }
         draft.then(() -> host.onDecided(commit));
         draft.then(() -> sendMarkers(transaction));

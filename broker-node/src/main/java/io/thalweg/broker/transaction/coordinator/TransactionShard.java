@@ -13,6 +13,7 @@ import java.util.Set;
 import java.util.function.BiConsumer;
 import java.util.function.BooleanSupplier;
 import java.util.function.Consumer;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
@@ -201,6 +202,11 @@ public final class TransactionShard {
     /** Reports each commit and its participants at the moment of the decision, before it is replicated. */
     public void observeCommits(BiConsumer<TransactionRef, Set<PartitionId>> observer) {
         ledger.commitObserver = observer;
+    }
+
+    /** Adds rows, given the participants, to the write of each commit. */
+    public void storeWithCommits(Function<Set<PartitionId>, List<Row>> rows) {
+        ledger.commitRows = rows;
     }
 
     /** Visits each participant that is not known to have the marker of a committed transaction. */

@@ -23,7 +23,7 @@ final class DirectRequests {
     static CoordinatorPartition<Drivers> open(
             ScriptedPartition log, LongSupplier clockMillis, LongSupplier recoveryEpoch, Runnable removed) {
         CoordinatorMemory memory = CoordinatorMemory.unlimited();
-        var transactions = new TransactionContext(id -> recoveryEpoch.getAsLong());
+        var transactions = new TransactionContext(id -> recoveryEpoch.getAsLong(), () -> true);
         var context = new CoordinatorContext<>(
                 term -> new Drivers(
                         term,

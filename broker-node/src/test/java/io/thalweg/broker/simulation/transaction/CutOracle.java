@@ -1,5 +1,6 @@
 package io.thalweg.broker.simulation.transaction;
 
+import com.google.protobuf.ByteString;
 import io.thalweg.broker.simulation.Violation;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.CutLog;
@@ -41,6 +42,14 @@ final class CutOracle {
         cut.getLogsList().stream()
                 .filter(log -> TopicId.fromBytes(log.getTopicId().toByteArray()).equals(World.OUTPUT_TOPIC))
                 .forEach(log -> copy(cut, log, records));
+        if (!records.isEmpty()
+                && cut.getPlainTopicIdsList().contains(ByteString.copyFrom(World.OUTPUT_TOPIC.toBytes()))) {
+            throw new Violation("C1", "a cut with transactions calls their topic plain");
+        }
+        if (!cut.getPlainTopicIdsList()
+                .contains(ByteString.copyFrom(World.INPUT.topic().toBytes()))) {
+            throw new Violation("C1", "a cut does not know that its input has no transactions");
+        }
         long lastIncludedMillis = 0;
         long firstExcludedMillis = Long.MAX_VALUE;
         for (Application application : applications) {

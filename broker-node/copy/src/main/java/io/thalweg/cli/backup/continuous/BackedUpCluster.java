@@ -22,6 +22,9 @@ public interface BackedUpCluster {
     /** As {@link #cut}, without the logs of unavailable partitions. */
     Cut partialCut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues);
 
+    /** As {@code Copying.cutOfLogs}. */
+    Cut cutOfLogs(Cut request, List<TopicShape> topics);
+
     /** As {@code Copying.readCut}. */
     SourceRead read(ClusterCut cut, LogName log, long offset, int maxBytes);
 }

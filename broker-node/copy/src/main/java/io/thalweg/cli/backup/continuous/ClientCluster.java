@@ -2,6 +2,7 @@ package io.thalweg.cli.backup.continuous;
 
 import io.thalweg.cli.copy.Cut;
 import io.thalweg.cli.copy.QueueCopy;
+import io.thalweg.cli.copy.ReaderPositions;
 import io.thalweg.cli.copy.SourceCluster;
 import io.thalweg.cli.copy.TopicChoice;
 import io.thalweg.cli.copy.TopicShape;
@@ -36,6 +37,13 @@ public final class ClientCluster implements BackedUpCluster {
     @Override
     public Cut partialCut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues) {
         return source.partialCut(request, topics, queues);
+    }
+
+    @Override
+    public Cut cutOfLogs(Cut request, List<TopicShape> topics) {
+        return request.with(
+                ReaderPositions.NONE,
+                source.logs().cutOfLogs(TopicShape.ids(topics)).orElseThrow());
     }
 
     @Override

@@ -103,6 +103,7 @@ final class CutContent {
         packs.continueAfter(sequence, used);
         last = cut;
         lastLogs.clear();
+        tails().forEach(TailCopy::committed);
         failed.clear();
     }
 
@@ -118,10 +119,17 @@ final class CutContent {
         return !failed.add(log) || (cut != null && cut.coverage().behind().containsKey(log));
     }
 
-    /** The present topics in which this or an earlier writer has read a transactional batch. */
-    Set<UUID> transactionalTopics() {
+    /**
+     * The present topics in which this or an earlier writer has read a transactional batch.
+     *
+     * @param suspected the topics that also count if the writer {@linkplain TailCopy#mayHideTransaction may have missed}
+     *     such a batch
+     */
+    Set<UUID> transactionalTopics(Predicate<UUID> suspected) {
         tails().stream()
-                .filter(TailCopy::sawTransaction)
+                .filter(tail -> tail.sawTransaction()
+                        || (tail.mayHideTransaction()
+                                && suspected.test(tail.name().topicId())))
                 .forEach(tail -> transactional.add(tail.name().topicId()));
         transactional.retainAll(tails.keySet().stream().map(LogName::topicId).collect(Collectors.toSet()));
         return Set.copyOf(transactional);

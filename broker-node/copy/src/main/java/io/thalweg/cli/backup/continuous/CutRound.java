@@ -75,6 +75,7 @@ final class CutRound implements CopySource {
     private Map<String, QueueCopy> queues = Map.of();
     private Map<String, UUID> queueTopics = Map.of();
     private long queuesMillis;
+    private boolean hasQueues;
     private long coveredMillis;
     private long requestedMillis;
     private final AtomicLong imageMillis = new AtomicLong();
@@ -99,7 +100,7 @@ final class CutRound implements CopySource {
         this.before = image;
         this.recent = image;
         this.after = image;
-        this.held = new HeldLogs(content, image, List.of());
+        this.held = new HeldLogs(content, image, List.of(), Set.of());
     }
 
     private final class Lane implements CopyLane {
@@ -184,6 +185,10 @@ final class CutRound implements CopySource {
 
     private void readQueues() {
         coveredMillis = host.wallMillis();
+        hasQueues = false;
+        if (HeldLogs.unavailableCoordinator(before).isPresent()) {
+            return;
+        }
         List<TopicShape> known = shapes(before);
         var bytes = new AtomicLong();
         queues = cluster.queues(
@@ -191,6 +196,7 @@ final class CutRound implements CopySource {
                 state -> content.requireRoomForPositions(bytes.addAndGet(CutContent.heapBytes(state.encoded()))));
         queueTopics = TopicShape.ids(known);
         queuesMillis = host.monotonicMillis();
+        hasQueues = true;
     }
 
     /** Nothing reads a cut before it is stored, so {@link #cover} is early enough. */
@@ -214,7 +220,7 @@ final class CutRound implements CopySource {
         }
         failure = null;
         outdatedBy = "topics are created or changed faster than the backup can take a cut";
-        if (host.monotonicMillis() - queuesMillis > MAX_QUEUE_AGE_MILLIS) {
+        if (!hasQueues || host.monotonicMillis() - queuesMillis > MAX_QUEUE_AGE_MILLIS) {
             readQueues();
             before = host.image();
         }
@@ -229,6 +235,7 @@ final class CutRound implements CopySource {
         Set<LogName> logs =
                 topics.stream().flatMap(topic -> topic.logs().stream()).collect(Collectors.toSet());
         if (!decided.topics().equals(visibleTopics())
+                || (!hasQueues && HeldLogs.unavailableCoordinator(before).isEmpty())
                 || !logs.containsAll(decided.logs().keySet())) {
             return Optional.empty();
         }
@@ -253,6 +260,9 @@ final class CutRound implements CopySource {
 
     /** The client retries a complete cut until its timeout, so an election does not make a cut partial. */
     private Cut cut(Cut request, Map<String, QueueCopy> selected) {
+        if (HeldLogs.unavailableCoordinator(before).isPresent()) {
+            return cluster.cutOfLogs(request, topics);
+        }
         if (!lastCoverage().isPartial()) {
             try {
                 return cluster.cut(request, topics, selected);
@@ -271,7 +281,7 @@ final class CutRound implements CopySource {
     }
 
     private void begin(ClusterCut decided) {
-        held = new HeldLogs(content, before, topics);
+        held = new HeldLogs(content, before, topics, decided.plainTopics());
         for (TopicShape topic : topics) {
             for (LogName log : topic.logs()) {
                 String cause = decided.logs().containsKey(log)

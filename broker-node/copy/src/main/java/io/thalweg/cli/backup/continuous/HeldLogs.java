@@ -13,6 +13,7 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.planning.TopicPlanner;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -24,12 +25,14 @@ import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.stream.Collectors;
+import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The logs that one cut takes over from the last, because they cannot be read. If one of them is in a topic with
- * transactions, any newer transaction may have written to it or depend on one that has. The cut then also holds all
- * other such topics, and all offsets and queues, and gains only records outside transactions.
+ * The logs that one cut takes over from the last, because they cannot be read. Unless they are all in topics
+ * without transactions, any newer transaction may have written to one, or depend on one that has. The cut then also
+ * holds all topics with transactions, and all offsets and queues, and gains only records outside transactions. It does
+ * the same while a coordinator partition is unavailable.
  *
  * <p>{@link #add} is for any thread, and the other methods are for one.
  */
@@ -37,6 +40,8 @@ final class HeldLogs {
     private final CutContent content;
     private final ClusterImage image;
     private final List<TopicShape> topics;
+    private final Set<UUID> plainTopics;
+    private final Optional<Integer> unavailableCoordinator;
     private final @Nullable StoredCut last;
 
     /** Each cause begins with {@link TailCopy#subject}. */
@@ -46,11 +51,24 @@ final class HeldLogs {
     private Set<UUID> transactional = Set.of();
     private boolean holdsTransactions;
 
-    HeldLogs(CutContent content, ClusterImage image, List<TopicShape> topics) {
+    /** @param plainTopics as in the cut */
+    HeldLogs(CutContent content, ClusterImage image, List<TopicShape> topics, Set<UUID> plainTopics) {
+        this.plainTopics = plainTopics;
+        this.unavailableCoordinator = unavailableCoordinator(image);
         this.content = content;
         this.image = image;
         this.topics = topics;
         this.last = content.last();
+    }
+
+    /** The index of a coordinator partition that cannot commit. */
+    static Optional<Integer> unavailableCoordinator(ClusterImage image) {
+        return Stream.ofNullable(image.topic(TopicPlanner.COORDINATOR_TOPIC))
+                .flatMap(topic -> topic.partitions().stream())
+                .map(uid -> requireNonNull(image.partition(uid)))
+                .filter(shard -> shard.leader() == null || image.inSync(shard).size() < image.minInsyncReplicas(shard))
+                .map(shard -> shard.id().index())
+                .findFirst();
     }
 
     void add(LogName log, String cause) {
@@ -59,8 +77,12 @@ final class HeldLogs {
 
     /** Resets the held logs to the last cut. Call it before the logs are read, and again afterwards. */
     void apply() {
-        transactional = content.transactionalTopics();
-        holdsTransactions = unreadable.keySet().stream().anyMatch(log -> transactional.contains(log.topicId()));
+        Set<UUID> seen = content.transactionalTopics(_ -> false);
+        holdsTransactions = unavailableCoordinator.isPresent()
+                || unreadable.keySet().stream()
+                        .map(LogName::topicId)
+                        .anyMatch(topic -> seen.contains(topic) || !plainTopics.contains(topic));
+        transactional = holdsTransactions ? content.transactionalTopics(topic -> !plainTopics.contains(topic)) : seen;
         for (TopicShape topic : topics) {
             boolean held = holdsTransactions && transactional.contains(topic.id());
             for (LogName log : topic.logs()) {
@@ -106,7 +128,7 @@ final class HeldLogs {
 
     /** Returns the positions that match the held logs. */
     ReaderPositions positions(ReaderPositions current) {
-        if (behind.isEmpty()) {
+        if (behind.isEmpty() && !holdsTransactions) {
             return current;
         }
         ReaderPositions earlier = earlierPositions();
@@ -163,8 +185,14 @@ final class HeldLogs {
         return new QueueCopy(queue.settings(), starts, states);
     }
 
-    /** For the cluster's health; empty if no log is held. */
+    /** For the cluster's health; empty if nothing is held. */
     Optional<String> summary() {
+        return summaryOfLogs()
+                .or(() -> unavailableCoordinator.map(index -> "all transactions, offsets and queues are behind, because"
+                        + " coordinator partition " + index + " has no leader, or cannot commit its records"));
+    }
+
+    private Optional<String> summaryOfLogs() {
         Comparator<LogName> urgency = Comparator.comparing((LogName log) -> !transactional.contains(log.topicId()))
                 .thenComparing(log -> requireNonNull(behind.get(log)))
                 .thenComparing(LogName::toString);

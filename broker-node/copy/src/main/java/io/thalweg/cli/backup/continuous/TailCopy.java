@@ -79,6 +79,7 @@ final class TailCopy {
     private @Nullable Partition held;
 
     private boolean sawTransaction;
+    private boolean mayHideTransaction;
 
     TailCopy(LogName name, TailReader reader, TailStore store, LongSupplier monotonicMillis) {
         this.name = name;
@@ -90,6 +91,7 @@ final class TailCopy {
 
     void resume(Manifest.Log log, StoredCut cut) {
         confirm(cut.catalog().image());
+        root = requireNonNull(partitionIn(cut.catalog().image())).tier();
         StoredCut.Tail tail = requireNonNull(cut.tails().get(name));
         tail.pieces().forEach(pieces::put);
         tail.runs().forEach(pieces::put);
@@ -158,6 +160,21 @@ final class TailCopy {
         return sawTransaction;
     }
 
+    /** Whether the copy has gained batches since the last commit that were uploaded with markers, or cleaned. */
+    boolean mayHideTransaction() {
+        return mayHideTransaction;
+    }
+
+    void committed() {
+        mayHideTransaction = false;
+    }
+
+    /** Each marker takes an offset, and is no record. */
+    private static long offsetsWithoutRecords(TierRoot tier) {
+        return tier.endOffset()
+                - (tier.last() == null ? 0 : tier.last().totals().recordsEnd());
+    }
+
     /** @param beforeMillis a monotonic time before the request of the cut, which was made after the image was read */
     void begin(ClusterImage image, TopicShape topic, ClusterCut cut, long beforeMillis) {
         held = null;
@@ -177,6 +194,7 @@ final class TailCopy {
     }
 
     private void startAbove(TierRoot tier, ClusterCut cut) {
+        mayHideTransaction |= tier.endOffset() > next && offsetsWithoutRecords(tier) != offsetsWithoutRecords(root);
         root = tier;
         start = Math.max(logStart, tier.endOffset());
         pieces.remove(0, start);
@@ -324,6 +342,7 @@ final class TailCopy {
                         each.batch().offset(), each.batch().nextOffset(), each.producerId(), each.transactionNumber()));
             }
         }
+        mayHideTransaction |= content.compactedEnd() > next;
         next = content.to();
         return StepResult.ADVANCED;
     }

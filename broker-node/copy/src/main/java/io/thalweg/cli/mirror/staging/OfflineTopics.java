@@ -59,7 +59,8 @@ public final class OfflineTopics {
      * Removes the topics from a partial cut that lack one of these logs. Fails with a transient error if the cut must
      * wait for them.
      *
-     * @param transactional whether a topic has had transactions. The other topics would get parts of them
+     * @param transactional whether the mirror has seen transactions in a topic. The cut waits for such a topic, and for
+     *     any that the source does not know to be without them, because the other topics would get parts of them
      */
     public Cut narrow(Cut cut, Collection<LogName> logs, Predicate<String> transactional) {
         ClusterCut decided = requireNonNull(cut.transactions());
@@ -69,11 +70,13 @@ public final class OfflineTopics {
                                 .equals(decided.topics().get(log.partition().topic())))
                 .map(log -> log.partition().topic())
                 .collect(Collectors.toCollection(TreeSet::new));
-        offline.stream().filter(transactional).findFirst().ifPresent(topic -> {
+        Predicate<String> plain =
+                topic -> decided.plainTopics().contains(decided.topics().get(topic));
+        offline.stream().filter(transactional.or(plain.negate())).findFirst().ifPresent(topic -> {
             throw RetryNotes.Side.SOURCE.failure(
                     ErrorReason.TIMED_OUT,
                     "topic " + topic + " has an unavailable partition, and the next cut waits for it to keep its"
-                            + " transactions whole; to continue without it, skip it with --exclude");
+                            + " possible transactions whole; to continue without it, skip it with --exclude");
         });
         if (!omit(offline, cut.requestedMillis())) {
             throw RetryNotes.Side.SOURCE.failure(
@@ -88,6 +91,7 @@ public final class OfflineTopics {
                         decided.topics(),
                         available,
                         decided.firstExcluded(),
-                        decided.positions()));
+                        decided.positions(),
+                        decided.plainTopics()));
     }
 }

@@ -18,6 +18,7 @@ import java.util.Random;
 import java.util.function.ToLongFunction;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.CsvSource;
 import org.junit.jupiter.params.provider.ValueSource;
 
 /** Unavailable partitions, excluded topics, lost objects, and clusters that lose records. */
@@ -150,21 +151,53 @@ final class DisasterRulesTest {
                 .contains("2 of 3", "transactions", "Deletions in the bucket wait", "partition invoices/0: ");
     }
 
-    @Test
-    void shouldNameTheCutThatCannotHaveAPartOfATopicsFirstTransaction() throws InterruptedException {
-        commit("orders");
+    @ParameterizedTest
+    @CsvSource({"true,false", "true,true", "false,false", "false,true"})
+    void shouldNotSplitTheFirstTransactionOfATopic(boolean knowsPlainTopics, boolean uploaded)
+            throws InterruptedException {
+        cluster.knowsPlainTopics = knowsPlainTopics;
         cycle(1);
-        Instant whole = cluster.newest().manifest().began();
-        commit("orders", "scratch");
-        cluster.offline.add(log("scratch").name);
+        commit("orders", "invoices");
+        append("scratch");
+        cluster.offline.add(log("invoices").name);
+        if (uploaded) {
+            cluster.upload(log("orders"));
+        }
 
         cycle(3);
 
-        assertThat(notes()).singleElement().asString().contains("cannot rule out", "--as-of " + whole);
-        StoredCut cut =
-                cluster.cuts.read(StoredCuts.asOf(cluster.cuts.ids(), whole).orElseThrow());
-        assertThat(restored(cut, "orders")).hasSize(1);
-        assertThat(restored(cut, "scratch")).isEmpty();
+        assertThat(restored("orders")).isEmpty();
+        assertThat(restored("invoices")).isEmpty();
+        assertThat(offset("scratch")).isZero();
+        assertThat(restored("scratch")).hasSize(1);
+
+        cluster.offline.clear();
+        cycle(1);
+        assertThat(restored("orders")).hasSize(1);
+        assertThat(restored("invoices")).hasSize(1);
+    }
+
+    @Test
+    void shouldHoldOnlyTransactionsAndOffsetsWithoutACoordinator() throws InterruptedException {
+        commit("orders");
+        cycle(1);
+        commit("orders", "invoices");
+        append("scratch");
+        cluster.setCoordinatorLost(true);
+
+        cycle(3);
+
+        assertThat(restored("scratch")).hasSize(1);
+        assertThat(restored("orders")).hasSize(1);
+        assertThat(restored("invoices")).isEmpty();
+        assertThat(offset("orders")).isEqualTo(ModelLog.BATCH_OFFSETS);
+        assertThat(cluster.newest().manifest().queues()).containsOnlyKeys("jobs");
+        assertThat(health().warning().orElseThrow()).contains("coordinator partition 0");
+
+        cluster.setCoordinatorLost(false);
+        cycle(1);
+        assertThat(restored("invoices")).hasSize(1);
+        assertThat(health().warning()).isEmpty();
     }
 
     @Test

@@ -51,6 +51,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerRegistration;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Recovery;
@@ -110,6 +111,11 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
 
     /** Only reads of these logs fail. */
     final Set<LogName> unreadable = new HashSet<>();
+
+    /** False below the feature level at which the coordinators store the topics with transactions. */
+    boolean knowsPlainTopics = true;
+
+    private boolean coordinatorLost;
 
     long enabledMillis;
 
@@ -340,6 +346,7 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
     @Override
     public Map<String, QueueCopy> queues(List<TopicShape> topics, Consumer<QueueState> onState) {
         call();
+        requireCoordinator();
         exported.forEach(onState);
         return Map.of("jobs", new QueueCopy(Map.of("schedule", "none"), Map.of(), Map.of()));
     }
@@ -354,10 +361,20 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
 
     @Override
     public Cut partialCut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues) {
+        requireCoordinator();
+        return takeCut(request, topics, queues);
+    }
+
+    private Cut takeCut(Cut request, List<TopicShape> topics, Map<String, QueueCopy> queues) {
         call();
         Map<String, UUID> requested = TopicShape.ids(topics);
         var cut = new ClusterCut(
-                ++nowMillis, new HashMap<>(), new HashMap<>(), new HashMap<>(), Map.of("g", new HashMap<>()));
+                ++nowMillis,
+                new HashMap<>(),
+                new HashMap<>(),
+                new HashMap<>(),
+                Map.of("g", new HashMap<>()),
+                plainTopics());
         open.forEach(transaction -> cut.firstExcluded().put(transaction.producerId, 1L));
         logs.forEach((name, log) -> {
             cut.topics().put(name.partition().topic(), name.topicId());
@@ -370,6 +387,42 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         cut.logs().keySet().removeAll(offline);
         onCut.accept(cut);
         return request.with(new ReaderPositions(cut.positions(), queues, GroupSettings.NONE), cut);
+    }
+
+    private Set<UUID> plainTopics() {
+        Set<UUID> plain = new HashSet<>();
+        logs.keySet().stream().filter(_ -> knowsPlainTopics).forEach(log -> plain.add(log.topicId()));
+        logs.values().stream().filter(log -> log.hadTransaction).forEach(log -> plain.remove(log.name.topicId()));
+        return plain;
+    }
+
+    @Override
+    public Cut cutOfLogs(Cut request, List<TopicShape> topics) {
+        ClusterCut cut = takeCut(request, topics, Map.of()).decided();
+        return request.with(
+                ReaderPositions.NONE,
+                new ClusterCut(cut.timeMillis(), cut.topics(), cut.logs(), cut.firstExcluded(), Map.of()));
+    }
+
+    /** Adds a coordinator partition whose only replica is out of sync, or returns that replica. */
+    void setCoordinatorLost(boolean lost) {
+        coordinatorLost = lost;
+        var id = new TopicId(new UUID(8, 8));
+        if (lost) {
+            apply(new Command.CreateTopic(
+                    id, "__coordinator", true, Map.of("min.insync.replicas", "1"), List.of(List.of(SELF))));
+        }
+        Partition old = requireNonNull(image.partition(new PartitionId(id, 0)));
+        List<Holder> holders = List.of(lost ? new Holder(SELF, BrokerEpoch.NONE) : identity.asHolder());
+        edit(edit -> edit.replace(
+                old,
+                old.withRecovery(SELF, holders, new Recovery(edit.index(), SELF, true, "", List.of()), edit.index())));
+    }
+
+    private void requireCoordinator() {
+        if (coordinatorLost) {
+            throw ThalwegException.of(ErrorReason.OFFSET_NOT_YET_AVAILABLE, "simulated loss of a coordinator");
+        }
     }
 
     @Override

@@ -83,6 +83,8 @@ final class ModelLog {
     long start;
     long end;
 
+    boolean hadTransaction;
+
     private final NavigableMap<Long, Appended> history = new TreeMap<>();
     private final NavigableMap<Long, Appended> present = new TreeMap<>();
     private final Map<Long, Long> firstCleanedMillis = new HashMap<>();
@@ -102,6 +104,7 @@ final class ModelLog {
 
     void append(long key, long value, @Nullable Transaction transaction) {
         var appended = new Appended(new Row(end, key, value), epoch, transaction);
+        hadTransaction |= transaction != null;
         history.put(end, appended);
         present.put(end, appended);
         end += BATCH_OFFSETS;

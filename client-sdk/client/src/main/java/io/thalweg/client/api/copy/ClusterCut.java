@@ -3,6 +3,7 @@ package io.thalweg.client.api.copy;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.Map;
+import java.util.Set;
 import java.util.UUID;
 
 /**
@@ -16,13 +17,26 @@ import java.util.UUID;
  * @param firstExcluded by producer id, the number from which its transactions are outside the cut
  * @param positions by group, the committed offsets in the requested topics. Groups without such offsets, and groups
  *     that the caller may not describe, are absent
+ * @param plainTopics the ids of requested topics that no transaction has written to, except before the cluster reached
+ *     feature level 7. A log that a partial cut omits may have a part of a transaction, unless its topic is among these
  */
 public record ClusterCut(
         long timeMillis,
         Map<String, UUID> topics,
         Map<LogName, Log> logs,
         Map<Long, Long> firstExcluded,
-        Map<String, Map<TopicPartition, CommittedOffset>> positions) {
+        Map<String, Map<TopicPartition, CommittedOffset>> positions,
+        Set<UUID> plainTopics) {
+    /** A cut that knows no topic to be without transactions. */
+    public ClusterCut(
+            long timeMillis,
+            Map<String, UUID> topics,
+            Map<LogName, Log> logs,
+            Map<Long, Long> firstExcluded,
+            Map<String, Map<TopicPartition, CommittedOffset>> positions) {
+        this(timeMillis, topics, logs, firstExcluded, positions, Set.of());
+    }
+
     /**
      * One partition of a cut.
      *

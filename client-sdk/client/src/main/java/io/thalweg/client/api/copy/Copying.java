@@ -40,6 +40,14 @@ public interface Copying extends StoredLogs {
     }
 
     /**
+     * As {@link #partialCut}, but needs no coordinator. The cut may lack all offsets, and may have parts of
+     * transactions, so it is consistent only for logs without transactions.
+     */
+    default Optional<ClusterCut> cutOfLogs(Map<String, UUID> topics) {
+        return partialCut(topics);
+    }
+
+    /**
      * Creates a topic that begins with the tiered records of another topic. Requires the
      * permission to enable tiering. Fails with {@code INVALID_CONFIG}, and creates nothing, if tiering is off or a
      * broker cannot read those records.

@@ -6,6 +6,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ClusterCut;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.client.internal.runtime.port.CopyCalls;
 import io.thalweg.proto.v1.CutLog;
 import io.thalweg.proto.v1.CutOffset;
 import io.thalweg.proto.v1.CutOffsetPage;
@@ -18,10 +19,12 @@ import java.util.HashMap;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
+import java.util.stream.Collectors;
 
 /** One attempt to take a cut: the first call, and one more for each further page of offsets. */
 final class CutCall {
@@ -36,10 +39,11 @@ final class CutCall {
         topics.forEach((name, id) -> names.put(Ids.toBytes(id), name));
     }
 
-    CompletableFuture<ClusterCut> start(boolean partial) {
+    CompletableFuture<ClusterCut> start(CopyCalls.CutScope scope) {
         var request = TakeCutRequest.newBuilder()
                 .addAllTopicIds(names.keySet())
-                .setPartial(partial)
+                .setPartial(scope != CopyCalls.CutScope.COMPLETE)
+                .setLogsOnly(scope == CopyCalls.CutScope.AVAILABLE_LOGS_ONLY)
                 .build();
         return UnaryCall.<TakeCutResponse, TakeCutResponse>start(
                         response -> stub().takeCut(request, response), cut -> cut)
@@ -83,7 +87,8 @@ final class CutCall {
         }
         Map<Long, Long> excluded = new TreeMap<>();
         cut.getExcludedList().forEach(each -> excluded.merge(each.getProducerId(), each.getNumber(), Math::min));
-        return new ClusterCut(cut.getTimeMillis(), topics, logs, excluded, positions);
+        Set<UUID> plain = cut.getPlainTopicIdsList().stream().map(Ids::toId).collect(Collectors.toSet());
+        return new ClusterCut(cut.getTimeMillis(), topics, logs, excluded, positions, plain);
     }
 
     private TopicPartition partition(ByteString topicId, int index) {

@@ -78,8 +78,8 @@ final class GrpcCopyCalls implements CopyCalls {
     }
 
     @Override
-    public CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics, boolean partial) {
-        return new CutCall(channels.to(broker), attemptMillis, topics).start(partial);
+    public CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics, CutScope scope) {
+        return new CutCall(channels.to(broker), attemptMillis, topics).start(scope);
     }
 
     @Override

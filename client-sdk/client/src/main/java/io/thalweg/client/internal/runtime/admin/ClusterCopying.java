@@ -114,16 +114,21 @@ public final class ClusterCopying implements Copying {
 
     @Override
     public Optional<ClusterCut> cut(Map<String, UUID> topics) {
-        return cut(topics, false);
+        return cut(topics, CopyCalls.CutScope.COMPLETE);
     }
 
     @Override
     public Optional<ClusterCut> partialCut(Map<String, UUID> topics) {
-        return cut(topics, true);
+        return cut(topics, CopyCalls.CutScope.AVAILABLE_LOGS);
     }
 
-    private Optional<ClusterCut> cut(Map<String, UUID> topics, boolean partial) {
-        return Optional.of(await(core.onAny(broker -> calls.cut(broker, topics, partial))));
+    @Override
+    public Optional<ClusterCut> cutOfLogs(Map<String, UUID> topics) {
+        return cut(topics, CopyCalls.CutScope.AVAILABLE_LOGS_ONLY);
+    }
+
+    private Optional<ClusterCut> cut(Map<String, UUID> topics, CopyCalls.CutScope scope) {
+        return Optional.of(await(core.onAny(broker -> calls.cut(broker, topics, scope))));
     }
 
     @Override

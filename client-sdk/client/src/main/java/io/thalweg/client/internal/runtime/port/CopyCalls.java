@@ -42,7 +42,14 @@ public interface CopyCalls {
             BrokerAddress leader, LogName log, long offset, long epochBefore, int maxBytes, boolean withOpen);
 
     /** Takes a cut, and reads all pages of its offsets. */
-    CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics, boolean partial);
+    CompletableFuture<ClusterCut> cut(BrokerAddress broker, Map<String, UUID> topics, CutScope scope);
+
+    /** What a cut needs of the cluster. */
+    enum CutScope {
+        COMPLETE,
+        AVAILABLE_LOGS,
+        AVAILABLE_LOGS_ONLY
+    }
 
     /** A fetch that may wait; tells whether it has found a batch. */
     CompletableFuture<Boolean> awaitCommit(BrokerAddress leader, LogName log, long offset, long waitMillis);
