@@ -163,8 +163,11 @@ public record TierGarbage(
 
     private boolean isGarbage(TierLog log, String key, TierKeys.SegmentName name) {
         TierRoot root = log.root();
-        if (name.version() > root.version() || (name.isProducers() && name.baseOffset() >= root.endOffset())) {
+        if (name.version() > root.version()) {
             return false;
+        }
+        if (name.isProducers()) {
+            return name.baseOffset() < root.endOffset();
         }
         try {
             return name.baseOffset() < root.startOffset()

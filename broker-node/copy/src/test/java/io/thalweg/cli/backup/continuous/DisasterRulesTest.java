@@ -161,6 +161,8 @@ final class DisasterRulesTest {
         append("scratch");
         cluster.offline.add(log("invoices").name);
         if (uploaded) {
+            // The marker of the transaction.
+            log("orders").append(0, 0, null);
             cluster.upload(log("orders"));
         }
 
