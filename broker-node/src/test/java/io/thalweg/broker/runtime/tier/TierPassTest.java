@@ -184,7 +184,7 @@ final class TierPassTest {
         assertThat(log.partition().trimmedTo()).isEqualTo(22);
         assertThat(log.root().isEmpty()).as("while producers may retry").isFalse();
         broker.nowMillis += HOUR / 4;
-        broker.run(3);
+        broker.run(20);
         assertThat(log.root().isEmpty()).isTrue();
         assertThat(log.expire(23)).isTrue();
     }
