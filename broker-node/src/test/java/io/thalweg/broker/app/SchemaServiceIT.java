@@ -71,6 +71,15 @@ final class SchemaServiceIT {
     }
 
     @Test
+    void shouldCompareWithAllVersionsByDefault() {
+        admin.register("replayed", avro("R", "price:int"));
+        admin.register("replayed", avro("R"));
+
+        assertThat(outcome(() -> admin.register("replayed", avro("R", "price:boolean?"))))
+                .isEqualTo("409");
+    }
+
+    @Test
     void shouldNameTheFieldOfAnIncompatibleSchema() {
         admin.register("staff", avro("Employee"));
 

@@ -105,7 +105,7 @@ final class ChangeSchemasHandler {
         }
         Subject subject = base.subject(name);
         boolean comparedVersions = change.checked() != SchemaConfig.Compatibility.NONE;
-        if (change.checked() != base.compatibility(name)
+        if (change.checked() != base.loggedCompatibility(name)
                 || (comparedVersions && subject.revision() != change.revision())) {
             return stale(name);
         }

@@ -148,8 +148,14 @@ public final class SchemaImage {
         return subject == null ? new Subject(name, SchemaConfig.UNSET, 0, 0) : subject;
     }
 
-    /** The level that applies to the subject. */
+    /** The level that applies to the subject. The default is transitive, as a new group reads old records. */
     public SchemaConfig.Compatibility compatibility(String subject) {
+        return Objects.requireNonNullElse(
+                inherited(subject).compatibility(), SchemaConfig.Compatibility.BACKWARD_TRANSITIVE);
+    }
+
+    /** The level by which a registration proves that the setting is unchanged. The log has BACKWARD for "unset". */
+    public SchemaConfig.Compatibility loggedCompatibility(String subject) {
         return Objects.requireNonNullElse(inherited(subject).compatibility(), SchemaConfig.Compatibility.BACKWARD);
     }
 

@@ -63,7 +63,7 @@ public final class SchemaFixture {
 
     static SchemaChange register(SchemaImage image, String subject, StoredSchema schema) {
         return new SchemaChange.Register(
-                subject, image.subject(subject).revision(), image.compatibility(subject), schema);
+                subject, image.subject(subject).revision(), image.loggedCompatibility(subject), schema);
     }
 
     /** Few names and numbers, so that changes meet each other. */
@@ -90,7 +90,7 @@ public final class SchemaFixture {
             case 2, 3, 4, 5 ->
                 new SchemaChange.Delete(
                         subject, revision, random.nextBoolean() ? 0 : version.number(), random.nextBoolean());
-            default -> new SchemaChange.Register(subject, revision, image.compatibility(subject), schema);
+            default -> new SchemaChange.Register(subject, revision, image.loggedCompatibility(subject), schema);
         };
     }
 

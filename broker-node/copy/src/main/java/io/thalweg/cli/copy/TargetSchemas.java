@@ -305,7 +305,7 @@ public final class TargetSchemas {
     }
 
     private static Compatibility level(SubjectSummary global) {
-        return requireNonNullElse(global.compatibility(), Compatibility.BACKWARD);
+        return requireNonNullElse(global.compatibility(), Compatibility.BACKWARD_TRANSITIVE);
     }
 
     /** An import can only set levels. */

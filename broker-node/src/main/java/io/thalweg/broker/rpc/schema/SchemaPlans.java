@@ -86,7 +86,7 @@ final class SchemaPlans {
                             .formatted(name, level, String.join("; ", problems)));
         }
         return new Plan<>(
-                new SchemaChange.Register(name, subject.revision(), level, schema),
+                new SchemaChange.Register(name, subject.revision(), image.loggedCompatibility(name), schema),
                 after -> added(after, after.find(name, schema.hash()).orElse(null)));
     }
 

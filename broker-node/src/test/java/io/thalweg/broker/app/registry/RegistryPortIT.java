@@ -365,12 +365,12 @@ final class RegistryPortIT {
 
     @Test
     void shouldNameTheLevelDifferentlyInGetAndPut() {
-        http.send("GET /config").is("{'compatibilityLevel':'BACKWARD'}");
+        http.send("GET /config").is("{'compatibilityLevel':'BACKWARD_TRANSITIVE'}");
         http.send("PUT /config/level", "{'compatibility':'FULL'}").is("{'compatibility':'FULL'}");
         other.send("GET /config/level").is("{'compatibilityLevel':'FULL'}");
         http.send("DELETE /config/level").is("{'compatibilityLevel':'FULL'}");
         other.send("GET /config/level").fails(40408, "level");
-        other.send("GET /config/level?defaultToGlobal=true").is("{'compatibilityLevel':'BACKWARD'}");
+        other.send("GET /config/level?defaultToGlobal=true").is("{'compatibilityLevel':'BACKWARD_TRANSITIVE'}");
     }
 
     @Test

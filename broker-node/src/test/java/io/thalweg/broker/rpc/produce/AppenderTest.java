@@ -341,7 +341,7 @@ final class AppenderTest {
         long revision = schemas.subject(subject).revision();
         publish(
                 view.image(),
-                new SchemaChange.Register(subject, revision, schemas.compatibility(subject), schema).command());
+                new SchemaChange.Register(subject, revision, schemas.loggedCompatibility(subject), schema).command());
     }
 
     private void publish(ClusterImage image, Command command) {

@@ -220,7 +220,7 @@ final class ModelCluster implements BackedUpCluster, BackupHost {
         String subject = "s" + ++schemas;
         var hash = new UUID(5, schemas);
         var schema = new StoredSchema(SchemaType.AVRO, CompressedText.of(subject), List.of(), hash, hash, 0);
-        apply(new SchemaChange.Register(subject, 0, image.schemas().compatibility(subject), schema).command());
+        apply(new SchemaChange.Register(subject, 0, image.schemas().loggedCompatibility(subject), schema).command());
     }
 
     private Partition partition(ModelLog log) {
