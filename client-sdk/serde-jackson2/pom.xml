@@ -110,7 +110,7 @@
                       <replaceregex pattern="Value(Des|S)erializerModifier" replace="Bean\1erializerModifier" flags="g"/>
                       <replaceregex pattern="Value(Des|S)erializer" replace="Json\1erializer" flags="g"/>
                       <!-- The exceptions of Jackson 2 are checked. -->
-                      <replaceregex pattern="(Json(Generator|Parser) json, .*\)|(nextToken|getValueAsLong|isLossless)\(.*\)) \{$"
+                      <replaceregex pattern="(Json(Generator|Parser) json, .*\)|losesDigits\(JsonParser json\)|(nextToken|getValueAsLong|getNumberTypeFP|getNumberValue|isLossless)\(.*\)) \{$"
                                     replace="\1 throws java.io.IOException {"/>
                     </tokenfilter>
                   </filterchain>

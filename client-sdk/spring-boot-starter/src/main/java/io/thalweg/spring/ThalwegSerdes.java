@@ -30,7 +30,10 @@ public final class ThalwegSerdes {
     private final Map<ResolvableType, Serde<?>> known = new LinkedHashMap<>();
     private final Function<Type, Serde<?>> others;
     private final Serializer<Object> values = byClass(this::of);
-    private final Serializer<Object> keys = byClass(this::ofKey);
+    private final Serializer<Object> keys = byClass(type -> {
+        Serde<Object> serde = ofKey(type);
+        return (topic, key) -> serde.serializeKey(topic, key);
+    });
     private final Serializer<Object> headers = byClass(type -> {
         Serde<Object> serde = of(type);
         return serde instanceof RegistrySerde<Object> registered ? registered.plain() : serde;
@@ -79,8 +82,8 @@ public final class ThalwegSerdes {
         return headers;
     }
 
-    private static Serializer<Object> byClass(Function<Type, Serde<Object>> serdes) {
-        Map<Type, Serde<Object>> byType = new ConcurrentHashMap<>();
+    private static Serializer<Object> byClass(Function<Type, Serializer<Object>> serdes) {
+        Map<Type, Serializer<Object>> byType = new ConcurrentHashMap<>();
         return (topic, value) ->
                 byType.computeIfAbsent(RuntimeTypes.of(value), serdes).serialize(topic, value);
     }

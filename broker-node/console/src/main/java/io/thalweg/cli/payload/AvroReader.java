@@ -156,9 +156,6 @@ final class AvroReader {
                 && !UUID.matcher(text).matches()) {
             throw new IllegalArgumentException("it must have 8-4-4-4-12 hexadecimal digits");
         }
-        if (text.codePoints().anyMatch(point -> Character.getType(point) == Character.SURROGATE)) {
-            throw new IllegalArgumentException("it has an unpaired surrogate");
-        }
         return text;
     }
 

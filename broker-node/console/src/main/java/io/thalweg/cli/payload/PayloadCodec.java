@@ -16,6 +16,7 @@ import io.thalweg.client.api.schema.SchemaDefinition;
 import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaType;
 import io.thalweg.client.api.schema.SchemaVersion;
+import io.thalweg.client.api.serde.Serdes;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
 import java.io.OutputStream;
@@ -168,7 +169,9 @@ public final class PayloadCodec {
         };
         out.writeBytes(ByteBuffer.allocate(HEADER_BYTES).putInt(1, id).array());
         try {
-            body.write(ExactJson.parse(json), out, budget);
+            JsonNode document = ExactJson.parse(json);
+            Serdes.string().serialize("", document.toString()); // Rejects an unpaired surrogate.
+            body.write(document, out, budget);
         } catch (IOException | SchemaException e) {
             throw new IllegalArgumentException(e.getMessage(), e);
         }

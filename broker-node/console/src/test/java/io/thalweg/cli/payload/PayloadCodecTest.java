@@ -161,6 +161,8 @@ final class PayloadCodecTest {
                 .hasMessageContaining("8-4-4-4-12");
         assertThatThrownBy(() -> encode(codec(SchemaType.AVRO, "\"string\"", null), "\"\\ud800\""))
                 .hasMessageContaining("surrogate");
+        assertThatThrownBy(() -> encode(codec(SchemaType.PROTOBUF, PROTOBUF, "B.C"), "{\"text\":\"\\ud800\"}"))
+                .hasMessageContaining("surrogate");
     }
 
     @Test

@@ -1,5 +1,7 @@
 package io.thalweg.client.api;
 
+import io.thalweg.client.api.serde.Serdes;
+import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.Arrays;
 import java.util.Objects;
@@ -33,8 +35,21 @@ public final class Header {
         return value;
     }
 
-    /** Returns the value decoded as UTF-8. */
+    /**
+     * Returns the value decoded as UTF-8.
+     *
+     * @throws IllegalArgumentException if the value is not valid UTF-8
+     */
     public String text() {
+        try {
+            return Serdes.string().deserialize("", ByteBuffer.wrap(value));
+        } catch (IllegalArgumentException e) {
+            throw new IllegalArgumentException("the header " + name + " is not valid UTF-8; read its bytes", e);
+        }
+    }
+
+    /** Like {@link #text}, but replaces malformed bytes with U+FFFD. */
+    public String lenientText() {
         return new String(value, StandardCharsets.UTF_8);
     }
 
@@ -50,6 +65,6 @@ public final class Header {
 
     @Override
     public String toString() {
-        return name + "=" + (Objects.isNull(value) ? "null" : text());
+        return name + "=" + (Objects.isNull(value) ? "null" : lenientText());
     }
 }

@@ -1,6 +1,6 @@
 package io.thalweg.client.api;
 
-import java.nio.charset.StandardCharsets;
+import io.thalweg.client.api.serde.Serdes;
 import java.util.ArrayList;
 import java.util.Iterator;
 import java.util.List;
@@ -33,10 +33,14 @@ public final class Headers implements Iterable<Header> {
         return new Headers(List.copyOf(more));
     }
 
-    /** Returns a copy with this header appended. The value is encoded as UTF-8. */
+    /**
+     * Returns a copy with this header appended. The value is encoded as UTF-8.
+     *
+     * @throws IllegalArgumentException if the value has an unpaired surrogate
+     */
     public Headers with(String name, String value) {
         Objects.requireNonNull(value, () -> "the value of header " + name + " must not be null");
-        return with(name, value.getBytes(StandardCharsets.UTF_8));
+        return with(name, Serdes.string().serialize("", value));
     }
 
     /** Returns a copy without the headers that have this name. */

@@ -147,7 +147,7 @@ public final class OpenTelemetryTracing implements Interceptor {
         @Override
         public @Nullable String get(@Nullable Headers headers, String name) {
             Header header = headers == null ? null : headers.last(name);
-            return header == null ? null : header.text();
+            return header == null ? null : header.lenientText();
         }
     }
 }

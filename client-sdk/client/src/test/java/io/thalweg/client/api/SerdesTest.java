@@ -3,8 +3,10 @@ package io.thalweg.client.api;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serde;
 import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.client.testing.FakeProducer;
 import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.UUID;
@@ -50,14 +52,33 @@ final class SerdesTest {
     }
 
     @Test
-    void shouldRejectMalformedUtf8OnlyIfStrict() {
+    void shouldRejectMalformedUtf8UnlessLenient() {
         byte[] malformed = {'a', (byte) 0xff};
         String replaced = "a" + Character.toString(0xFFFD);
 
-        assertThat(Serdes.string().deserialize("t", ByteBuffer.wrap(malformed))).isEqualTo(replaced);
-        assertThat(there(Serdes.strictString(), replaced)).isEqualTo(replaced);
-        assertThatThrownBy(() -> Serdes.strictString().deserialize("t", ByteBuffer.wrap(malformed)))
+        assertThat(Serdes.lenientString().deserialize("t", ByteBuffer.wrap(malformed)))
+                .isEqualTo(replaced);
+        assertThat(there(Serdes.string(), replaced)).isEqualTo(replaced);
+        assertThatThrownBy(() -> Serdes.string().deserialize("t", ByteBuffer.wrap(malformed)))
                 .hasMessageContaining("not valid UTF-8");
+        assertThatThrownBy(() -> Serdes.string()
+                        .deserialize("t", ByteBuffer.wrap(malformed).asReadOnlyBuffer()))
+                .hasMessageContaining("not valid UTF-8");
+    }
+
+    @Test
+    void shouldReplaceNothingInAHeader() {
+        Header latin1 = new Header("name", new byte[] {'M', (byte) 0xfc});
+        String halfAPair = Character.toString(0xD83D);
+        var producer = FakeProducer.of(Serdes.string(), Serdes.string());
+
+        assertThatThrownBy(latin1::text).hasMessageContaining("header name is not valid UTF-8");
+        assertThat(latin1.lenientText()).isEqualTo("M" + Character.toString(0xFFFD));
+        assertThatThrownBy(() -> Headers.empty().with("name", halfAPair)).hasMessageContaining("unpaired surrogate");
+        assertThatThrownBy(() ->
+                        producer.sendAndWait(ProducerRecord.of("t", "k", "v").header(halfAPair, "a")))
+                .isInstanceOf(DataException.class)
+                .hasMessageContaining("unpaired surrogate");
     }
 
     @Test

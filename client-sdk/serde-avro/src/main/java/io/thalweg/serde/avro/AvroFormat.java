@@ -162,12 +162,12 @@ final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
     @Override
     public Deserializer<T> plainReader(Supplier<List<ResolvedSchema>> versions) {
         long own = SchemaNormalization.parsingFingerprint64(schema);
-        return plain.alsoReading(
-                fingerprint -> fingerprint == own ? schema : withFingerprint(versions.get(), fingerprint));
+        return plain.withLookup(
+                fingerprint -> fingerprint == own ? List.of() : withFingerprint(versions.get(), fingerprint));
     }
 
     /** Versions that differ only in logical types share a fingerprint, and any of them may have written a value. */
-    private Schema withFingerprint(List<ResolvedSchema> versions, long fingerprint) {
+    private static List<Schema> withFingerprint(List<ResolvedSchema> versions, long fingerprint) {
         List<Schema> found = versions.stream()
                 .map(AvroFormat::parse)
                 .filter(version -> SchemaNormalization.parsingFingerprint64(version) == fingerprint)
@@ -176,7 +176,6 @@ final class AvroFormat<T extends IndexedRecord> implements SchemaFormat<T> {
             throw new IllegalArgumentException("no version of the subject has the fingerprint " + fingerprint
                     + "; register the writer's schema, or give it to alsoReading");
         }
-        found.forEach(version -> LogicalTypeCheck.require(schema, version));
-        return found.get(0);
+        return found;
     }
 }

@@ -1,5 +1,7 @@
 package io.thalweg.serde.avro;
 
+import static io.thalweg.serde.avro.LogicalTypeCheck.UNITS_BYTES;
+
 import io.thalweg.client.api.schema.RegistrySerde;
 import io.thalweg.client.api.schema.SchemaReference;
 import io.thalweg.client.api.schema.SchemaRegistry;
@@ -9,10 +11,13 @@ import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
-import java.util.Objects;
+import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.function.LongFunction;
+import java.util.stream.Stream;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaCompatibility;
 import org.apache.avro.SchemaCompatibility.Incompatibility;
@@ -32,8 +37,8 @@ import org.jspecify.annotations.Nullable;
  * A serde for records of one schema, in Avro's single-object encoding. Each value starts with the fingerprint of its
  * writer schema, so a value of another version is either resolved or rejected. Thread-safe.
  *
- * <p>The fingerprint omits logical types. A version that differs only in those, such as in the scale of a decimal, is
- * detected only if {@code alsoReading} supplies it.
+ * <p>The fingerprint omits logical types, such as the scale of a decimal. If the schema has any, a value therefore ends
+ * with their checksum, which Avro's own decoder ignores. A key has no checksum, because its bytes are its identity.
  *
  * @param <T> type of the records
  */
@@ -42,17 +47,23 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
     private static final int HEADER_BYTES = Short.BYTES + Long.BYTES;
 
     private final Map<Long, Schema> versions = new ConcurrentHashMap<>();
+    private final Set<Variant> variants = ConcurrentHashMap.newKeySet();
     private final GenericData model;
     private final Schema schema;
     private final long ownFingerprint;
-    private final SchemaStore writers;
+    private final byte[] units;
+    private final LongFunction<List<Schema>> writers;
     private final BinaryMessageEncoder<T> encoder;
     private final BinaryMessageDecoder<T> decoder;
 
-    private AvroSerde(GenericData model, Schema schema, SchemaStore writers) {
+    /** A version with the checksum of its logical types. */
+    private record Variant(long fingerprint, int units) {}
+
+    private AvroSerde(GenericData model, Schema schema, LongFunction<List<Schema>> writers) {
         this.model = model;
         this.schema = schema;
         this.writers = writers;
+        this.units = LogicalTypeCheck.unitsOf(schema);
         this.encoder = new BinaryMessageEncoder<>(model, schema);
         this.decoder = new BinaryMessageDecoder<>(model, schema, versions::get);
         this.ownFingerprint = SchemaNormalization.parsingFingerprint64(schema);
@@ -64,7 +75,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
      */
     public static <T extends SpecificRecord> AvroSerde<T> of(Class<T> type) {
         SpecificData model = SpecificData.getForClass(type);
-        return new AvroSerde<>(model, model.getSchema(type), new SchemaStore.Cache());
+        return new AvroSerde<>(model, model.getSchema(type), fingerprint -> List.of());
     }
 
     /**
@@ -76,7 +87,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
         if (schema.getType() != Schema.Type.RECORD) {
             throw new IllegalArgumentException("the schema " + schema + " is not a record; wrap it in a record");
         }
-        return new AvroSerde<>(GenericData.get(), schema, new SchemaStore.Cache());
+        return new AvroSerde<>(GenericData.get(), schema, fingerprint -> List.of());
     }
 
     /**
@@ -103,9 +114,23 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
 
     /** Returns a serde that looks up unknown writer schemas in this store, such as a schema registry. */
     public AvroSerde<T> alsoReading(SchemaStore store) {
+        return withLookup(fingerprint ->
+                Stream.ofNullable(store.findByFingerprint(fingerprint)).toList());
+    }
+
+    /** Returns a serde that also knows the schemas that this function finds for a fingerprint. */
+    AvroSerde<T> withLookup(LongFunction<List<Schema>> lookup) {
         return new AvroSerde<>(model, schema, fingerprint -> {
-            Schema known = writers.findByFingerprint(fingerprint);
-            return known != null ? known : store.findByFingerprint(fingerprint);
+            List<Schema> known = writers.apply(fingerprint);
+            try {
+                return Stream.concat(known.stream(), lookup.apply(fingerprint).stream())
+                        .toList();
+            } catch (RuntimeException e) {
+                if (known.isEmpty()) {
+                    throw e;
+                }
+                return known;
+            }
         });
     }
 
@@ -126,15 +151,25 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
             throw new IllegalArgumentException("the record's schema differs from that of this serde for "
                     + schema.getFullName() + "; use a serde of " + value.getSchema());
         }
-        IntegerCheck.require(model, schema, value, schema.getName());
+        ValueCheck.require(model, schema, value, schema.getName());
     }
 
     @Override
     public byte[] serialize(String topic, T value) {
+        return encode(value, units);
+    }
+
+    @Override
+    public byte[] serializeKey(String topic, T key) {
+        return encode(key, new byte[0]);
+    }
+
+    private byte[] encode(T value, byte[] suffix) {
         requireWritable(value);
         try {
             var bytes = new ByteArrayOutputStream();
             encoder.encode(value, bytes);
+            bytes.writeBytes(suffix);
             return bytes.toByteArray();
         } catch (IOException e) {
             throw new UncheckedIOException(e.getMessage(), e);
@@ -146,7 +181,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
         // Avro's thread-local stream would hold on to the client's buffer.
         byte[] copy = new byte[data.remaining()];
         data.get(copy);
-        checkLengths(copy);
+        check(copy);
         try {
             return decoder.decode(copy);
         } catch (MissingSchemaException e) {
@@ -157,7 +192,7 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
     }
 
     /** A wrong header or an unknown version is left to the decoder, which names it. */
-    private void checkLengths(byte[] value) {
+    private void check(byte[] value) {
         ByteBuffer header = ByteBuffer.wrap(value).order(ByteOrder.LITTLE_ENDIAN);
         if (value.length < HEADER_BYTES || header.getShort() != MARKER) {
             return;
@@ -165,26 +200,45 @@ public final class AvroSerde<T extends IndexedRecord> implements Serde<T> {
         long fingerprint = header.getLong();
         Schema known = versions.get(fingerprint);
         Schema writer = known != null ? known : lookUp(fingerprint);
-        if (writer != null) {
-            LengthCheck.require(writer, value, HEADER_BYTES);
+        if (writer != null && LengthCheck.require(writer, value, HEADER_BYTES) == UNITS_BYTES && units.length > 0) {
+            requireKnownUnits(fingerprint, Arrays.copyOfRange(value, value.length - UNITS_BYTES, value.length));
         }
+    }
+
+    private void requireKnownUnits(long fingerprint, byte[] written) {
+        Variant variant = new Variant(fingerprint, ByteBuffer.wrap(written).getInt());
+        if (variants.contains(variant)) {
+            return;
+        }
+        Schema writer = candidates(fingerprint).stream()
+                .filter(candidate -> Arrays.equals(LogicalTypeCheck.unitsOf(candidate), written))
+                .findFirst()
+                .orElseThrow(() -> new IllegalArgumentException("the value was written with other logical types, such"
+                        + " as another decimal scale, and could be misread; give the writer's schema to alsoReading"));
+        LogicalTypeCheck.require(schema, writer);
+        variants.add(variant);
     }
 
     private @Nullable Schema lookUp(long fingerprint) {
-        Schema writer = fingerprint == ownFingerprint ? storedOwnVersion() : writers.findByFingerprint(fingerprint);
-        if (writer != null) {
-            LogicalTypeCheck.require(schema, writer);
-            versions.putIfAbsent(fingerprint, writer);
+        List<Schema> found = candidates(fingerprint);
+        if (found.isEmpty()) {
+            return null;
         }
-        return writer;
+        found.forEach(writer -> LogicalTypeCheck.require(schema, writer));
+        versions.putIfAbsent(fingerprint, found.getFirst());
+        return found.getFirst();
     }
 
-    /** The store may have other logical types under the same fingerprint. */
-    private Schema storedOwnVersion() {
+    /** The known schemas with this fingerprint, which may differ in their logical types. */
+    private List<Schema> candidates(long fingerprint) {
+        if (fingerprint != ownFingerprint) {
+            return writers.apply(fingerprint);
+        }
         try {
-            return Objects.requireNonNullElse(writers.findByFingerprint(ownFingerprint), schema);
+            return Stream.concat(writers.apply(fingerprint).stream(), Stream.of(schema))
+                    .toList();
         } catch (RuntimeException e) {
-            return schema; // Values of the serde's own schema stay readable without the store.
+            return List.of(schema); // Values of the serde's own schema stay readable without the store.
         }
     }
 }

@@ -3,9 +3,16 @@ package io.thalweg.serde.avro;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serdes;
+import io.thalweg.client.testing.FakeTopics;
+import java.io.IOException;
 import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.ByteOrder;
+import java.time.Duration;
+import java.util.HexFormat;
 import java.util.List;
 import java.util.Map;
 import java.util.function.Function;
@@ -13,9 +20,12 @@ import org.apache.avro.AvroRuntimeException;
 import org.apache.avro.Schema;
 import org.apache.avro.SchemaBuilder;
 import org.apache.avro.SchemaNormalization;
+import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.GenericRecord;
 import org.apache.avro.generic.GenericRecordBuilder;
 import org.apache.avro.io.BinaryData;
+import org.apache.avro.message.BinaryMessageDecoder;
+import org.apache.avro.message.BinaryMessageEncoder;
 import org.junit.jupiter.api.Test;
 
 final class AvroSerdeTest {
@@ -82,6 +92,61 @@ final class AvroSerdeTest {
             assertThatThrownBy(() -> serde.deserialize("t", ByteBuffer.wrap(value)))
                     .hasMessageContaining("misread");
         }
+    }
+
+    @Test
+    void shouldRejectAChangedLogicalTypeWithoutKnowingTheWriter() {
+        Schema cents = product("old", "['null'," + decimal(9, 2) + "]");
+        byte[] value = AvroSerde.of(cents).serialize("t", price(cents));
+
+        var rescaled = AvroSerde.of(product("old", "['null'," + decimal(9, 4) + "]"));
+        var widened = AvroSerde.of(product("old", "['null'," + decimal(12, 2) + "]"));
+
+        assertThatThrownBy(() -> rescaled.deserialize("t", ByteBuffer.wrap(value)))
+                .hasMessageContaining("other logical types");
+        assertThat(widened.deserialize("t", ByteBuffer.wrap(value)).get("old"))
+                .isEqualTo(price(cents).get("old"));
+    }
+
+    @Test
+    void shouldInteroperateWithAvrosOwnEncodingAndKeepTheBytesOfKeys() throws IOException {
+        Schema cents = product("old", decimal(9, 2));
+        var serde = AvroSerde.of(cents);
+        ByteBuffer standard = new BinaryMessageEncoder<GenericRecord>(GenericData.get(), cents).encode(price(cents));
+        var decoder = new BinaryMessageDecoder<GenericRecord>(GenericData.get(), cents);
+        var topics = new FakeTopics().create("t", 1);
+        topics.producer(serde, serde).sendAndWait(ProducerRecord.of("t", price(cents), price(cents)));
+        var consumer = topics.consumer(Serdes.byteBuffer(), Serdes.bytes());
+        consumer.assign(List.of(new TopicPartition("t", 0)));
+        var stored = consumer.poll(Duration.ZERO).iterator().next();
+
+        assertThat(stored.key()).isEqualTo(standard);
+        assertThat(HexFormat.of().formatHex(stored.value())).endsWith("0407cf62645b50");
+        assertThat(decoder.decode(stored.value())).isEqualTo(price(cents));
+        assertThat(serde.deserialize("t", standard)).isEqualTo(price(cents));
+    }
+
+    private static GenericRecord price(Schema schema) {
+        return new GenericRecordBuilder(schema)
+                .set("old", ByteBuffer.wrap(new byte[] {0x07, (byte) 0xcf}))
+                .build();
+    }
+
+    @Test
+    void shouldReplaceNoCharacter() {
+        Schema schema = product("old", "['null',{'type':'map','values':'string'}]");
+        var serde = AvroSerde.of(schema);
+        Function<Map<String, String>, byte[]> write = map -> serde.serialize(
+                "t", new GenericRecordBuilder(schema).set("old", map).build());
+        String half = Character.toString(0xD83D);
+        byte[] value = write.apply(Map.of("a", "ü" + Character.toString(0x1F600)));
+
+        assertThatThrownBy(() -> write.apply(Map.of("a", half))).hasMessageContaining("unpaired surrogate");
+        assertThatThrownBy(() -> write.apply(Map.of(half, "a"))).hasMessageContaining("unpaired surrogate");
+        assertThat(serde.deserialize("t", ByteBuffer.wrap(value)).toString()).contains("ü");
+        value[value.length - 2] = 'x';
+        assertThatThrownBy(() -> serde.deserialize("t", ByteBuffer.wrap(value)))
+                .hasMessageContaining("not valid UTF-8");
     }
 
     @Test

@@ -60,7 +60,7 @@ public final class Jackson2Serde<T> implements Serde<T> {
     }
 
     private static ObjectMapper restoring(ObjectMapper mapper) {
-        return mapper.copy().registerModule(FieldRestorer.module(mapper.getSerializationConfig()));
+        return mapper.copy().registerModules(NumberCheck.module(), FieldRestorer.module(mapper.getSerializationConfig()));
     }
 
     /**
@@ -93,8 +93,9 @@ public final class Jackson2Serde<T> implements Serde<T> {
     }
 
     /**
-     * Returns a serde that also reads the properties that its mapper writes but cannot set, or rejects their class. It
-     * reads with a copy of the mapper. A serde with the default mapper does this already.
+     * Returns a serde that also reads the properties that its mapper writes but cannot set, or rejects their class, and
+     * that rounds no decimal to an integer or an untyped {@code double}. It reads with a copy of the mapper. A
+     * serde with the default mapper does this already.
      *
      * @throws IllegalStateException if the mapper's class does not support {@link ObjectMapper#copy}
      */
@@ -175,12 +176,12 @@ public final class Jackson2Serde<T> implements Serde<T> {
 
     /** {@code FAIL_ON_TRAILING_TOKENS} would also apply to nested reads, and so reject Kotlin's value classes. */
     private T readWith(ObjectMapper chosen, byte[] bytes, int offset, int length) throws IOException {
-        if (!mapper.equals(DEFAULT)) {
+        if (reader.equals(mapper)) {
             return chosen.readValue(bytes, offset, length, type);
         }
-        try (JsonParser json = chosen.createParser(bytes, offset, length)) {
+        try (JsonParser json = new ExactDecimals(chosen.createParser(bytes, offset, length))) {
             T value = chosen.readValue(json, type);
-            if (json.nextToken() != null) {
+            if (mapper.equals(DEFAULT) && json.nextToken() != null) {
                 throw MismatchedInputException.from(
                         json, type, "Trailing token after the value; write one JSON value per record");
             }

@@ -11,6 +11,7 @@ import java.util.List;
 import java.util.ServiceLoader;
 import org.jspecify.annotations.Nullable;
 import tools.jackson.core.JacksonException;
+import tools.jackson.core.JsonParser;
 import tools.jackson.core.type.TypeReference;
 import tools.jackson.databind.DatabindException;
 import tools.jackson.databind.JacksonModule;
@@ -59,6 +60,7 @@ public final class JsonSerde<T> implements Serde<T> {
 
     private static ObjectMapper restoring(ObjectMapper reader, ObjectMapper writer) {
         return reader.rebuild()
+                .addModule(NumberCheck.module())
                 .addModule(FieldRestorer.module(writer.serializationConfig()))
                 .build();
     }
@@ -104,8 +106,9 @@ public final class JsonSerde<T> implements Serde<T> {
     }
 
     /**
-     * Returns a serde that also reads the properties that its mapper writes but cannot set, or rejects their class. It
-     * reads with a copy of the mapper. A serde with the default mapper does this already.
+     * Returns a serde that also reads the properties that its mapper writes but cannot set, or rejects their class, and
+     * that rounds no decimal to an integer or an untyped {@code double}. It reads with a copy of the mapper. A
+     * serde with the default mapper does this already.
      */
     public JsonSerde<T> restoreFields() {
         return new JsonSerde<>(mapper, restoring(plainReader(), mapper), type, generic);
@@ -151,7 +154,7 @@ public final class JsonSerde<T> implements Serde<T> {
         boolean plainFirst = triesPlainFirst;
         T value = plainFirst ? readPlainly(topic, bytes, offset, length) : null;
         try {
-            return value != null ? value : reader.readValue(bytes, offset, length, type);
+            return value != null ? value : readWith(reader, bytes, offset, length);
         } catch (DatabindException e) {
             value = plainFirst || reader.equals(mapper) ? null : readPlainly(topic, bytes, offset, length);
             if (value == null) {
@@ -165,12 +168,21 @@ public final class JsonSerde<T> implements Serde<T> {
     /** Reads without restoring fields. Returns null if that fails or loses anything. */
     private @Nullable T readPlainly(String topic, byte[] bytes, int offset, int length) {
         try {
-            T value = plainReader().readValue(bytes, offset, length, type);
+            T value = readWith(plainReader(), bytes, offset, length);
             return value != null && LossCheck.isLossless(mapper, bytes, offset, length, serialize(topic, value))
                     ? value
                     : null;
         } catch (JacksonException e) {
             return null;
+        }
+    }
+
+    private T readWith(ObjectMapper chosen, byte[] bytes, int offset, int length) {
+        if (reader.equals(mapper)) {
+            return chosen.readValue(bytes, offset, length, type);
+        }
+        try (JsonParser json = new ExactDecimals(chosen.createParser(bytes, offset, length))) {
+            return chosen.readValue(json, type);
         }
     }
 }

@@ -6,11 +6,14 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import com.fasterxml.jackson.annotation.JsonSubTypes;
 import com.fasterxml.jackson.annotation.JsonTypeInfo;
 import io.thalweg.client.testing.FakeSchemas;
+import java.math.BigDecimal;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.List;
 import org.junit.jupiter.api.Test;
 import tools.jackson.core.type.TypeReference;
+import tools.jackson.databind.JsonNode;
+import tools.jackson.databind.json.JsonMapper;
 
 final class JsonSerdeTest {
     /** A value to carry. */
@@ -82,5 +85,36 @@ final class JsonSerdeTest {
         assertThat(value).containsExactly(0, 0, 0, 0, 1, '7');
         assertThat(numbers.deserialize("counts", ByteBuffer.wrap(value))).isEqualTo(7);
         assertThat(numbers.deserialize("counts", ByteBuffer.wrap(value, 5, 1))).isEqualTo(7);
+    }
+
+    @Test
+    void shouldKeepEveryDigitOfAnUntypedDecimal() {
+        String exact = "1234567890123456.78";
+        ByteBuffer json = StandardCharsets.UTF_8.encode("[19.99," + exact + "]");
+        List<Number> expected = List.of(19.99, new BigDecimal(exact));
+
+        assertThat(JsonSerde.of(Object.class).deserialize("t", json)).isEqualTo(expected);
+        assertThat(JsonSerde.of(Number[].class).deserialize("t", json)).containsExactlyElementsOf(expected);
+        assertThat(JsonSerde.of(JsonNode.class).deserialize("t", json).toString())
+                .isEqualTo("[19.99," + exact + "]");
+    }
+
+    @Test
+    void shouldRoundNoDecimalWithTheMapperOfAFramework() {
+        var restoring = JsonSerde.of(Order.class, JsonMapper.builder().build()).restoreFields();
+        ByteBuffer json = StandardCharsets.UTF_8.encode("{\"id\":\"o\",\"cents\":19.99,\"items\":[]}");
+
+        assertThatThrownBy(() -> restoring.deserialize("orders", json)).hasMessageContaining("lose its fraction");
+    }
+
+    @Test
+    void shouldReplaceNoCharacter() {
+        JsonSerde<String> texts = JsonSerde.of(String.class);
+        for (String text : List.of(Character.toString(0xD83D) + "a", "a" + Character.toString(0xDE00))) {
+            assertThat(texts.deserialize("t", ByteBuffer.wrap(texts.serialize("t", text))))
+                    .isEqualTo(text);
+        }
+        assertThatThrownBy(() -> texts.deserialize("t", ByteBuffer.wrap(new byte[] {'"', (byte) 0xfc, 'l', '"'})))
+                .hasMessageContaining("UTF-8");
     }
 }

@@ -109,6 +109,7 @@ final class ProtobufFormat<T extends MessageLite> implements SchemaFormat<T> {
             } catch (IOException e) {
                 throw new UncheckedIOException(e.getMessage(), e);
             }
+            TextCheck.require(value, bytes, prefix.length);
             return bytes;
         };
     }

@@ -60,7 +60,9 @@ public final class ProtobufSerde<T extends MessageLite> implements Serde<T> {
 
     @Override
     public byte[] serialize(String topic, T value) {
-        return value.toByteArray();
+        byte[] bytes = value.toByteArray();
+        TextCheck.require(value, bytes, 0);
+        return bytes;
     }
 
     @Override

@@ -3,6 +3,7 @@ package io.thalweg.spring.autoconfigure;
 import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
 import io.thalweg.spring.ThalwegHeaders;
 import java.nio.charset.StandardCharsets;
@@ -109,7 +110,7 @@ final class Messages {
             return bytes;
         }
         return BeanUtils.isSimpleValueType(value.getClass()) || value instanceof MimeType
-                ? text(value).getBytes(StandardCharsets.UTF_8)
+                ? Serdes.string().serialize(topic, text(value))
                 : objects.serialize(topic, value);
     }
 

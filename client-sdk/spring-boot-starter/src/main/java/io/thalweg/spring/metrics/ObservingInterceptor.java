@@ -50,7 +50,7 @@ record ObservingInterceptor(ObservationRegistry registry) implements Interceptor
         }
         ReceiverContext<Headers> context = new ReceiverContext<>((headers, name) -> {
             Header header = headers.last(name);
-            return header == null ? null : header.text();
+            return header == null ? null : header.lenientText();
         });
         context.setCarrier(record.headers());
         Observation observation = observation("process", record.topic(), context)

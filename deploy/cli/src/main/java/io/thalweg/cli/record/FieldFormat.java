@@ -124,7 +124,7 @@ public final class FieldFormat {
     private static List<String> topicsOf(String topic, Headers headers) {
         Stream<String> sources = headers.asList().stream()
                 .filter(header -> SOURCE_HEADERS.contains(header.name()))
-                .map(Header::text)
+                .map(Header::lenientText)
                 .distinct()
                 .limit(MAX_SOURCES);
         return Stream.concat(sources, Stream.of(topic)).toList();

@@ -38,7 +38,7 @@ public record ConsumerSettings<K, V>(
     public static boolean isForOtherGroup(String topic, Headers headers, String group) {
         Header mark = headers.last(REDELIVERY);
         return mark != null
-                && mark.text().startsWith(topic + "/")
-                && !mark.text().equals(topic + "/" + group);
+                && mark.lenientText().startsWith(topic + "/")
+                && !mark.lenientText().equals(topic + "/" + group);
     }
 }

@@ -125,13 +125,14 @@ public final class DeadLetter {
             default -> Integer.MAX_VALUE;
         };
         return new Header(
-                header.name(), FailureText.truncate(header.text(), maxChars).getBytes(StandardCharsets.UTF_8));
+                header.name(),
+                FailureText.truncate(header.lenientText(), maxChars).getBytes(StandardCharsets.UTF_8));
     }
 
     /** Returns whether the record is a {@link #redelivery()} addressed to its original topic. */
     public static boolean isRedelivery(ProducerRecord<?, ?> record) {
         Header mark = record.headers().last(REDELIVERY);
-        return mark != null && mark.text().startsWith(record.topic() + "/");
+        return mark != null && mark.lenientText().startsWith(record.topic() + "/");
     }
 
     /** Returns whether the record is a redelivery for a different group, which this group should skip. */
@@ -279,7 +280,7 @@ public final class DeadLetter {
 
     private static String text(Headers headers, String name) {
         Header header = headers.last(PREFIX + name);
-        return header == null ? "" : header.text();
+        return header == null ? "" : header.lenientText();
     }
 
     private static int firstOwnHeader(Headers headers) {

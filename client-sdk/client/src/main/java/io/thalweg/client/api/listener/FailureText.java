@@ -2,6 +2,7 @@ package io.thalweg.client.api.listener;
 
 import java.io.PrintWriter;
 import java.io.StringWriter;
+import java.nio.charset.StandardCharsets;
 import java.util.List;
 import java.util.Objects;
 import java.util.function.Supplier;
@@ -34,7 +35,7 @@ final class FailureText {
     static String trace(Throwable failure, int maxChars) {
         String whole = safely(() -> print(failure), "");
         if (!whole.isEmpty() && whole.length() <= maxChars) {
-            return whole;
+            return wellFormed(whole);
         }
         List<Throwable> chain = chain(failure);
         List<Throwable> causes = chain.subList(Math.max(1, chain.size() - MAX_TRACED_CAUSES), chain.size());
@@ -45,11 +46,16 @@ final class FailureText {
             trace.append("... ").append(omitted).append(" causes omitted\n");
         }
         causes.forEach(cause -> trace.append(section("Caused by: ", cause, share)));
-        return trace.toString();
+        return wellFormed(trace.toString());
     }
 
     static String truncate(String text, int maxChars) {
-        return text.substring(0, Math.min(maxChars, text.length()));
+        return wellFormed(text.substring(0, Math.min(maxChars, text.length())));
+    }
+
+    /** Replaces unpaired surrogates, which a header would reject. */
+    private static String wellFormed(String text) {
+        return new String(text.getBytes(StandardCharsets.UTF_8), StandardCharsets.UTF_8);
     }
 
     private static String section(String prefix, Throwable failure, int maxChars) {

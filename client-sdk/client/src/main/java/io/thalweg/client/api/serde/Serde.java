@@ -13,6 +13,11 @@ public interface Serde<T> extends Serializer<T>, Deserializer<T> {
             }
 
             @Override
+            public byte[] serializeKey(String topic, T key) {
+                return serializer.serializeKey(topic, key);
+            }
+
+            @Override
             public T deserialize(String topic, ByteBuffer data) {
                 return deserializer.deserialize(topic, data);
             }

@@ -8,9 +8,10 @@ import java.util.UUID;
 
 /** Built-in serdes, which need no additional library. All are stateless and thread-safe. */
 public final class Serdes {
+    private static final char REPLACEMENT = 0xFFFD;
     private static final Serde<String> STRING =
-            Serde.of((topic, text) -> writeText(text), (topic, data) -> readText(data));
-    private static final Serde<String> STRICT_STRING = Serde.of(STRING, (topic, data) -> readValidText(data));
+            Serde.of((topic, text) -> writeText(text), (topic, data) -> readValidText(data));
+    private static final Serde<String> LENIENT_STRING = Serde.of(STRING, (topic, data) -> readText(data));
     private static final Serde<byte[]> BYTES = Serde.of((topic, bytes) -> bytes, (topic, data) -> readBytes(data));
     private static final Serde<ByteBuffer> BYTE_BUFFER = Serde.of(
             (topic, buffer) -> readBytes(buffer.duplicate()), (topic, data) -> ByteBuffer.wrap(readBytes(data)));
@@ -30,16 +31,21 @@ public final class Serdes {
     private Serdes() {}
 
     /**
-     * UTF-8 text. Serialization rejects an unpaired surrogate, which UTF-8 cannot represent. In deserialization,
-     * malformed bytes become the replacement character; {@link #strictString} rejects them.
+     * UTF-8 text. Serialization rejects an unpaired surrogate, which UTF-8 cannot represent. Deserialization
+     * rejects malformed bytes.
      */
     public static Serde<String> string() {
         return STRING;
     }
 
-    /** Like {@link #string}, but deserialization rejects bytes that are not valid UTF-8. */
+    /** The same as {@link #string}. */
     public static Serde<String> strictString() {
-        return STRICT_STRING;
+        return STRING;
+    }
+
+    /** Like {@link #string}, but deserialization replaces malformed bytes with U+FFFD. */
+    public static Serde<String> lenientString() {
+        return LENIENT_STRING;
     }
 
     /** Byte arrays, passed through unchanged. */
@@ -83,10 +89,16 @@ public final class Serdes {
     }
 
     private static String readValidText(ByteBuffer data) {
+        // A decoder is much slower than the constructor of String, so it only confirms a suspicion.
+        String text = readText(data.hasArray() ? data : data.duplicate());
+        if (text.indexOf(REPLACEMENT) < 0) {
+            return text;
+        }
         try {
             return StandardCharsets.UTF_8.newDecoder().decode(data).toString();
         } catch (CharacterCodingException e) {
-            throw new IllegalArgumentException("the data is not valid UTF-8; read it with Serdes.bytes()", e);
+            throw new IllegalArgumentException(
+                    "the data is not valid UTF-8; read it with Serdes.bytes() or Serdes.lenientString()", e);
         }
     }
 

@@ -9,4 +9,12 @@ package io.thalweg.client.api.serde;
 public interface Serializer<T> {
     /** Serializes a value. The client keeps no reference to the returned array. */
     byte[] serialize(String topic, T value);
+
+    /**
+     * Serializes a key. Keys are partitioned and compared by their bytes, so a format omits here whatever does not
+     * identify the key. A class that wraps a serializer must forward the call.
+     */
+    default byte[] serializeKey(String topic, T key) {
+        return serialize(topic, key);
+    }
 }

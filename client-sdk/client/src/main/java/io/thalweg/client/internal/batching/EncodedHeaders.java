@@ -3,7 +3,6 @@ package io.thalweg.client.internal.batching;
 import io.thalweg.client.api.Header;
 import io.thalweg.client.api.Headers;
 import io.thalweg.codec.varint.Varints;
-import java.nio.charset.StandardCharsets;
 
 /** The headers of a record in their wire form. */
 final class EncodedHeaders {
@@ -19,7 +18,7 @@ final class EncodedHeaders {
         int total = 0;
         for (int i = 0; i < names.length; i++) {
             Header header = headers.asList().get(i);
-            names[i] = header.name().getBytes(StandardCharsets.UTF_8);
+            names[i] = RecordSerializer.serializeName(header);
             total += Wire.bytesFieldSize(messageSize(names[i], header.value()));
         }
         byte[] encoded = new byte[total];

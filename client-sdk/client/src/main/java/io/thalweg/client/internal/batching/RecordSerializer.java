@@ -7,6 +7,7 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.producer.ProducerSettings;
+import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.api.serde.Serializer;
 import java.time.InstantSource;
 import java.util.Map;
@@ -29,12 +30,12 @@ public final class RecordSerializer<K, V> {
     }
 
     public RawRecord serialize(ProducerRecord<K, V> record) {
-        byte[] key = serialize(settings.keySerializer(), record.topic(), record.key(), "key");
+        byte[] key = serializeKey(settings.keySerializer(), record.topic(), record.key());
         byte[] value = serialize(settings.valueSerializer(), record.topic(), record.value(), "value");
         if (key != null && key == value) {
             // Serializers may fill one buffer again and again: the value has overwritten the key.
             value = value.clone();
-            key = serialize(settings.keySerializer(), record.topic(), record.key(), "key");
+            key = serializeKey(settings.keySerializer(), record.topic(), record.key());
         }
         checkHeaders(record.topic(), record.headers());
         long time = record.timestamp() == ProducerRecord.NOW ? clock.millis() : record.timestamp();
@@ -48,6 +49,20 @@ public final class RecordSerializer<K, V> {
                 throw unserializable(topic, "a header without a value: " + header, null);
             }
         }
+    }
+
+    static byte[] serializeName(Header header) {
+        try {
+            return Serdes.string().serialize("", header.name());
+        } catch (IllegalArgumentException e) {
+            throw ThalwegException.of(
+                    ErrorReason.SERIALIZATION, "cannot serialize a header name: " + e.getMessage(), Map.of(), e);
+        }
+    }
+
+    public static <T> byte @Nullable [] serializeKey(Serializer<? super T> serializer, String topic, @Nullable T key) {
+        Serializer<T> asKey = (name, data) -> serializer.serializeKey(name, data);
+        return serialize(asKey, topic, key, "key");
     }
 
     /** Serializers belong to the application: whatever they throw, checked or not, is told by the future. */

@@ -79,7 +79,7 @@ public final class SerdeKeys<K, V> implements Keys<K, V> {
     /** The result is a copy, because a serializer may reuse its buffer. */
     private byte[] serializeKey(K key) {
         Objects.requireNonNull(key, "the key must not be null");
-        return Objects.requireNonNull(RecordSerializer.serialize(keys, topic, key, "key"))
+        return Objects.requireNonNull(RecordSerializer.serializeKey(keys, topic, key))
                 .clone();
     }
 

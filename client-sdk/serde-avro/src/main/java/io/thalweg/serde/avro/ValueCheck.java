@@ -6,14 +6,17 @@ import java.util.Map;
 import org.apache.avro.Schema;
 import org.apache.avro.generic.GenericData;
 import org.apache.avro.generic.IndexedRecord;
-import org.apache.avro.specific.SpecificRecord;
+import org.apache.avro.util.Utf8;
 import org.jspecify.annotations.Nullable;
 
-/** Rejects a number that does not fit its field. Avro accepts any {@link Number}, and writes 19.99 as the long 19. */
-final class IntegerCheck {
-    private IntegerCheck() {}
+/**
+ * Rejects a value that Avro would alter. It accepts any {@link Number}, and writes 19.99 as the long 19. It writes an
+ * unpaired surrogate as a question mark.
+ */
+final class ValueCheck {
+    private ValueCheck() {}
 
-    /** Leaves other mismatches to Avro. The fields of a generated class have the right types. */
+    /** Leaves other mismatches to Avro. */
     static void require(GenericData model, Schema schema, @Nullable Object value, String field) {
         Schema.Type type = schema.getType();
         if (value instanceof Number number) {
@@ -21,6 +24,8 @@ final class IntegerCheck {
                 throw new IllegalArgumentException(number + " does not fit the " + type.getName() + " of the field "
                         + field + "; round the value, or change the field's type");
             }
+        } else if (value instanceof CharSequence text) {
+            requireText(text, field);
         } else if (type == Schema.Type.UNION) {
             if (value instanceof IndexedRecord || value instanceof Collection || value instanceof Map) {
                 require(model, schema.getTypes().get(model.resolveUnion(schema, value)), value, field);
@@ -28,12 +33,27 @@ final class IntegerCheck {
         } else if (type == Schema.Type.ARRAY && value instanceof Collection<?> elements) {
             elements.forEach(element -> require(model, schema.getElementType(), element, field));
         } else if (type == Schema.Type.MAP && value instanceof Map<?, ?> map) {
-            map.values().forEach(element -> require(model, schema.getValueType(), element, field));
-        } else if (type == Schema.Type.RECORD
-                && value instanceof IndexedRecord record
-                && !(value instanceof SpecificRecord)) {
+            map.forEach((key, element) -> {
+                requireText(key, field);
+                require(model, schema.getValueType(), element, field);
+            });
+        } else if (type == Schema.Type.RECORD && value instanceof IndexedRecord record) {
             for (Schema.Field next : schema.getFields()) {
                 require(model, next.schema(), record.get(next.pos()), next.name());
+            }
+        }
+    }
+
+    /** A {@link Utf8} is written as the bytes that it holds. */
+    private static void requireText(@Nullable Object value, String field) {
+        if (value instanceof CharSequence text && !(value instanceof Utf8)) {
+            for (int i = 0; i < text.length(); ) {
+                int point = Character.codePointAt(text, i);
+                if (point >= Character.MIN_SURROGATE && point <= Character.MAX_SURROGATE) {
+                    throw new IllegalArgumentException("the field " + field + " has an unpaired surrogate, which UTF-8"
+                            + " cannot represent; cut text only between code points");
+                }
+                i += Character.charCount(point);
             }
         }
     }
