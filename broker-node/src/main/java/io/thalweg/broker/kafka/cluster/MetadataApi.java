@@ -23,7 +23,7 @@ import thalweg.shaded.kafka.common.protocol.Errors;
 
 /**
  * Answers Metadata from the image of this broker. Before it says that a topic is unknown it makes sure that the image
- * is not merely old, and creates the topic if the client wishes that.
+ * is not merely old, and creates the topic if the client wishes that and it was not deleted recently.
  */
 final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
 
@@ -34,10 +34,13 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
 
     private final KafkaParts parts;
     private final NewTopics newTopics;
+    private final RecentDeletions deletions;
 
     MetadataApi(KafkaParts parts, NewTopics newTopics) {
         this.parts = parts;
         this.newTopics = newTopics;
+        this.deletions = new RecentDeletions(parts.view().image(), parts.nanos());
+        parts.view().subscribe(deletions);
     }
 
     @Override
@@ -59,7 +62,9 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
                 .orTimeout(FRESH_IMAGE_MILLIS, TimeUnit.MILLISECONDS)
                 .handle((image, problem) -> null)
                 .thenCompose(fresh -> CompletableFuture.allOf(missing(request, call).stream()
-                        .limit(newTopics.autoCreate() && request.allowAutoTopicCreation() ? MAX_CREATIONS : 0)
+                        .filter(name -> newTopics.autoCreate() && request.allowAutoTopicCreation())
+                        .filter(deletions::allowsCreation)
+                        .limit(MAX_CREATIONS)
                         .map(name -> create(name, call, whyMissing))
                         .toArray(CompletableFuture<?>[]::new)));
     }

@@ -2,6 +2,7 @@ package io.thalweg.broker.app.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.thalweg.broker.app.RawClient;
 import io.thalweg.broker.app.TestCluster;
@@ -83,6 +84,21 @@ final class KafkaPortIT {
         assertThat(metadata("__consumer_offsets", true).errorCode()).isEqualTo(Errors.INVALID_TOPIC_EXCEPTION.code());
         assertThat(metadata("__consumer_offsets", false).errorCode())
                 .isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+    }
+
+    @Test
+    void shouldNotRecreateADeletedTopicAutomatically() throws Exception {
+        cluster.createTopic("retired", 3, Map.of("cleanup.policy", "compact"));
+        assertThat(metadata("retired", true).partitions()).hasSize(3);
+        try (var admin = cluster.admin()) {
+            admin.deleteTopics(List.of("retired")).all().get();
+        }
+        await().until(() -> metadata("retired", false).errorCode() != 0);
+
+        assertThat(metadata("retired", true).errorCode()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+
+        cluster.createTopic("retired", 2, Map.of());
+        assertThat(metadata("retired", true).partitions()).hasSize(2);
     }
 
     @Test
