@@ -47,6 +47,12 @@ public final class GroupMembership {
     private volatile boolean endPending;
 
     private String memberId = "";
+    /**
+     * The id of a static member's ended session. It is presented before a new join, which would evict a replacement:
+     * the coordinator refuses it for good if another process has the static id.
+     */
+    private String formerId = "";
+
     private @Nullable Session session;
     private @Nullable ErrorReason warned;
     private final CompletableFuture<Void> left = new CompletableFuture<>();
@@ -86,7 +92,10 @@ public final class GroupMembership {
     /** Returns the member that replaces this one after {@link GroupChange.Abandoned}. It joins when this has left. */
     public GroupMembership successor() {
         GroupMembership next = new GroupMembership(core, request, wakePoller, stall);
-        leave().thenRun(next::start);
+        leave().thenRun(() -> core.loop().execute(() -> {
+            next.formerId = staticSession();
+            next.connect();
+        }));
         return next;
     }
 
@@ -163,6 +172,13 @@ public final class GroupMembership {
         identity = null;
         tell(new GroupChange.Abandoned());
         leave();
+    }
+
+    private String staticSession() {
+        if (request.settings().staticId().isEmpty()) {
+            return "";
+        }
+        return memberId.isEmpty() ? formerId : memberId;
     }
 
     private void connect() {
@@ -264,6 +280,7 @@ public final class GroupMembership {
             identity = new MemberIdentity(id, 0);
         }
         memberId = id;
+        formerId = "";
         lease.answered();
         from.heartbeatMillis = heartbeatMillis > 0 ? heartbeatMillis : DEFAULT_HEARTBEAT_MILLIS;
         from.lastHeard = core.clocks().nowNanos();
@@ -319,6 +336,12 @@ public final class GroupMembership {
             return;
         }
         if (error.reason() == ErrorReason.UNKNOWN_MEMBER || error.reason() == ErrorReason.FENCED_MEMBER) {
+            if (!formerId.isEmpty()) {
+                formerId = "";
+                connect();
+                return;
+            }
+            formerId = staticSession();
             LOG.warn(
                     "member {} was removed from group {}, and joins again at its next poll: {}",
                     memberId,
@@ -386,7 +409,8 @@ public final class GroupMembership {
         Session(BrokerAddress coordinator) {
             this.coordinator = coordinator;
             this.lastHeard = core.clocks().nowNanos();
-            this.stream = core.network().join(coordinator, request.as(memberId), new Events(this));
+            this.stream = core.network()
+                    .join(coordinator, request.as(memberId.isEmpty() ? formerId : memberId), new Events(this));
         }
     }
 
