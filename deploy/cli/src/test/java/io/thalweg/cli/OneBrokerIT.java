@@ -284,6 +284,12 @@ final class OneBrokerIT extends ClusterCommands {
         run("topic", "trim", "trimmed", "--before", "latest", "--partition", "0", "--yes")
                 .ended(0);
         assertThat(consume("trimmed")).isEmpty();
+        assertThat(CommandRun.of("topic", "trim", "trimmed", "--before", "latest", "--yes", "--bootstrap", bootstrap())
+                        .ended(0)
+                        .out())
+                .contains("nothing was deleted");
+        // A trim is no loss.
+        run("consume", "trimmed", "--group", "late", "--until-end").ended(0);
     }
 
     @Test

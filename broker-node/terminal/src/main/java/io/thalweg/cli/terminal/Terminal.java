@@ -1,6 +1,7 @@
 package io.thalweg.cli.terminal;
 
 import java.io.ByteArrayOutputStream;
+import java.io.Console;
 import java.io.FileDescriptor;
 import java.io.FileInputStream;
 import java.io.FileOutputStream;
@@ -12,6 +13,7 @@ import java.io.UncheckedIOException;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
+import java.util.Optional;
 
 /**
  * The three streams of the process and whether a person sits at them. Data goes to {@link #out()}, everything else to
@@ -113,7 +115,7 @@ public record Terminal(
 
     /** Prints one JSON document on a line. */
     public void json(Object value) {
-        out.println(Json.text(value));
+        out.println(outIsTerminal ? Words.escapedLines(Json.text(value)) : Json.text(value));
         out.flush();
     }
 
@@ -130,7 +132,7 @@ public record Terminal(
 
     /**
      * Java can ask about all streams together only, so ask the system: a terminal is a device. Where it does not say,
-     * none.
+     * as on macOS, Java's answer holds for standard input and output.
      */
     private static boolean isTerminal(int descriptor) {
         Path link = Path.of("/proc/self/fd/" + descriptor);
@@ -138,7 +140,10 @@ public record Terminal(
             String target = Files.readSymbolicLink(link).toString();
             return target.startsWith("/dev/pts/") || target.startsWith("/dev/tty") || target.equals("/dev/console");
         } catch (IOException | UnsupportedOperationException e) {
-            return false;
+            return descriptor < 2
+                    && Optional.ofNullable(System.console())
+                            .filter(Console::isTerminal)
+                            .isPresent();
         }
     }
 }

@@ -52,7 +52,7 @@ public final class Words {
     }
 
     /** As {@link #escaped}, but keeps line feeds and tabs. */
-    static String escapedLines(String text) {
+    public static String escapedLines(String text) {
         return escape(INVISIBLE_IN_LINES, text);
     }
 

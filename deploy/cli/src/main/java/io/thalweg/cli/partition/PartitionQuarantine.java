@@ -79,7 +79,7 @@ final class PartitionQuarantine implements Callable<Integer> {
         if (!Files.isDirectory(folder)) {
             throw noDataFolder("is not a directory");
         }
-        RecordPrinter printer = RecordPrinter.of(output.json(), format, data.formats(), terminal::note);
+        RecordPrinter printer = RecordPrinter.of(output.json(), format, data.formats(), terminal);
         Quarantine kept = new Quarantine(folder);
         try {
             List<QuarantineFile> all = kept.all();

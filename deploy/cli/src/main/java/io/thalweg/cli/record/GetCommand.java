@@ -59,12 +59,12 @@ final class GetCommand implements Callable<Integer> {
     @Override
     public Integer call() throws IOException {
         // Reports a wrong template or option before the command connects.
-        RecordPrinter.of(output.json(), format, data.withoutSchemas(), terminal::note);
+        RecordPrinter.of(output.json(), format, data.withoutSchemas(), terminal);
         schema.check(data);
         try (ThalwegClient client = cluster.connect("get")) {
             byte[] bytes = encodeKey(client);
             RecordFormats formats = data.decoding(client.schemas(), output.json() || format != null, terminal);
-            RecordWriter writer = RecordPrinter.of(output.json(), format, formats, terminal::note)::print;
+            RecordWriter writer = RecordPrinter.of(output.json(), format, formats, terminal)::print;
             Keys<byte[], byte[]> keys = client.keys(topic, Serdes.bytes(), Serdes.bytes());
             var out = new KeyOutput(writer, terminal, Long.MAX_VALUE);
             out.print(

@@ -1,11 +1,12 @@
 package io.thalweg.cli.record;
 
+import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import java.io.IOException;
 import java.io.OutputStream;
 import java.util.HashSet;
 import java.util.Set;
-import java.util.function.Consumer;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 
 /** Prints records as {@code thalweg consume} does, wherever they come from. */
@@ -18,31 +19,32 @@ public final class RecordPrinter {
 
     private final RecordWriter writer;
     private final RecordFormats formats;
-    private final Consumer<String> notes;
+    private final Terminal terminal;
     private final Set<String> noted = new HashSet<>();
 
-    private RecordPrinter(RecordWriter writer, RecordFormats formats, Consumer<String> notes) {
+    private RecordPrinter(RecordWriter writer, RecordFormats formats, Terminal terminal) {
         this.writer = writer;
         this.formats = formats;
-        this.notes = notes;
+        this.terminal = terminal;
     }
 
     /**
      * Prints a JSON object per line, or what the template says. The default template has the value, and also the key
      * if keys have a format.
      *
-     * @param notes receives a note on the first key and the first value that do not fit their format
+     * @param terminal receives a note on the first key and the first value that do not fit their format
      * @throws IllegalArgumentException if both are asked for, or the template is wrong
      */
-    public static RecordPrinter of(
-            boolean json, @Nullable String template, RecordFormats formats, Consumer<String> notes) {
+    public static RecordPrinter of(boolean json, @Nullable String template, RecordFormats formats, Terminal terminal) {
         if (template != null && json) {
             throw new IllegalArgumentException("--format and --output json are mutually exclusive");
         }
         String fallback = formats.key().kind() == DataFormat.TEXT ? VALUES : KEYS_AND_VALUES;
-        RecordWriter writer =
-                json ? new RecordJson(formats) : RecordTemplate.parse(template == null ? fallback : template, formats);
-        return new RecordPrinter(writer, formats, notes);
+        UnaryOperator<RecordWriter> shown = terminal.outIsTerminal() ? EscapingWriter::new : UnaryOperator.identity();
+        RecordWriter writer = json
+                ? shown.apply(new RecordJson(formats))
+                : RecordTemplate.parse(template == null ? fallback : template, formats, shown);
+        return new RecordPrinter(writer, formats, terminal);
     }
 
     public void print(ConsumerRecord<byte[], byte[]> record, OutputStream out) throws IOException {
@@ -54,8 +56,9 @@ public final class RecordPrinter {
 
     private void noteMismatch(ConsumerRecord<?, ?> record, String part, FieldFormat format, byte @Nullable [] bytes) {
         if (!format.fits(bytes) && noted.add(part)) {
-            notes.accept("the " + part + " at offset " + record.offset() + " of " + record.topicPartition() + " is not "
-                    + format.kind().noun() + "; such " + part + "s are printed as " + DataFormat.OTHER_BYTES + "BYTES");
+            terminal.note("the " + part + " at offset " + record.offset() + " of " + record.topicPartition()
+                    + " is not " + format.kind().noun() + "; such " + part + "s are printed as "
+                    + DataFormat.OTHER_BYTES + "BYTES");
         }
     }
 }

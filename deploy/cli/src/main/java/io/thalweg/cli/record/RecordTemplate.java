@@ -7,6 +7,7 @@ import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.function.UnaryOperator;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.jspecify.annotations.Nullable;
@@ -31,9 +32,10 @@ final class RecordTemplate implements RecordWriter {
     /**
      * Reads a template.
      *
+     * @param shown wraps each field, but not the text of the template
      * @throws IllegalArgumentException when it names an unknown field
      */
-    static RecordTemplate parse(String text, RecordFormats formats) {
+    static RecordTemplate parse(String text, RecordFormats formats, UnaryOperator<RecordWriter> shown) {
         List<RecordWriter> parts = new ArrayList<>();
         var literal = new StringBuilder();
         Matcher token = TOKEN.matcher(text);
@@ -41,7 +43,7 @@ final class RecordTemplate implements RecordWriter {
             String found = token.group();
             if (found.length() == 2 && found.charAt(0) == '%' && LITERALS.get(found) == null) {
                 addLiteral(parts, literal);
-                parts.add(field(found.charAt(1), formats));
+                parts.add(shown.apply(field(found.charAt(1), formats)));
             } else {
                 literal.append(LITERALS.getOrDefault(found, found));
             }

@@ -88,6 +88,16 @@ final class TrimView {
     static String text(TrimPlan plan, boolean applied) {
         Table table = Table.of("PARTITION", "LOG START", "NEW LOG START", "HIGH WATERMARK");
         plan.partitions().forEach(trim -> table.row(trim.partition(), trim.from(), trim.to(), trim.highWatermark()));
-        return table.text() + (applied ? "topic " + plan.topic() + " trimmed\n" : "");
+        return table.text() + (applied ? outcome(plan) : "");
+    }
+
+    /** Counts offsets, because compaction and transactions leave offsets without a record. */
+    private static String outcome(TrimPlan plan) {
+        long offsets = plan.partitions().stream()
+                .mapToLong(trim -> trim.to() - trim.from())
+                .sum();
+        return offsets == 0
+                ? "topic " + plan.topic() + " has no records before that position; nothing was deleted\n"
+                : "topic " + plan.topic() + " trimmed by " + offsets + (offsets == 1 ? " offset\n" : " offsets\n");
     }
 }

@@ -3,13 +3,16 @@ package io.thalweg.cli.record;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
+import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.Headers;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.RecordOrigin;
 import java.io.ByteArrayOutputStream;
 import java.io.IOException;
+import java.io.InputStream;
 import java.nio.charset.StandardCharsets;
+import java.util.function.UnaryOperator;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -45,7 +48,7 @@ final class RecordFormatTest {
             })
     void shouldFillInTheTemplate(String template, String expected) throws IOException {
         String text = written(
-                RecordTemplate.parse(template, RecordFormats.TEXT),
+                RecordTemplate.parse(template, RecordFormats.TEXT, UnaryOperator.identity()),
                 record("c-1", "paid".getBytes(StandardCharsets.UTF_8)));
 
         assertThat(text.replace('\n', '#').replace('\t', '~')).isEqualTo(expected);
@@ -53,7 +56,9 @@ final class RecordFormatTest {
 
     @Test
     void shouldWriteNothingForAMissingKeyOrValue() throws IOException {
-        assertThat(written(RecordTemplate.parse("[%k|%v]", RecordFormats.TEXT), record(null, null)))
+        assertThat(written(
+                        RecordTemplate.parse("[%k|%v]", RecordFormats.TEXT, UnaryOperator.identity()),
+                        record(null, null)))
                 .isEqualTo("[|]");
     }
 
@@ -64,7 +69,7 @@ final class RecordFormatTest {
         var out = new ByteArrayOutputStream();
 
         // when
-        RecordTemplate.parse("%v", RecordFormats.TEXT).write(record(null, value), out);
+        RecordTemplate.parse("%v", RecordFormats.TEXT, UnaryOperator.identity()).write(record(null, value), out);
 
         // then
         assertThat(out.toByteArray()).isEqualTo(value);
@@ -72,7 +77,7 @@ final class RecordFormatTest {
 
     @Test
     void shouldNameAnUnknownField() {
-        assertThatThrownBy(() -> RecordTemplate.parse("%x", RecordFormats.TEXT))
+        assertThatThrownBy(() -> RecordTemplate.parse("%x", RecordFormats.TEXT, UnaryOperator.identity()))
                 .isInstanceOf(IllegalArgumentException.class)
                 .hasMessageContaining("unknown field %x");
     }
@@ -93,5 +98,24 @@ final class RecordFormatTest {
         String json = new RecordJson(RecordFormats.TEXT).text(record(null, new byte[] {(byte) 0xff}));
 
         assertThat(json).contains("\"key\":null", "\"valueBase64\":\"/w==\"").doesNotContain("keyBase64");
+    }
+
+    @Test
+    void shouldEscapeWhatWouldSteerATerminalOnlyOnATerminal() throws IOException {
+        byte[] value = {0x1b, '[', '2', 'J', (byte) 0xc2, (byte) 0x9b, (byte) 0x9b, '\t', (byte) 0xc3, (byte) 0xbc};
+
+        assertThat(printed(value, false, true))
+                .asString(StandardCharsets.UTF_8)
+                .isEqualTo("\\u001b[2J\\u009b\\x9b\tü\r");
+        assertThat(printed(value, true, true)).asString(StandardCharsets.UTF_8).contains("[2J\\u009b");
+        assertThat(printed(value, false, false)).startsWith(value);
+    }
+
+    private static byte[] printed(byte[] value, boolean json, boolean onTerminal) throws IOException {
+        var out = new ByteArrayOutputStream();
+        Terminal terminal = Terminal.of(InputStream.nullInputStream(), out, System.err, onTerminal, false);
+        RecordPrinter.of(json, json ? null : "%v\r", RecordFormats.TEXT, terminal)
+                .print(record(null, value), out);
+        return out.toByteArray();
     }
 }
