@@ -8,6 +8,7 @@ import io.thalweg.client.api.Position;
 import io.thalweg.client.api.RecordDeserializationException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.ConsumerRecord;
@@ -19,6 +20,7 @@ import io.thalweg.client.fake.FakeCluster;
 import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
@@ -253,6 +255,60 @@ final class ConsumerTest {
     }
 
     @Test
+    void shouldFailWhenUnreadRecordsHaveExpiredUnlessAPolicyWasChosen() {
+        send(0, 0, 100);
+        cluster.partition("orders", 0).trimTo(20);
+        cluster.partition("orders", 0).retainFrom(50);
+        try (Consumer<String, String> failing = consumer().build();
+                Consumer<String, String> continuing =
+                        consumer().reset(OffsetReset.EARLIEST).build();
+                Consumer<String, String> fresh = consumer().build()) {
+            List.of(failing, continuing, fresh).forEach(consumer -> consumer.assign(List.of(P0)));
+            List.of(failing, continuing).forEach(consumer -> consumer.seek(P0, 10));
+
+            for (int polls = 0; polls < 2; polls++) {
+                assertThatThrownBy(() -> failing.poll(LONG))
+                        .hasMessageContainingAll("offset 20 to 49", "seek to offset 50");
+            }
+            failing.seek(P0, 50);
+
+            for (Consumer<String, String> consumer : List.of(failing, continuing, fresh)) {
+                assertThat(offsets(consumer, 50)).isEqualTo(range(50, 100));
+            }
+        }
+    }
+
+    @Test
+    void shouldStopAListenerWhoseUnreadRecordsHaveExpired() {
+        send(0, 0, 100);
+        try (Consumer<String, String> earlier = consumer().group("billing").build()) {
+            earlier.commit(Map.of(P0, CommittedOffset.of(10)));
+        }
+        cluster.partition("orders", 0).retainFrom(50);
+
+        var listener = client.listener(Serdes.string(), Serdes.string())
+                .group("billing")
+                .topics("orders")
+                .start((record, out) -> {});
+
+        assertThatThrownBy(listener.stopped()::join)
+                .hasMessageContainingAll(
+                        "offset 10 to 49", "group reset billing --topic orders --to earliest --forward-only");
+    }
+
+    @Test
+    void shouldContinueAtTheLogStartAfterATrim() {
+        send(0, 0, 100);
+        cluster.partition("orders", 0).trimTo(50);
+        try (Consumer<String, String> consumer =
+                consumer().reset(OffsetReset.LATEST).build()) {
+            consumer.assign(List.of(P0));
+            consumer.seek(P0, 10);
+            assertThat(offsets(consumer, 50)).isEqualTo(range(50, 100));
+        }
+    }
+
+    @Test
     void shouldFailWhenTheOffsetIsGoneAndThePolicySaysSo() {
         try (Consumer<String, String> consumer =
                 consumer().reset(OffsetReset.FAIL).build()) {
@@ -266,12 +322,12 @@ final class ConsumerTest {
     }
 
     @Test
-    void shouldFailBehindAScheduledJobOnlyIfThePolicySaysSoAndRecordsWereMissed() {
+    void shouldFailBehindAScheduledJobOnlyWithoutAPolicyAndIfRecordsWereMissed() {
         send(0, 0, 100);
         cluster.partition("orders", 0).expireTo(50);
-        try (Consumer<String, String> failing =
-                        consumer().reset(OffsetReset.FAIL).build();
-                Consumer<String, String> continuing = consumer().build()) {
+        try (Consumer<String, String> failing = consumer().build();
+                Consumer<String, String> continuing =
+                        consumer().reset(OffsetReset.EARLIEST).build()) {
             continuing.assign(List.of(P0));
             continuing.seek(P0, 10);
             assertThat(offsets(continuing, 90)).isEqualTo(range(10, 100));

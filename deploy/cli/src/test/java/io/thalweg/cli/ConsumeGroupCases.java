@@ -1,6 +1,7 @@
 package io.thalweg.cli;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.client.ThalwegClient;
@@ -81,6 +82,46 @@ interface ConsumeGroupCases {
             pollUntil(
                     () -> stuck.assignment().size() == 1 && healthy.assignment().size() == 1, stuck, healthy);
         }
+    }
+
+    @Test
+    default void shouldNotLetARemovedStaticMemberEvictItsReplacement() {
+        run("topic create replaced").ended(0);
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap())) {
+            var members = client.consumer(Serdes.string(), Serdes.string())
+                    .group("pods")
+                    .staticId("pod-0");
+            try (var stuck = members.build();
+                    var replacement = members.build()) {
+                stuck.subscribe(List.of("replaced"));
+                pollUntil(() -> stuck.assignment().size() == 1, stuck);
+                run("group remove-member pods pod-0").ended(0);
+                replacement.subscribe(List.of("replaced"));
+                pollUntil(() -> replacement.assignment().size() == 1, replacement);
+
+                assertThatThrownBy(() -> stuck.poll(Duration.ofSeconds(30))).hasMessageContaining("pod-0");
+
+                produce("replaced", "kept");
+                assertThat(replacement.poll(Duration.ofMinutes(1))).hasSize(1);
+            }
+        }
+    }
+
+    @Test
+    default void shouldResetOnlyForwardOrOnlyOnePartition() {
+        run("topic create uneven --partitions 2").ended(0);
+        for (String partition : List.of("0", "1")) {
+            CommandRun.withInput("a\nb\nc\n", "produce", "uneven", "--partition", partition, "--bootstrap", bootstrap())
+                    .ended(0);
+        }
+        run("group reset skipping --new --topic uneven --to earliest --yes").ended(0);
+        run("group reset skipping --partition 2 --to latest --yes").ended(2);
+
+        run("group reset skipping --partition 1 --to latest --yes").ended(0);
+        run("group reset skipping --to 2 --forward-only --yes").ended(0);
+
+        assertThat(run("consume uneven --group skipping --until-end").ended(0).lines())
+                .containsExactly("c");
     }
 
     private static void pollUntil(BooleanSupplier condition, Consumer<?, ?>... consumers) {

@@ -40,6 +40,7 @@ public final class FakePartition {
     private final List<Runnable> watchers = new ArrayList<>();
     private long logEnd;
     private long logStart;
+    private long trimmedTo;
     private long expiredEnd;
     private int leader;
     private boolean damagedFile;
@@ -93,6 +94,12 @@ public final class FakePartition {
 
     /** Retention: everything below is gone. */
     public synchronized void trimTo(long offset) {
+        logStart = offset;
+        trimmedTo = offset;
+    }
+
+    /** Retention deletes the records below the offset. */
+    public synchronized void retainFrom(long offset) {
         logStart = offset;
     }
 
@@ -252,7 +259,10 @@ public final class FakePartition {
     /** Whole batches from that offset on, at most {@code maxBytes}, at least one; empty at the end. */
     synchronized byte[] read(long offset, long maxBytes) throws Refused {
         if (offset < logStart || offset > logEnd) {
-            throw new Refused(ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE, offset + " is not in the log");
+            throw new Refused(
+                    ErrorReason.ERROR_REASON_OFFSET_OUT_OF_RANGE,
+                    offset + " is not in the log",
+                    Map.of("logStart", Long.toString(logStart), "trimmedTo", Long.toString(trimmedTo)));
         }
         List<byte[]> chosen = new ArrayList<>();
         int total = 0;

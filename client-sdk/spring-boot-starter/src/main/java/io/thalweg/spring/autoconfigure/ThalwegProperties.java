@@ -108,7 +108,7 @@ record ThalwegProperties(
      * @param deadLetters Dead-letter topic for records that cannot be processed.
      * @param drain How long running handlers may take to finish on revocation and shutdown.
      * @param commitInterval How often finished records are committed.
-     * @param reset Where to start without a committed offset.
+     * @param reset Where to start without a committed offset, or after unread records have expired.
      * @param sessionTimeout Time after which an unresponsive member is removed from its group.
      * @param staticId Id of this instance for static group membership.
      * @param exactlyOnce Whether listeners write their output, dead letters and offsets in transactions.

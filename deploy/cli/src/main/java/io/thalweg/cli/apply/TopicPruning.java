@@ -9,6 +9,7 @@ import io.thalweg.client.api.admin.TopicDescription;
 import io.thalweg.client.api.admin.queue.QueueAdmin;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
@@ -91,8 +92,9 @@ final class TopicPruning {
     }
 
     private @Nullable String inspectFirstRecord(Map<TopicPartition, Long> ends) {
-        try (Consumer<byte[], byte[]> consumer =
-                client.consumer(Serdes.bytes(), Serdes.bytes()).build()) {
+        try (Consumer<byte[], byte[]> consumer = client.consumer(Serdes.bytes(), Serdes.bytes())
+                .reset(OffsetReset.EARLIEST)
+                .build()) {
             for (Map.Entry<TopicPartition, Long> end : ends.entrySet()) {
                 TopicPartition partition = end.getKey();
                 consumer.assign(Set.of(partition));

@@ -12,6 +12,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.ConsumerRecords;
+import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.Map;
@@ -59,6 +60,7 @@ final class BenchConsume implements Callable<Integer> {
             Map<TopicPartition, Long> ends = TopicEnds.of(client, cluster, topic);
             long all = ends.values().stream().mapToLong(Long::longValue).sum();
             try (Consumer<byte[], byte[]> consumer = client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes())
+                            .reset(OffsetReset.EARLIEST)
                             .maxPollRecords(RECORDS_PER_POLL)
                             .build();
                     Progress progress = terminal.progress("consume", records == null ? all : records)) {

@@ -9,10 +9,13 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.Position;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.group.OffsetPlan;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.concurrent.Callable;
 import picocli.CommandLine;
 import picocli.CommandLine.Command;
@@ -52,6 +55,18 @@ final class GroupReset implements Callable<Integer> {
             description = "a topic to reset; may be repeated (default: all that the group has committed offsets for)")
     private List<String> topics = new ArrayList<>();
 
+    @Option(
+            names = "--partition",
+            paramLabel = "N",
+            description = "a partition to reset; may be repeated (default: all)")
+    private List<Integer> partitions = new ArrayList<>();
+
+    @Option(
+            names = "--forward-only",
+            description =
+                    "keep the offsets that are already past the position; with earliest, skip only expired records")
+    private boolean forwardOnly;
+
     @Option(names = "--new", description = "set the offsets of a group that does not exist yet; requires --topic")
     private boolean begins;
 
@@ -72,8 +87,8 @@ final class GroupReset implements Callable<Integer> {
                     spec.commandLine(), "--new requires --topic, because a new group has no topics.");
         }
         try (var client = cluster.connect("group-reset")) {
-            OffsetPlan plan =
-                    begins ? new GroupStart(cluster, client.admin()).plan(name, topics, to) : moved(client.admin());
+            OffsetPlan plan = narrowed(
+                    begins ? new GroupStart(cluster, client.admin()).plan(name, topics, to) : moved(client.admin()));
             if (yes) {
                 cluster.await(client.admin().applyReset(plan));
             }
@@ -83,6 +98,23 @@ final class GroupReset implements Callable<Integer> {
             }
         }
         return 0;
+    }
+
+    private OffsetPlan narrowed(OffsetPlan plan) {
+        Map<TopicPartition, Long> offsets = new HashMap<>(plan.to());
+        for (int partition : partitions) {
+            if (offsets.keySet().stream().noneMatch(planned -> planned.partition() == partition)) {
+                throw new CommandLine.ParameterException(
+                        spec.commandLine(), "There is no partition " + partition + ".");
+            }
+        }
+        offsets.keySet().removeIf(planned -> !partitions.isEmpty() && !partitions.contains(planned.partition()));
+        Map<TopicPartition, Long> from = new HashMap<>(plan.from());
+        from.keySet().retainAll(offsets.keySet());
+        if (forwardOnly) {
+            from.forEach((partition, committed) -> offsets.merge(partition, committed, Math::max));
+        }
+        return new OffsetPlan(plan.group(), from, offsets);
     }
 
     private OffsetPlan moved(Admin admin) {

@@ -14,7 +14,6 @@ import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerBuilder;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.consumer.Isolation;
-import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.listener.DeadLetter;
 import io.thalweg.client.api.serde.Serdes;
 import java.io.IOException;
@@ -99,13 +98,13 @@ final class ConsumeCommand implements Callable<Integer> {
     public Integer call() throws IOException {
         leaveOutEmptyGroup();
         checkFormats();
-        OffsetReset reset = reset();
+        checkGroup();
         if (max != null && max < 0) {
             throw new IllegalArgumentException("--max must not be negative");
         }
         try (ThalwegClient client = cluster.connect("consume", rack)) {
             RecordFormats formats = data.decoding(client.schemas(), output.json() || format != null, terminal);
-            RecordWriter writer = RecordPrinter.of(output.json(), format, formats, terminal::note)::print;
+            RecordWriter writer = RecordPrinter.of(output.json(), format, formats, terminal)::print;
             TopicDescription described = cluster.await(client.admin().describeTopic(topic));
             List<TopicPartition> wanted = TopicPartitions.select(
                     topic, partition, described.partitions().size());
@@ -127,9 +126,9 @@ final class ConsumeCommand implements Callable<Integer> {
                     terminal::note,
                     System.nanoTime());
             try (var interruption = Interruption.install();
-                    Consumer<byte[], byte[]> consumer = consumer(client, reset)) {
+                    Consumer<byte[], byte[]> consumer = consumer(client)) {
                 interruption.onRequest(consumer::wakeup);
-                if (group != null && reset == OffsetReset.LATEST) {
+                if (group != null && from instanceof Position.Latest) {
                     progress.commitStart(consumer);
                 }
                 Predicate<ConsumerRecord<byte[], byte[]>> prints = start(client, consumer, wanted)
@@ -146,9 +145,8 @@ final class ConsumeCommand implements Callable<Integer> {
         return 0;
     }
 
-    private Consumer<byte[], byte[]> consumer(ThalwegClient client, OffsetReset reset) {
-        ConsumerBuilder<byte[], byte[]> builder =
-                client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes()).reset(reset);
+    private Consumer<byte[], byte[]> consumer(ThalwegClient client) {
+        ConsumerBuilder<byte[], byte[]> builder = client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes());
         // The loop omits the redeliveries of other groups, so that it commits past them.
         builder.includeRedeliveries();
         if (group != null) {
@@ -185,7 +183,7 @@ final class ConsumeCommand implements Callable<Integer> {
     /** Reports a wrong template or key before the command connects. */
     private void checkFormats() {
         RecordFormats formats = data.withoutSchemas();
-        RecordPrinter.of(output.json(), format, formats, terminal::note);
+        RecordPrinter.of(output.json(), format, formats, terminal);
         keyFilter(formats.key());
     }
 
@@ -212,7 +210,7 @@ final class ConsumeCommand implements Callable<Integer> {
         };
     }
 
-    private OffsetReset reset() {
+    private void checkGroup() {
         boolean latest = from instanceof Position.Latest;
         if (group != null && group.isBlank()) {
             throw new IllegalArgumentException("--group requires a name; omit it to read without a group");
@@ -222,7 +220,6 @@ final class ConsumeCommand implements Callable<Integer> {
                     "with --group, --from must be earliest or latest; use `thalweg group reset " + group
                             + " --to …` to move the group to an offset or a time");
         }
-        return latest ? OffsetReset.LATEST : OffsetReset.EARLIEST;
     }
 
     private Map<TopicPartition, Long> ends(ThalwegClient client, List<TopicPartition> wanted) {

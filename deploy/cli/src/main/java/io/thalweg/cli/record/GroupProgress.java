@@ -36,7 +36,10 @@ record GroupProgress(
         Map<TopicPartition, Backlog> found = backlogs.apply(asked);
         Map<TopicPartition, Position> behind = new HashMap<>();
         found.forEach((partition, backlog) -> {
-            if (backlog.records() == 0) {
+            if (asked.get(partition) instanceof Position.AtOffset at
+                    && at.offset() < backlog.listed().logStart()) {
+                positions.put(partition, at.offset()); // Only a fetch tells an expiry from a trim.
+            } else if (backlog.records() == 0) {
                 positions.put(partition, backlog.listed().highWatermark());
             } else {
                 positions.put(partition, backlog.listed().offset());

@@ -14,7 +14,7 @@ public final class ConsumerBuilder<K, V> {
     private Isolation isolation = Isolation.READ_COMMITTED;
     private int maxPollRecords = 1_000;
     private long bufferMemory = 32L << 20;
-    private OffsetReset reset = OffsetReset.EARLIEST;
+    private @Nullable OffsetReset reset;
     private String group = "";
     private String staticId = "";
     private Duration sessionTimeout = Duration.ofSeconds(10);
@@ -47,11 +47,11 @@ public final class ConsumerBuilder<K, V> {
     }
 
     /**
-     * Sets where to start if there is no committed offset, or if the offset no longer exists. Default
-     * {@link OffsetReset#EARLIEST}.
+     * Sets where to start if there is no committed offset, or if the offset no longer exists. Without a policy, reading
+     * starts at the earliest record, and a poll fails with {@code OFFSET_OUT_OF_RANGE} if unread records have expired.
      */
     public ConsumerBuilder<K, V> reset(OffsetReset value) {
-        reset = value;
+        reset = Objects.requireNonNull(value, "reset must not be null");
         return this;
     }
 

@@ -68,8 +68,8 @@ public interface ListenerBuilder<K, V> {
     ListenerBuilder<K, V> commitInterval(Duration interval);
 
     /**
-     * Sets where to start if there is no committed offset, or if the offset no longer exists. Default
-     * {@link OffsetReset#EARLIEST}.
+     * Sets where to start if there is no committed offset, or if the offset no longer exists. Without a policy, the
+     * listener starts at the earliest record, and stops with {@code OFFSET_OUT_OF_RANGE} if unread records expire.
      */
     ListenerBuilder<K, V> reset(OffsetReset value);
 

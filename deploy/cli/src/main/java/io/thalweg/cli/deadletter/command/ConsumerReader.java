@@ -8,6 +8,7 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.HashMap;
@@ -35,6 +36,7 @@ final class ConsumerReader implements PartitionReader, AutoCloseable {
         return new ConsumerReader(
                 client.consumer(Serdes.bytes(), Serdes.bytes())
                         .includeRedeliveries()
+                        .reset(OffsetReset.EARLIEST)
                         .build(),
                 timeout);
     }
@@ -43,6 +45,7 @@ final class ConsumerReader implements PartitionReader, AutoCloseable {
         return new ConsumerReader(
                 client.consumer(Serdes.bytes(), Serdes.bytes())
                         .includeRedeliveries()
+                        .reset(OffsetReset.EARLIEST)
                         .bufferMemory(SINGLE_RECORD_PREFETCH_BYTES)
                         .build(),
                 timeout);

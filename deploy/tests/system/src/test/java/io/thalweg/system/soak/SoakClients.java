@@ -3,6 +3,7 @@ package io.thalweg.system.soak;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.Consumer;
+import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
@@ -94,6 +95,7 @@ final class SoakClients implements AutoCloseable {
                 .mapToObj(number -> {
                     Consumer<byte[], byte[]> consumer = client(number)
                             .<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes())
+                            .reset(OffsetReset.EARLIEST)
                             .bufferMemory(CONSUMER_BYTES)
                             .maxPollRecords(POLL_RECORDS)
                             .build();

@@ -24,11 +24,11 @@ import org.jspecify.annotations.Nullable;
  */
 final class ConsumerLag {
     private final ClientCore core;
-    private final OffsetReset reset;
+    private final @Nullable OffsetReset reset;
     private final Isolation isolation;
     private final @Nullable GroupOffsets group;
 
-    ConsumerLag(ClientCore core, OffsetReset reset, Isolation isolation, @Nullable GroupOffsets group) {
+    ConsumerLag(ClientCore core, @Nullable OffsetReset reset, Isolation isolation, @Nullable GroupOffsets group) {
         this.core = core;
         this.reset = reset;
         this.isolation = isolation;

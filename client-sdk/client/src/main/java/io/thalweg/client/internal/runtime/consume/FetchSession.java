@@ -219,6 +219,7 @@ final class FetchSession {
         return core.settings().rack();
     }
 
+    @Nullable
     OffsetReset resetPolicy() {
         return settings.reset();
     }

@@ -45,6 +45,7 @@ final class PartitionFetch {
     private final Backoff.Series backoff = Backoff.CLIENT_MILLIS.series();
     private final FetchMeters meters;
     private final ReplicaChoice replica;
+    private final WaitWarnings waits;
     /** When the partition was opened, or its last data came while somebody observed. */
     private long wantedNanos;
 
@@ -54,6 +55,8 @@ final class PartitionFetch {
     private long routeEpoch = UNKNOWN;
     /** The expired range that needs no report. Unknown after a lookup, which chooses among the remaining records. */
     private long acceptedExpiredEnd;
+    /** The position is a log start at which nothing has arrived yet, so an expiry takes nothing from this consumer. */
+    private boolean atEarliest;
 
     private @Nullable BrokerFetcher fetcher;
     private @Nullable UUID topicId;
@@ -62,8 +65,6 @@ final class PartitionFetch {
     private int begins;
     private int internalErrors;
     private boolean warning;
-    private boolean toldOfTls;
-    private boolean hasTierError;
     private boolean pausing;
     private boolean stopped;
     private boolean asStored = true;
@@ -76,6 +77,7 @@ final class PartitionFetch {
         this.start = start;
         this.meters = session.meters(partition.topic());
         this.replica = new ReplicaChoice(session.rack());
+        this.waits = new WaitWarnings(partition, session.tierErrors());
     }
 
     /** Begins in the topic that has the name now, as soon as there is one. */
@@ -84,7 +86,7 @@ final class PartitionFetch {
             return;
         }
         begins++;
-        clearTierError();
+        waits.clearTierError();
         topicId = null;
         nextOffset = UNKNOWN;
         TopicRoute topic = session.view().topic(partition.topic());
@@ -112,6 +114,7 @@ final class PartitionFetch {
         seed = new BatchSeed(id, partition.partition());
         positionEpoch = UNKNOWN;
         acceptedExpiredEnd = 0;
+        atEarliest = false;
         if (start instanceof StartAt.Offset at
                 && at.topicId() != null
                 && !at.topicId().equals(id)) {
@@ -131,15 +134,8 @@ final class PartitionFetch {
 
     void stop() {
         stopped = true;
-        clearTierError();
+        waits.clearTierError();
         leaveFetcher();
-    }
-
-    private void clearTierError() {
-        if (hasTierError) {
-            hasTierError = false;
-            session.tierErrors().remove(partition);
-        }
     }
 
     private void leaveFetcher() {
@@ -155,6 +151,7 @@ final class PartitionFetch {
         UUID id = topicId;
         if (id != null) {
             acceptedExpiredEnd = position instanceof Position.AtOffset ? 0 : UNKNOWN;
+            atEarliest = position instanceof Position.Earliest;
             then(session.locate(partition, id, position), found -> located(found.offset()));
         }
     }
@@ -189,7 +186,7 @@ final class PartitionFetch {
                 return;
             }
             ThalwegException cause = ThalwegException.from(failure);
-            warnOfWait(BrokerError.from(cause));
+            waits.warn(BrokerError.from(cause));
             internalErrors = cause.reason() == ErrorReason.INTERNAL ? internalErrors + 1 : 0;
             if (internalErrors <= MAX_INTERNAL_RETRIES && isTemporary(BrokerError.from(cause))) {
                 session.loop().after(backoff.next(), () -> {
@@ -336,7 +333,8 @@ final class PartitionFetch {
         }
         backoff.reset();
         internalErrors = 0;
-        clearTierError();
+        atEarliest = false;
+        waits.clearTierError();
         if (failsOnExpiry(data.expiredEnd())) {
             from.consumed(data.length());
             return;
@@ -374,13 +372,43 @@ final class PartitionFetch {
         if (!missed) {
             return false;
         }
-        String why = "retention has removed records from offset " + nextOffset + " to " + (expiredEnd - 1);
-        if (session.resetPolicy() != OffsetReset.FAIL) {
-            LOG.warn("{} continues with the remaining records: {}", partition, why);
-            return false;
+        return failsOn(new ExpiredRange(partition, nextOffset, expiredEnd, true));
+    }
+
+    private boolean failsOn(ExpiredRange lost) {
+        OffsetReset policy = session.resetPolicy();
+        if (policy == null || policy == OffsetReset.FAIL) {
+            fail(lost.toException(session.groupName()));
+            return true;
         }
-        reset(why + "; seek to offset " + expiredEnd + ", or to the earliest position for the remaining jobs", false);
-        return true;
+        LOG.warn("{}; continuing as the reset policy {} allows", lost.describe(), policy);
+        return false;
+    }
+
+    /** Records below {@code trimmedTo} were deleted on purpose, which is no loss. */
+    private void outOfRange(BrokerError error) {
+        long offset = nextOffset;
+        long logStart = error.number("logStart");
+        long lostFrom = Math.max(offset, error.number("trimmedTo"));
+        // If the lookup fails, the fetch begins again here, and not at the original start.
+        if (!atEarliest) {
+            start = new StartAt.Offset(offset, positionEpoch, topicId);
+        }
+        nextOffset = UNKNOWN;
+        waits.clearTierError();
+        if (atEarliest && offset < logStart) {
+            ask(Position.earliest());
+        } else if (lostFrom < logStart) {
+            if (!failsOn(new ExpiredRange(partition, lostFrom, logStart, false))) {
+                reset(error.message(), false);
+            }
+        } else if (offset < logStart && session.resetPolicy() != OffsetReset.FAIL) {
+            positionEpoch = UNKNOWN;
+            located(logStart);
+        } else {
+            LOG.warn("{} has no offset {}: {}", partition, offset, error.message());
+            reset(error.message(), false);
+        }
     }
 
     /** Asks for the same batches again, so that the broker finds the damage and hands over to an intact replica. */
@@ -432,14 +460,10 @@ final class PartitionFetch {
             return;
         }
         if (error.reason() == ErrorReason.OFFSET_OUT_OF_RANGE) {
-            // If the lookup fails, the fetch begins again here, and not at the original start.
-            start = new StartAt.Offset(nextOffset, positionEpoch, topicId);
-            nextOffset = UNKNOWN;
-            clearTierError();
-            reset(error.message(), false);
+            outOfRange(error);
             return;
         }
-        warnOfWait(error);
+        waits.warn(error);
         if (isTemporary(error)) {
             meters.retried();
             session.hint(partition, error);
@@ -452,20 +476,6 @@ final class PartitionFetch {
             failUnlessRevoked(error);
         } else {
             fail(error.toException());
-        }
-    }
-
-    /** While other brokers serve, the partition waits for its leader, and no poll tells why. */
-    private void warnOfWait(BrokerError error) {
-        if ("OBJECT_STORAGE".equals(error.details().get("cause"))) {
-            hasTierError = true;
-            if (session.tierErrors().put(partition, error.message()) == null) {
-                LOG.warn("{} keeps its position and retries: {}", partition, error.message());
-            }
-        }
-        if (error.reason() == ErrorReason.TLS_FAILED && !toldOfTls) {
-            toldOfTls = true;
-            LOG.warn("{} waits for its leader: {}", partition, error);
         }
     }
 

@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.consume;
 
+import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RecordDeserializationException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
@@ -39,6 +40,8 @@ final class RecordReader<K, V> {
     private Demand demand = Demand.UNBOUNDED;
     private int generations;
     private long polls;
+    /** Whether a cursor may have a failure that no poll has thrown yet. */
+    private boolean hasFailure;
 
     RecordReader(FetchSession session, FetchBuffer buffer, ConsumerSettings<K, V> settings) {
         this.session = session;
@@ -255,7 +258,10 @@ final class RecordReader<K, V> {
         switch (entry) {
             case FetchEntry.Data data -> chunks.add(new ChunkReader<>(data, cursor, settings));
             case FetchEntry.Located located -> locate(cursor, located);
-            case FetchEntry.Failed failed -> cursor.fail(failed.cause());
+            case FetchEntry.Failed failed -> {
+                cursor.fail(failed.cause());
+                hasFailure = true;
+            }
         }
     }
 
@@ -281,12 +287,29 @@ final class RecordReader<K, V> {
      */
     ConsumerRecords<K, V> read() {
         prepare();
+        if (hasFailure) {
+            throwLostPosition();
+        }
         try {
             return readChunks();
         } finally {
             heldBack.forEach(chunks::addFirst);
             heldBack.clear();
             satisfied.clear();
+        }
+    }
+
+    /** A lost position does not wait for an empty poll, which a consumer that is behind may never have. */
+    private void throwLostPosition() {
+        hasFailure = false;
+        for (Cursor cursor : cursors.values()) {
+            ThalwegException failure = cursor.failure();
+            if (failure != null && failure.reason() == ErrorReason.OFFSET_OUT_OF_RANGE) {
+                hasFailure = true;
+                if (chunks.stream().noneMatch(chunk -> chunk.entry().partition().equals(cursor.partition()))) {
+                    throwFailure(cursor);
+                }
+            }
         }
     }
 

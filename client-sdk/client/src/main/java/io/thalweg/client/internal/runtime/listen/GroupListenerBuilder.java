@@ -33,7 +33,7 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
     private @Nullable String deadLetters;
     private Duration drain = Duration.ofSeconds(20);
     private Duration commitInterval = Duration.ofMillis(200);
-    private OffsetReset reset = OffsetReset.EARLIEST;
+    private @Nullable OffsetReset reset;
     private Duration sessionTimeout = Duration.ofSeconds(10);
     private String staticId = "";
     private boolean exactlyOnce;
@@ -118,7 +118,6 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
     @Override
     public ListenerBuilder<K, V> reset(OffsetReset value) {
         reset = Objects.requireNonNull(value, "reset must not be null");
-        chosen.add("reset");
         return this;
     }
 
@@ -197,13 +196,7 @@ public final class GroupListenerBuilder<K, V> implements ListenerBuilder<K, V> {
                 "sessionTimeout",
                 "the group's share.record.lock.duration.ms decides when the records of a dead listener return");
         rejectInQueue(chosen.contains("commitInterval"), "commitInterval", "it acknowledges records as they finish");
-        return QueueSettings.of(
-                ordering,
-                retry,
-                chosen.contains("retry"),
-                deadLetters,
-                chosen.contains("reset") ? reset : null,
-                scheduled);
+        return QueueSettings.of(ordering, retry, chosen.contains("retry"), deadLetters, reset, scheduled);
     }
 
     private static void rejectInQueue(boolean used, String option, String reason) {

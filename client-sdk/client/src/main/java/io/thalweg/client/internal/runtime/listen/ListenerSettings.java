@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * What {@link ListenerBuilder} has collected.
  *
+ * @param reset null if the application has chosen no policy
  * @param handlerTimeout null for no limit
  * @param queue null for a consumer group
  */
@@ -29,7 +30,7 @@ public record ListenerSettings<K, V>(
         RecordHandler<K, V> handler,
         GroupSettings membership,
         Set<String> topics,
-        OffsetReset reset,
+        @Nullable OffsetReset reset,
         Ordering ordering,
         int concurrency,
         int maxInFlight,

@@ -19,6 +19,7 @@ import io.thalweg.client.api.admin.BrokerState;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.consumer.Consumer;
+import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.producer.BufferFull;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.Producer;
@@ -167,6 +168,7 @@ class ThalwegDriver implements Driver {
         List<TopicPartition> partitions =
                 indexes.stream().map(index -> new TopicPartition(topic, index)).toList();
         Consumer<byte[], byte[]> consumer = client.<byte[], byte[]>consumer(Serdes.bytes(), Serdes.bytes())
+                .reset(OffsetReset.EARLIEST)
                 .maxPollRecords(LoadConsumer.POLL_RECORDS)
                 .build();
         consumer.assign(partitions);

@@ -8,6 +8,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.consumer.ConsumerRecord;
+import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.producer.ProducerRecord;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.system.chaos.load.Topic;
@@ -184,8 +185,9 @@ final class NumberedTopic {
         var ends = client.admin().listOffsets(latest).join();
         List<TopicPartition> unfinished = new ArrayList<>(latest.keySet());
         long deadline = System.nanoTime() + MAX_READ_TIME.toNanos();
-        try (Consumer<Long, byte[]> consumer =
-                client.consumer(Serdes.longs(), Serdes.bytes()).build()) {
+        try (Consumer<Long, byte[]> consumer = client.consumer(Serdes.longs(), Serdes.bytes())
+                .reset(OffsetReset.EARLIEST)
+                .build()) {
             consumer.assign(latest.keySet());
             while (!unfinished.isEmpty()) {
                 if (System.nanoTime() - deadline > 0) {
