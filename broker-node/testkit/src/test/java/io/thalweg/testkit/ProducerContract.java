@@ -78,15 +78,14 @@ abstract class ProducerContract {
     @Test
     void shouldFailOnlyTheRecordsThatACompactedTopicRejects() {
         createCompacted(topic);
-        List<CompletableFuture<RecordMetadata>> sends;
-        try (var producer = producer(Serdes.string(), settings -> settings.linger(Duration.ofMinutes(1)))) {
-            sends = List.of(
-                    producer.send(topic, "ann", "a"),
-                    producer.send(topic, null, "keyless"),
-                    producer.send(ProducerRecord.of(topic, "ann", "old").header("thalweg.redelivery", topic + "/g")),
-                    producer.send(ProducerRecord.of(topic, "bob", "b").header("thalweg.redelivery", "other/g")));
-        }
+        var producer = producer(Serdes.string(), settings -> settings.linger(Duration.ofMinutes(1)));
+        List<CompletableFuture<RecordMetadata>> sends = List.of(
+                producer.send(topic, "ann", "a"),
+                producer.send(topic, null, "keyless"),
+                producer.send(ProducerRecord.of(topic, "ann", "old").header("thalweg.redelivery", topic + "/g")),
+                producer.send(ProducerRecord.of(topic, "bob", "b").header("thalweg.redelivery", "other/g")));
 
+        assertThatThrownBy(producer::close).hasMessageContaining("2 records were not delivered");
         assertFails(ErrorReason.INVALID_REQUEST, sends.get(1)::join);
         assertFails(ErrorReason.INVALID_REQUEST, sends.get(2)::join);
         assertThat(sends.get(3).join().offset()).isEqualTo(sends.get(0).join().offset() + 1);

@@ -203,7 +203,9 @@ final class SecuredClusterIT {
         producer.flush().join();
         for (int round = 0; round < 6; round++) {
             CompletableFuture<?> change = round % 2 == 0 ? access.removeRules(right) : access.addRules(right);
-            for (boolean changed = false; !changed; producer.flush().join()) {
+            for (boolean changed = false;
+                    !changed;
+                    producer.flush().exceptionally(_ -> null).join()) {
                 changed = change.isDone();
                 for (int i = 0; i < 20; i++) {
                     String value = sent.size() + " ".repeat(400);

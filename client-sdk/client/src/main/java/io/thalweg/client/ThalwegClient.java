@@ -49,6 +49,7 @@ import io.thalweg.client.internal.runtime.produce.TransactionWriter;
 import io.thalweg.client.internal.runtime.transaction.NamedProducer;
 import java.security.SecureRandom;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
@@ -341,7 +342,9 @@ public final class ThalwegClient implements AutoCloseable {
      * Listeners drain, and producers deliver their buffered records. Open consumers complete their pending commits and
      * leave their groups, but neither call a rebalance listener nor start another commit.
      *
-     * <p>Any thread may call this method, and may call it again. It never throws.
+     * <p>Any thread may call this method, and may call it again.
+     *
+     * @throws ThalwegException after releasing everything, if {@link Producer#close(Duration)} throws
      */
     public void close(Duration timeout) {
         Deadline deadline = Deadline.after(core.clocks(), timeout);
@@ -378,13 +381,23 @@ public final class ThalwegClient implements AutoCloseable {
         // All at once: one that cannot deliver must not use up the time of the others.
         producers.forEach(Producer::flush);
         Set.copyOf(transactional).forEach(producer -> producer.close(deadline.left()));
+        List<ThalwegException> undelivered = new ArrayList<>();
         for (Producer<?, ?> producer : Set.copyOf(producers)) {
-            producer.close(deadline.left());
+            try {
+                producer.close(deadline.left());
+            } catch (ThalwegException e) {
+                undelivered.add(e);
+            }
         }
         CompletableFuture<Void> left = CompletableFuture.allOf(
                 consumers.stream().map(PollConsumer::disconnect).toArray(CompletableFuture<?>[]::new));
         if (state() == ClientState.CONNECTED && !deadline.await(left)) {
             LOG.warn("some consumers did not leave their groups in time; their sessions will expire");
+        }
+        if (!undelivered.isEmpty()) {
+            ThalwegException first = undelivered.removeFirst();
+            undelivered.forEach(first::addSuppressed);
+            throw first;
         }
     }
 

@@ -91,7 +91,7 @@ final class CloseTest {
             cluster.broker(1).stop();
             var sent = producer.send("orders", "k", "stuck");
 
-            producer.close();
+            assertThatThrownBy(producer::close).hasMessageContaining("not delivered");
             consumer.close();
 
             assertThatThrownBy(sent::get).hasMessageContaining("closed before delivery");

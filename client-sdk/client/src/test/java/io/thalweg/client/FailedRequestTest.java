@@ -111,7 +111,7 @@ final class FailedRequestTest {
     void shouldReceiveMetadataAfterTopicNamesHaveExceededTheLimit() {
         cluster.createTopic("invoices", 1);
         for (int i = 0; i < 2; i++) {
-            producer.send(i + "x".repeat(600_000), "k", "v");
+            producer.send(i + "x".repeat(600_000), "k", "v").exceptionally(_ -> null);
         }
 
         assertThat(producer.send("invoices", "k", "v")).succeedsWithin(LONG);

@@ -95,7 +95,7 @@ final class InterruptedCallTest {
                 .bufferMemory(1_024)
                 .bufferFull(policy)
                 .build();
-        producer.send("orders", "k", LARGE);
+        producer.send("orders", "k", LARGE).exceptionally(_ -> null);
         Thread.interrupted();
         return producer;
     }

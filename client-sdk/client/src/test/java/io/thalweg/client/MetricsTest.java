@@ -121,7 +121,8 @@ final class MetricsTest {
             consumer.poll(LONG);
             consumer.commit();
 
-            producer.send(ProducerRecord.of("orders", "k", "refused").toPartition(9));
+            producer.send(ProducerRecord.of("orders", "k", "refused").toPartition(9))
+                    .exceptionally(_ -> null);
             producer.send("orders", "k", "unread");
             producer.send("orders", "k", "unread").join();
 

@@ -117,7 +117,7 @@ final class ProducerCloseTest {
 
         client.close(Duration.ofMillis(100));
 
-        first.get();
+        assertThatThrownBy(first::get).hasMessageContaining("not delivered");
     }
 
     @Test

@@ -3,6 +3,7 @@ package io.thalweg.client;
 import static io.thalweg.proto.v1.ErrorReason.ERROR_REASON_LEASE_EXPIRED;
 import static io.thalweg.proto.v1.ErrorReason.ERROR_REASON_NOT_ENOUGH_REPLICAS;
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.thalweg.client.api.ErrorReason;
@@ -63,7 +64,8 @@ final class ProducerManyPartitionsTest {
     @AfterEach
     void stop() {
         clock.resume();
-        producer.close(Duration.ZERO);
+        // The close reports the records of stalled partitions.
+        var _ = catchThrowable(() -> producer.close(Duration.ZERO));
         client.close();
         cluster.close();
     }
@@ -153,7 +155,7 @@ final class ProducerManyPartitionsTest {
 
         clock.advance(DELIVERY_TIMEOUT);
 
-        assertThat(flushed).succeedsWithin(MAX_WAIT);
+        assertThatThrownBy(flushed::join).hasMessageContaining(PARTITIONS + " records were not delivered");
         assertThat(sends)
                 .map(send -> ThalwegException.from(catchThrowable(send::get)).reason())
                 .containsOnly(ErrorReason.TIMED_OUT, ErrorReason.DELIVERY_EXPIRED)

@@ -1,6 +1,7 @@
 package io.thalweg.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
@@ -68,7 +69,7 @@ final class ProducerOfAlteredTopicTest {
         cluster.configure("accounts", config);
         cluster.createTopic("later", 1);
         client.producer(Serdes.string(), Serdes.string()).build().sendAndWait(ProducerRecord.of("later", "value"));
-        producer.flush().join();
+        assertThatThrownBy(producer.flush()::join).hasMessageContaining("not delivered");
     }
 
     private static List<Long> offsets(List<CompletableFuture<RecordMetadata>> sends) {

@@ -1,6 +1,7 @@
 package io.thalweg.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.client.api.producer.Producer;
 import io.thalweg.client.api.producer.ProducerRecord;
@@ -113,7 +114,7 @@ final class ProducerPartialBatchesTest {
         sendToAll(producer);
 
         Awaitility.await().until(() -> cluster.broker(1).appends() == PARTITIONS);
-        producer.close(Duration.ofMillis(100));
+        assertThatThrownBy(() -> producer.close(Duration.ofMillis(100))).hasMessageContaining("not delivered");
     }
 
     /** What waits behind a silent broker is more than the in-flight limit of a producer. */
@@ -140,7 +141,7 @@ final class ProducerPartialBatchesTest {
         }
 
         await(others);
-        producer.close(Duration.ofMillis(100));
+        assertThatThrownBy(() -> producer.close(Duration.ofMillis(100))).hasMessageContaining("not delivered");
     }
 
     @Test

@@ -1,6 +1,7 @@
 package io.thalweg.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.assertj.core.api.Assertions.catchThrowable;
 
 import io.thalweg.client.api.ErrorReason;
@@ -303,7 +304,7 @@ final class ProducerTest {
         CompletableFuture<RecordMetadata> send = producer.send("orders", "k", "v");
         Awaitility.await().until(() -> cluster.partition("orders", 0).logEnd() == 1);
 
-        producer.close(Duration.ZERO);
+        assertThatThrownBy(() -> producer.close(Duration.ZERO)).hasMessageContaining("not delivered");
 
         ThalwegException failure = ThalwegException.from(catchThrowable(send::join));
         assertThat(failure.outcomeUnknown()).isTrue();
@@ -356,7 +357,7 @@ final class ProducerTest {
 
         assertThat(reasonOf(sends.get(199))).isEqualTo(ErrorReason.BUFFER_FULL);
         cluster.broker(1).awaitRequests(1);
-        producer.close(Duration.ofMillis(100));
+        assertThatThrownBy(() -> producer.close(Duration.ofMillis(100))).hasMessageContaining("not delivered");
         assertThat(reasonOf(sends.get(0))).isEqualTo(ErrorReason.CONNECTION_LOST);
     }
 
@@ -390,7 +391,7 @@ final class ProducerTest {
         }
 
         await(others);
-        producer.close(Duration.ofMillis(100));
+        assertThatThrownBy(() -> producer.close(Duration.ofMillis(100))).hasMessageContaining("not delivered");
     }
 
     @Test
@@ -409,7 +410,7 @@ final class ProducerTest {
             }
             await(others);
             assertThat(missing).as("is given two seconds to appear").noneMatch(CompletableFuture::isDone);
-            producer.close(Duration.ZERO);
+            assertThatThrownBy(() -> producer.close(Duration.ZERO)).hasMessageContaining("not delivered");
         }
     }
 

@@ -46,7 +46,7 @@ final class RestrictedUserTest {
 
     @AfterEach
     void stop() {
-        client.close(Duration.ZERO);
+        var _ = catchThrowable(() -> client.close(Duration.ZERO)); // It reports throttled records.
         cluster.close();
     }
 

@@ -49,6 +49,11 @@ public final class ThalwegTemplate<K, V> {
         return producer.sendAndWait(ProducerRecord.of(topic, key, value));
     }
 
+    /** See {@link Producer#flush}, which fails for failed sends whose futures the application has ignored. */
+    public CompletableFuture<Void> flush() {
+        return producer.flush();
+    }
+
     /** Returns the underlying producer. It is closed with the client. */
     public Producer<K, V> producer() {
         return producer;

@@ -33,11 +33,11 @@ public final class RedeliveryProducer implements AutoCloseable {
     CompletableFuture<?> send(ProducerRecord<byte[], byte[]> record, long maxMessageBytes) {
         CompletableFuture<?> outcome = producer(Compression.NONE).send(record);
         if (maxSize(record) > maxMessageBytes) {
-            producer(Compression.NONE).flush().join();
+            producer(Compression.NONE).flush().exceptionally(_ -> null).join(); // The caller checks each outcome.
             for (Compression codec : List.of(Compression.GZIP, Compression.ZSTD)) {
                 if (outcome.handle((stored, failure) -> isTooLarge(failure)).join()) {
                     outcome = producer(codec).send(record);
-                    producer(codec).flush().join();
+                    producer(codec).flush().exceptionally(_ -> null).join();
                 }
             }
         }

@@ -13,6 +13,8 @@ import io.thalweg.client.internal.batching.IndexedTopicRule;
 import io.thalweg.client.internal.batching.Interrupts;
 import io.thalweg.client.internal.batching.RawRecord;
 import io.thalweg.client.internal.batching.RecordSerializer;
+import io.thalweg.client.internal.runtime.observe.WatchedFuture;
+import io.thalweg.client.internal.runtime.produce.UnobservedFailures;
 import java.time.Duration;
 import java.time.Instant;
 import java.util.ArrayDeque;
@@ -45,6 +47,7 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     private final List<ProducerRecord<K, V>> sent = new ArrayList<>();
     private final List<Send<K, V>> waiting = new ArrayList<>();
     private final Queue<Fault> faults = new ArrayDeque<>();
+    private final UnobservedFailures failures = new UnobservedFailures();
     private boolean holding;
     private boolean closed;
 
@@ -124,18 +127,28 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     @Override
     public CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record) {
         Objects.requireNonNull(record, "the record must not be null");
+        CompletableFuture<RecordMetadata> future = new WatchedFuture<>(null);
         Send<K, V> send;
         try {
             RawRecord raw = serializer.serialize(record).owned();
-            send = new Send<>(record, raw, route(record, raw), topics.clock().instant(), new CompletableFuture<>());
+            send = new Send<>(record, raw, route(record, raw), topics.clock().instant(), future);
         } catch (ThalwegException e) {
-            return CompletableFuture.failedFuture(isClosed() ? closedProducer() : e);
+            fail(future, isClosed() ? closedProducer() : e);
+            return future;
         }
         synchronized (this) {
             waiting.add(send);
         }
         completeDue();
         return send.future();
+    }
+
+    /** A transaction reports the failures of its own sends. */
+    private void fail(CompletableFuture<RecordMetadata> future, ThalwegException cause) {
+        if (transaction == null) {
+            failures.add(future, cause);
+        }
+        future.completeExceptionally(cause);
     }
 
     private FakeLog route(ProducerRecord<K, V> record, RawRecord raw) {
@@ -173,7 +186,7 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
                     RecordMetadata stored = deliver(send);
                     outcomes.add(() -> send.future().complete(stored));
                 } catch (ThalwegException e) {
-                    outcomes.add(() -> send.future().completeExceptionally(e));
+                    outcomes.add(() -> fail(send.future(), e));
                 }
             }
         }
@@ -236,9 +249,10 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
 
     @Override
     public synchronized CompletableFuture<Void> flush() {
-        return CompletableFuture.allOf(waiting.stream()
-                .map(send -> send.future().handle((stored, failure) -> true))
-                .toArray(CompletableFuture<?>[]::new));
+        WatchedFuture<Void> flushed = new WatchedFuture<>(null);
+        CompletableFuture.allOf(waiting.stream().map(Send::future).toArray(CompletableFuture<?>[]::new))
+                .whenComplete((_, _) -> failures.completeFlush(flushed));
+        return flushed;
     }
 
     /** Closes the producer without waiting. Pending records fail with {@code CLOSED}. */
@@ -250,9 +264,13 @@ public final class FakeProducer<K, V> implements Producer<K, V> {
     @Override
     public void close() {
         synchronized (this) {
+            if (closed) {
+                return;
+            }
             closed = true;
         }
         unwatch.run();
         completeDue();
+        failures.throwUnreported();
     }
 }

@@ -73,7 +73,7 @@ final class FakesTest {
         producer.hold();
         var held = producer.send("orders", "k", "v");
 
-        producer.close();
+        assertThatThrownBy(producer::close).hasMessageContaining("not delivered");
 
         assertThat(failureOf(held)).isEqualTo(ErrorReason.CLOSED);
     }

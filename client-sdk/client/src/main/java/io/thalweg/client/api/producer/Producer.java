@@ -50,6 +50,11 @@ public interface Producer<K, V> extends AutoCloseable {
     /**
      * Sends all queued records immediately, without waiting for their batches to fill. The future completes when every
      * record sent before this call has succeeded or failed.
+     *
+     * <p>The future fails if a send has failed that the application has not observed, and that no earlier flush has
+     * reported. To observe a send, wait for its future, or attach an action that receives failures, as with
+     * {@code whenComplete}. The exception has the reason of the first such failure, and their number in the detail
+     * {@code records}. The producer remains usable.
      */
     CompletableFuture<Void> flush();
 
@@ -58,9 +63,11 @@ public interface Producer<K, V> extends AutoCloseable {
      * records fail with {@code CLOSED} if they were never sent, and with {@code CONNECTION_LOST} if they may have been
      * stored. Later sends fail.
      *
-     * <p>This method never throws. If the thread is interrupted, it waits at most 5 s more. If another thread is
+     * <p>If the thread is interrupted, it waits at most 5 s more. If another thread is
      * already closing the producer, it waits up to {@code timeout} for that thread, except in a callback. Closing a
      * closed producer has no effect.
+     *
+     * @throws ThalwegException after releasing everything, for failed sends that {@link #flush} would report
      */
     void close(Duration timeout);
 

@@ -108,7 +108,9 @@ final class DirectWritePowerLossIT {
             assertThat(followers).allMatch(follower -> wroteDirectly(follower) == supported);
 
             for (int number = RECORDS / 2; number < RECORDS; number++) {
-                producer.send(ProducerRecord.of(TOPIC.name(), value(number))).thenRun(acknowledged::incrementAndGet);
+                producer.send(ProducerRecord.of(TOPIC.name(), value(number)))
+                        .thenRun(acknowledged::incrementAndGet)
+                        .exceptionally(_ -> null); // The power fails on purpose.
             }
             await().pollInterval(Duration.ofMillis(1)).atMost(PATIENCE).until(() -> acknowledged.get() > RECORDS / 2);
             brokers.all().parallelStream().forEach(BrokerProcess::kill);

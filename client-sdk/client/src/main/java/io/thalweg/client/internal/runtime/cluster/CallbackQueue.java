@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.cluster;
 
+import io.thalweg.client.internal.runtime.observe.WatchedFuture;
 import java.util.ArrayDeque;
 import java.util.Queue;
 import java.util.concurrent.CompletableFuture;
@@ -75,8 +76,8 @@ public final class CallbackQueue {
     }
 
     /** Returns a future to complete in this queue. Waiting for it or its dependents calls {@link #beforeWaiting}. */
-    public <T> CompletableFuture<T> newFuture() {
-        return new Queued<>();
+    public <T> WatchedFuture<T> newFuture() {
+        return new Queued<>(null);
     }
 
     /** Call this before waiting for this queue. If the caller is one of its callbacks, a new thread takes over. */
@@ -138,10 +139,14 @@ public final class CallbackQueue {
         LOG.warn("a callback is blocking the callbacks after it; move its work to an executor. Stack trace:", place);
     }
 
-    private final class Queued<T> extends CompletableFuture<T> {
+    private final class Queued<T> extends WatchedFuture<T> {
+        Queued(@Nullable WatchedFuture<?> source) {
+            super(source);
+        }
+
         @Override
         public <U> CompletableFuture<U> newIncompleteFuture() {
-            return new Queued<>();
+            return new Queued<>(this);
         }
 
         @Override

@@ -1,5 +1,6 @@
 package io.thalweg.client.internal.runtime.cluster;
 
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.ScheduledThreadPoolExecutor;
 import java.util.concurrent.TimeUnit;
@@ -21,6 +22,7 @@ public final class Loop {
     private final ReentrantLock running = new ReentrantLock();
 
     private final AtomicInteger queued = new AtomicInteger();
+    private final CompletableFuture<Void> stopped = new CompletableFuture<>();
 
     public Loop(String name) {
         executor = new ScheduledThreadPoolExecutor(1, task -> {
@@ -109,14 +111,16 @@ public final class Loop {
         };
     }
 
-    /** Runs the tasks that are due, then the last one, then no more. */
-    public void stop(Runnable last) {
+    /** Runs the tasks that are due, then the last one, then no more. Completes after the last one. */
+    public CompletableFuture<Void> stop(Runnable last) {
         execute(() -> {
             try {
                 last.run();
             } finally {
                 executor.shutdown();
+                stopped.complete(null);
             }
         });
+        return stopped;
     }
 }

@@ -41,7 +41,8 @@ record Send<K, V>(Producer<K, V> producer, ProducerRecord<K, V> record) {
 
     private CompletableFuture<RecordMetadata> start() {
         try {
-            return producer.send(record);
+            // The call counts as an observation: the listener handles the failure, so a flush need not report it.
+            return producer.send(record).toCompletableFuture();
         } catch (RuntimeException e) {
             return CompletableFuture.failedFuture(e);
         }

@@ -39,15 +39,23 @@ public final class Interceptors {
     /** Sends what the interceptors make of a record. They learn the outcome before the application does. */
     public <K, V> CompletableFuture<RecordMetadata> send(
             ProducerRecord<K, V> record, Function<ProducerRecord<K, V>, CompletableFuture<RecordMetadata>> send) {
+        return send(record, send, CompletableFuture::failedFuture);
+    }
+
+    /** @param reject returns the future of a record for which an interceptor has failed */
+    public <K, V> CompletableFuture<RecordMetadata> send(
+            ProducerRecord<K, V> record,
+            Function<ProducerRecord<K, V>, CompletableFuture<RecordMetadata>> send,
+            Function<ThalwegException, CompletableFuture<RecordMetadata>> reject) {
         CompletableFuture<RecordMetadata> outcome = new CompletableFuture<>();
         CompletableFuture<RecordMetadata> sent;
         try {
             sent = send.apply(intercept(record, outcome));
         } catch (ThalwegException e) {
-            sent = CompletableFuture.failedFuture(e);
+            sent = reject.apply(e);
         }
         CompletableFuture<RecordMetadata> result = sent.newIncompleteFuture();
-        sent.whenComplete((stored, failure) -> {
+        WatchedFuture.peek(sent, (stored, failure) -> {
             if (failure == null) {
                 outcome.complete(stored);
                 result.complete(stored);

@@ -14,6 +14,7 @@ import io.thalweg.client.internal.batching.RecordSerializer;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
+import io.thalweg.client.internal.runtime.observe.WatchedFuture;
 import io.thalweg.codec.compression.Codec;
 import java.time.Duration;
 import java.util.Map;
@@ -29,6 +30,8 @@ import org.slf4j.LoggerFactory;
 public final class BackgroundProducer<K, V> implements Producer<K, V> {
     private static final Logger LOG = LoggerFactory.getLogger(BackgroundProducer.class);
     private static final int MAX_INLINE_BYTES = 4 << 10;
+    /** Only application code, such as a partitioner, can delay the end of the send loop that long. */
+    private static final Duration STOP_TIMEOUT = Duration.ofSeconds(5);
 
     private final ClientCore core;
     private final ProducerSettings<K, V> settings;
@@ -69,7 +72,14 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
     @Override
     public CompletableFuture<RecordMetadata> send(ProducerRecord<K, V> record) {
         Objects.requireNonNull(record, "the record must not be null");
-        return intercepted ? core.interceptors().send(record, this::accept) : accept(record);
+        return intercepted ? core.interceptors().send(record, this::accept, this::reject) : accept(record);
+    }
+
+    private CompletableFuture<RecordMetadata> reject(ThalwegException cause) {
+        CompletableFuture<RecordMetadata> future = loop.callbacks().newFuture();
+        loop.failures().add(future, cause);
+        future.completeExceptionally(cause);
+        return future;
     }
 
     private CompletableFuture<RecordMetadata> accept(ProducerRecord<K, V> record) {
@@ -89,6 +99,7 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
             if (e.reason() == ErrorReason.REGISTRY_UNAVAILABLE || e.reason() == ErrorReason.INTERRUPTED) {
                 // The caller must see this before its next send, which would block again, or before it waits.
                 meters.failed(1, e);
+                loop.failures().add(future, e);
                 future.completeExceptionally(e);
             } else {
                 loop.fail(future, e);
@@ -256,13 +267,20 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
     public void close(Duration timeout) {
         if (closed.compareAndSet(false, true)) {
             budget.close();
-            awaitDelivery(loop.flush(), timeout);
-        } else if (core.callbacks().isWithin()) {
-            return; // whoever closes it may be waiting for this callback
-        } else {
+            awaitDelivery(flushQuietly(), timeout);
+            awaitDelivery(release(), STOP_TIMEOUT);
+            loop.failures().unobserved().throwUnreported();
+        } else if (!core.callbacks().isWithin()) { // whoever closes it may be waiting for this callback
             awaitDelivery(ended, timeout);
+            release();
         }
-        release();
+    }
+
+    /** A flush that neither fails nor reports failures. */
+    private CompletableFuture<Void> flushQuietly() {
+        CompletableFuture<Void> done = loop.callbacks().newFuture();
+        WatchedFuture.peek(loop.flush(), (_, _) -> done.complete(null));
+        return done;
     }
 
     /** Fails the pending records without waiting for them. */
@@ -272,11 +290,12 @@ public final class BackgroundProducer<K, V> implements Producer<K, V> {
         release();
     }
 
-    private void release() {
-        loop.stop();
+    private CompletableFuture<Void> release() {
+        CompletableFuture<Void> stopped = loop.stop();
         meters.close();
         onClosed.run();
         ended.complete(null);
+        return stopped;
     }
 
     private void awaitDelivery(CompletableFuture<Void> delivery, Duration timeout) {

@@ -298,7 +298,8 @@ final class ProducerBatch {
         });
     }
 
-    void fail(ThalwegException cause, CallbackQueue callbacks) {
+    void fail(ThalwegException cause, FailureLog failures, CallbackQueue callbacks) {
+        futures.subList(expired, futures.size()).forEach(future -> failures.add(future, cause));
         complete(callbacks, (future, _) -> future.completeExceptionally(cause));
     }
 

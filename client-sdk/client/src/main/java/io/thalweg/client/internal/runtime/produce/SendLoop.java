@@ -15,6 +15,7 @@ import io.thalweg.client.internal.runtime.cluster.CallbackQueue;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Clocks;
 import io.thalweg.client.internal.runtime.cluster.Loop;
+import io.thalweg.client.internal.runtime.observe.WatchedFuture;
 import io.thalweg.client.internal.runtime.port.ProduceCommand;
 import io.thalweg.client.internal.runtime.port.ProducerIdentity;
 import io.thalweg.codec.compression.Codec;
@@ -55,6 +56,7 @@ final class SendLoop {
     private final ProducerChecks checks;
     private final Loop loop;
     private final CallbackQueue callbacks;
+    private final FailureLog failures;
     private final long deliveryNanos;
     private final long lingerNanos;
     private final ProducerIdentities identities;
@@ -88,6 +90,7 @@ final class SendLoop {
         this.deliveryNanos = Clocks.nanosOf(settings.delivery().deliveryTimeout());
         this.loop = new Loop(name);
         this.callbacks = core.callbacks().newQueue();
+        this.failures = new FailureLog(core.loop());
         this.identities = new ProducerIdentities(core::initProducer, loop::execute);
         SoftLimit softLimit = new SoftLimit(
                 budget,
@@ -159,7 +162,8 @@ final class SendLoop {
 
     /** Sends everything at once; completes when what was there has its outcome. */
     CompletableFuture<Void> flush() {
-        CompletableFuture<Void> flushed = callbacks.newFuture();
+        WatchedFuture<Void> flushed = callbacks.newFuture();
+        Runnable finish = () -> failures.unobserved().completeFlush(flushed);
         boolean accepted = loop.execute(() -> {
             List<CompletableFuture<?>> all = new ArrayList<>();
             for (TopicQueue topic : topics.values()) {
@@ -175,10 +179,10 @@ final class SendLoop {
                 sender.flush();
             }
             CompletableFuture.allOf(all.toArray(CompletableFuture<?>[]::new))
-                    .whenComplete((nothing, failure) -> callbacks().run(() -> flushed.complete(null)));
+                    .whenComplete((nothing, failure) -> callbacks.run(finish));
         });
         if (!accepted) {
-            flushed.complete(null);
+            finish.run();
         }
         return flushed;
     }
@@ -209,10 +213,10 @@ final class SendLoop {
         return done;
     }
 
-    /** Fails all that is left and ends the thread. */
-    void stop() {
+    /** Fails all that is left and ends the thread. Completes when the failures are counted. */
+    CompletableFuture<Void> stop() {
         core.watch().removeListener(viewListener);
-        loop.stop(() -> {
+        return loop.stop(() -> {
             stopped = true;
             topics.values().forEach(this::close);
             senders.values().forEach(sender -> {
@@ -356,6 +360,10 @@ final class SendLoop {
         return checks;
     }
 
+    FailureLog failures() {
+        return failures;
+    }
+
     ProducerMeters meters() {
         return meters;
     }
@@ -456,12 +464,13 @@ final class SendLoop {
     void fail(ProducerBatch batch, ThalwegException cause) {
         budget.release(batch.reservedBytes());
         meters.failed(batch.unexpired(), cause);
-        batch.fail(cause, callbacks);
+        batch.fail(cause, failures, callbacks);
     }
 
     /** Fails a single record. Any thread may call it. */
     void fail(CompletableFuture<RecordMetadata> future, ThalwegException cause) {
         meters.failed(1, cause);
+        failures.add(future, cause);
         if (future instanceof AwaitedFuture) {
             future.completeExceptionally(cause);
         } else {
