@@ -122,8 +122,7 @@ final class CutContent {
     /**
      * The present topics in which this or an earlier writer has read a transactional batch.
      *
-     * @param suspected the topics that also count if the writer {@linkplain TailCopy#mayHideTransaction may have missed}
-     *     such a batch
+     * @param suspected the topics that also count if a log {@linkplain TailCopy#mayHideTransaction may hide} one
      */
     Set<UUID> transactionalTopics(Predicate<UUID> suspected) {
         tails().stream()
@@ -153,7 +152,7 @@ final class CutContent {
             tail.resume(requireNonNull(lastLogs(cut).get(log)), cut);
             partition = requireNonNull(tail.partitionIn(cut.catalog().image()));
         } else if (strictly) {
-            partition = TailCopy.withLog(partition, partition.recoveryEpoch(), 0, TierRoot.NONE);
+            partition = StoredPartitions.withLog(partition, partition.recoveryEpoch(), 0, TierRoot.NONE);
         }
         tail.hold(partition);
         return tail;

@@ -130,30 +130,9 @@ final class TailCopy {
     /** Returns the partition as a cut stores it: with the root that the pieces continue. */
     Partition stored(Partition present) {
         if (held != null) {
-            return withLog(present, held.recoveryEpoch(), held.trimmedTo(), root);
+            return StoredPartitions.withLog(present, held.recoveryEpoch(), held.trimmedTo(), root);
         }
         return root.equals(present.tier()) ? present : present.tiered(root, logStart);
-    }
-
-    /** Returns a partition with other records. */
-    static Partition withLog(Partition of, long recoveryEpoch, long trimmedTo, TierRoot tier) {
-        return new Partition(
-                of.number(),
-                of.topic(),
-                of.position(),
-                of.replicas(),
-                of.leader(),
-                of.leaderEpoch(),
-                of.version(),
-                of.holders(),
-                of.faults(),
-                recoveryEpoch,
-                of.recoveries(),
-                of.reassignment(),
-                of.removalIndex(),
-                trimmedTo,
-                Math.min(of.requestedTrim(), trimmedTo),
-                tier);
     }
 
     boolean sawTransaction() {
@@ -167,12 +146,6 @@ final class TailCopy {
 
     void committed() {
         mayHideTransaction = false;
-    }
-
-    /** Each marker takes an offset, and is no record. */
-    private static long offsetsWithoutRecords(TierRoot tier) {
-        return tier.endOffset()
-                - (tier.last() == null ? 0 : tier.last().totals().recordsEnd());
     }
 
     /** @param beforeMillis a monotonic time before the request of the cut, which was made after the image was read */
@@ -194,7 +167,7 @@ final class TailCopy {
     }
 
     private void startAbove(TierRoot tier, ClusterCut cut) {
-        mayHideTransaction |= tier.endOffset() > next && offsetsWithoutRecords(tier) != offsetsWithoutRecords(root);
+        mayHideTransaction |= tier.endOffset() > next && StoredPartitions.differInMarkers(tier, root);
         root = tier;
         start = Math.max(logStart, tier.endOffset());
         pieces.remove(0, start);
