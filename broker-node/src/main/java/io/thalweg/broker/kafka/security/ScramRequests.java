@@ -42,7 +42,7 @@ import thalweg.shaded.kafka.common.requests.ApiError;
 
 /**
  * DescribeUserScramCredentials and AlterUserScramCredentials. A credential of Kafka is a verifier here, and as in Kafka
- * that of each mechanism is set and deleted by itself. Thread-safe.
+ * that of each mechanism is added and deleted by itself. A new password replaces all of them. Thread-safe.
  */
 final class ScramRequests {
 

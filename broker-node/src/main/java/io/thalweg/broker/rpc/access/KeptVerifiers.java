@@ -10,8 +10,12 @@ import java.util.ArrayList;
 import java.util.List;
 
 /**
- * The mechanisms whose verifiers a change of a password leaves as they are. They are taken from the image for which the
- * change is proposed, so two changes at once neither lose a verifier nor bring an old one back. Pure.
+ * The mechanisms whose verifiers a change of a password may leave as they are. They are taken from the image for which
+ * the change is proposed, so two changes at once neither lose a verifier nor bring an old one back. Pure.
+ *
+ * <p>Kafka's tools set one mechanism per request, and verifiers do not show whether they have the same password. A
+ * request that only adds a mechanism therefore keeps the others. One that replaces a verifier changes the password, and
+ * keeps none, so that the old password does not remain valid for another mechanism.
  */
 record KeptVerifiers(List<ScramMechanism> mechanisms) {
 
@@ -22,12 +26,27 @@ record KeptVerifiers(List<ScramMechanism> mechanisms) {
         }
         List<ScramVerifier> all = new ArrayList<>(alter.verifiers());
         User user = access.user(alter.name());
-        for (ScramVerifier old : user == null ? List.<ScramVerifier>of() : user.verifiers()) {
+        List<ScramVerifier> before = user == null ? List.of() : user.verifiers();
+        boolean setsPassword = !before.containsAll(all);
+        boolean replaces = before.stream().anyMatch(old -> hasMechanismOf(old, all) && !all.contains(old));
+        for (ScramVerifier old : before) {
             if (mechanisms.contains(AccessWriter.mechanism(old.mechanism()))
-                    && all.stream().noneMatch(each -> each.mechanism() == old.mechanism())) {
+                    && !hasMechanismOf(old, all)
+                    && !replaces
+                    && !(setsPassword && isNative(old))) {
                 all.add(old);
             }
         }
         return new AccessChange.AlterUser(alter.name(), alter.superUser(), alter.disabled(), all);
+    }
+
+    private static boolean hasMechanismOf(ScramVerifier verifier, List<ScramVerifier> others) {
+        return others.stream().anyMatch(each -> each.mechanism() == verifier.mechanism());
+    }
+
+    /** Thalweg's clients set all mechanisms at once, so any later verifier is of another password. */
+    private static boolean isNative(ScramVerifier verifier) {
+        return verifier.iterations() == ScramVerifier.USUAL_ITERATIONS
+                && verifier.salt().length() == ScramVerifier.USUAL_SALT_BYTES;
     }
 }
