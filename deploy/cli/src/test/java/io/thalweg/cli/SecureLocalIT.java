@@ -165,6 +165,23 @@ final class SecureLocalIT {
     }
 
     @Test
+    void shouldEndALoginWithItsPasswordButKeepOtherTokens() {
+        shell.piped("the old password\n", "user create lou --new-password-file -")
+                .ended(0);
+        shell.piped("the old password\n", "login --user lou --password-file - --save-as lou")
+                .ended(0);
+        shell.ok("token create lou --file ~/lou.token");
+        shell.ok("whoami --profile lou", "lou");
+
+        shell.piped("the new password\n", "user password lou --new-password-file -")
+                .ended(0);
+
+        shell.run("whoami --profile lou").ended(4, "UNAUTHENTICATED");
+        shell.ok("whoami --token-file ~/lou.token", "lou");
+        shell.ok("token list lou", "login, ended by a password change");
+    }
+
+    @Test
     void shouldSayThatTheClusterHasNoSingleSignOn() {
         shell.run("login --sso --save-as sso").ended(4, "has no single sign-on", "sso.issuer");
         shell.run("login --sso --save-as sso --profile none -b " + bootstrap).ended(4, "TLS_FAILED");

@@ -15,6 +15,8 @@ import io.thalweg.broker.rpc.authentication.CallerPrincipal;
 import io.thalweg.broker.security.audit.Actor;
 import io.thalweg.broker.security.audit.AuditEvent;
 import io.thalweg.broker.security.audit.AuditLog;
+import io.thalweg.broker.security.authentication.CredentialKind;
+import io.thalweg.broker.security.authentication.LoginTokens;
 import io.thalweg.broker.security.authentication.Principal;
 import io.thalweg.broker.security.authorization.ObservedRefusals;
 import io.thalweg.metadata.codec.access.AccessReader;
@@ -134,7 +136,12 @@ public final class AccessEndpoint extends AccessServiceGrpc.AccessServiceImplBas
     @Override
     public void createToken(CreateTokenRequest request, StreamObserver<AccessChangeResponse> client) {
         AccessCall call = call("CreateToken");
-        answer(change(call, () -> new AccessChange.CreateToken(token(call, request))), client);
+        AccessChanges.Preparation binding = (asked, access) -> asked instanceof AccessChange.CreateToken(ApiToken token)
+                        && call.principal().kind() == CredentialKind.PASSWORD
+                        && call.isBy(token.user())
+                ? new AccessChange.CreateToken(LoginTokens.bind(token, access))
+                : asked;
+        answer(change(call, () -> new AccessChange.CreateToken(token(call, request)), binding), client);
     }
 
     @Override

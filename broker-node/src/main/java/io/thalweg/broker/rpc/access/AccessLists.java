@@ -1,6 +1,7 @@
 package io.thalweg.broker.rpc.access;
 
 import com.google.protobuf.InvalidProtocolBufferException;
+import io.thalweg.broker.security.authentication.LoginTokens;
 import io.thalweg.metadata.codec.access.AccessReader;
 import io.thalweg.metadata.codec.access.AccessWriter;
 import io.thalweg.metadata.image.AccessImage;
@@ -50,8 +51,9 @@ final class AccessLists {
     static ListTokensResponse tokens(AccessImage access, String user, String after) {
         Page<ApiToken> page = Page.byKey(user.isEmpty() ? access.tokens() : access.tokensOf(user), ApiToken::id, after);
         return ListTokensResponse.newBuilder()
-                .addAllTokens(
-                        page.entries().stream().map(AccessWriter::tokenInfo).toList())
+                .addAllTokens(page.entries().stream()
+                        .map(token -> AccessWriter.tokenInfo(LoginTokens.shown(token, access)))
+                        .toList())
                 .setNextPage(page.next())
                 .build();
     }

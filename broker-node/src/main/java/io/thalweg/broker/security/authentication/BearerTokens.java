@@ -73,6 +73,9 @@ public final class BearerTokens {
             if (!token.hash().equals(hash)) {
                 return Verdict.invalid(CredentialKind.API_TOKEN, token.user(), "a wrong secret for token " + id);
             }
+            if (LoginTokens.hasEnded(token, access)) {
+                return Verdict.invalid(CredentialKind.API_TOKEN, token.user(), "the password changed after the login");
+            }
             long expiry = token.expiresMillis() == ApiToken.NEVER ? Principal.NEVER : token.expiresMillis();
             return Credential.of(token.user(), CredentialKind.API_TOKEN, expiry).judge(access, nowMillis);
         };

@@ -14,7 +14,8 @@ import picocli.CommandLine.Parameters;
 /** {@code thalweg user password}. */
 @Command(
         name = "password",
-        description = "Set the password of a user. Prompts unless a file is specified. API tokens remain valid.")
+        description = "Set the password of a user, and end its logins. Prompts unless a file is specified."
+                + " Tokens from `token create` remain valid.")
 final class UserPassword implements Callable<Integer> {
     private final Terminal terminal;
 
