@@ -15,7 +15,8 @@ final class ProbableMistakes {
         this.warnings = warnings;
     }
 
-    static void tell(ServerSettings settings, Consumer<String> warnings) {
+    /** Throws for the one mistake that would let strangers in. */
+    static void tell(ServerSettings settings, Consumer<String> warnings) throws SettingsException {
         ProbableMistakes mistakes = new ProbableMistakes(settings, warnings);
         mistakes.rack();
         mistakes.voters();
@@ -28,7 +29,7 @@ final class ProbableMistakes {
         settings.listeners().forKafkaClients().forEach(mistakes::kafka);
         mistakes.loopback();
         mistakes.ownVoter();
-        SharedIssuers.tell(settings.security(), warnings);
+        SharedIssuers.check(settings.security(), warnings);
     }
 
     private void kafka(KafkaListenerSettings listener) {

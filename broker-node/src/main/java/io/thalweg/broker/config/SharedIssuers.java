@@ -5,14 +5,14 @@ import java.util.List;
 import java.util.function.Consumer;
 import org.jspecify.annotations.Nullable;
 
-/** Warns of an issuer that signs the tokens of all its customers, unless a required claim selects among them. Pure. */
+/** Rejects an issuer that signs the tokens of all its customers, unless a required claim selects among them. Pure. */
 final class SharedIssuers {
 
     private static final String GOOGLE = "(https://)?accounts\\.google\\.com/?";
 
     /**
      * @param issuer a regular expression
-     * @param claims each names a customer or something that only one customer has; the warning suggests the first
+     * @param claims each names a customer or something that only one customer has; the error suggests the first
      */
     private record Shared(String issuer, List<String> claims) {
         static Shared at(String address, String claims) {
@@ -41,20 +41,19 @@ final class SharedIssuers {
 
     private SharedIssuers() {}
 
-    static void tell(SecuritySettings security, Consumer<String> warnings) {
+    static void check(SecuritySettings security, Consumer<String> warnings) throws SettingsException {
         if (security.oidc() != null) {
-            tell("oidc", security.oidc().issuer(), security.oidc().checks(), warnings);
+            check("oidc", security.oidc().issuer(), security.oidc().checks());
         }
         if (security.ci() != null) {
-            tell(
+            check(
                     "oidc.ci",
                     security.ci().rules().issuer(),
-                    security.ci().rules().checks(),
-                    warnings);
+                    security.ci().rules().checks());
         }
         SsoSettings sso = security.sso();
         if (sso != null) {
-            tell("sso", sso.issuer(), sso.checks(), warnings);
+            check("sso", sso.issuer(), sso.checks());
             if (sso.issuer().matches(GOOGLE) && sso.scopes().contains("offline_access")) {
                 warnings.accept("sso.scopes contains offline_access, which Google rejects. Remove it, and set "
                         + SsoRequests.PARAMETERS + " to access_type=offline,prompt=consent.");
@@ -62,14 +61,20 @@ final class SharedIssuers {
         }
     }
 
-    private static void tell(String prefix, @Nullable String issuer, ClaimChecks checks, Consumer<String> warnings) {
+    private static void check(String prefix, @Nullable String issuer, ClaimChecks checks) throws SettingsException {
         for (Shared shared : KNOWN) {
             if (issuer != null
                     && issuer.matches(shared.issuer())
                     && shared.claims().stream().noneMatch(checks.required()::containsKey)) {
-                warnings.accept(prefix + ".issuer is " + issuer + ", which serves all its customers. Tokens of other"
-                        + " organizations can log in, and ACLs for the user * apply to them. Add "
-                        + shared.claims().get(0) + "=VALUE to " + prefix + ".required.claims.");
+                throw new SettingsException(
+                        prefix + ".required.claims does not name your organization",
+                        prefix + ".issuer is " + issuer + ", which serves all its customers, so tokens of other"
+                                + " organizations could log in.",
+                        "Add " + shared.claims().getFirst() + "=VALUE to " + prefix + ".required.claims, or one of: "
+                                + String.join(
+                                        ", ",
+                                        shared.claims()
+                                                .subList(1, shared.claims().size())) + ".");
             }
         }
     }

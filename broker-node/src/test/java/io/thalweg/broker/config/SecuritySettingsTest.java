@@ -168,21 +168,25 @@ final class SecuritySettingsTest {
             oidc.ci | api.pulumi.com/oidc/v2                   | ''                      | /org_id=
             oidc.ci | app.terraform.io                         | ''                      | Add terraform_organization_id=
             """)
-    void shouldWarnOfAnIssuerThatServesAllItsCustomers(String prefix, String host, String claims, String advice)
+    void shouldRejectAnIssuerThatServesAllItsCustomers(String prefix, String host, String claims, String advice)
             throws SettingsException {
-        read(
+        String settings =
                 "+sso +oidc oidc.keys=/keys oidc.ci.issuer=https://ci oidc.ci.audience=a %s.issuer=https://%s %s.required.claims=%s"
-                        .formatted(prefix, host, prefix, claims));
+                        .formatted(prefix, host, prefix, claims);
 
-        assertThat(warnings)
-                .filteredOn(warning -> warning.contains("serves all its customers"))
-                .hasSize(advice.isEmpty() ? 0 : 1)
-                .allSatisfy(warning -> assertThat(warning).contains(advice, " " + prefix + ".required.claims"));
+        if (advice.isEmpty()) {
+            read(settings);
+        } else {
+            assertThatThrownBy(() -> read(settings))
+                    .isInstanceOfSatisfying(
+                            SettingsException.class,
+                            e -> assertThat(e.remedy()).contains(advice, " " + prefix + ".required.claims"));
+        }
     }
 
     @Test
     void shouldWarnOfTheScopeThatGoogleRejects() throws SettingsException {
-        read("+sso sso.issuer=https://accounts.google.com sso.scopes=openid,offline_access");
+        read("+sso sso.issuer=https://accounts.google.com sso.scopes=openid,offline_access sso.required.claims=hd=a");
 
         assertThat(warnings).anyMatch(warning -> warning.contains("access_type=offline"));
     }
