@@ -75,15 +75,13 @@ test("an ACL or quota for a name without the prefix causes a warning", async () 
   await admin.press("Back");
 });
 
-test("disabling a name without the prefix says that the person is not disabled", async () => {
+test("disabling a name without the prefix also disables the person", async () => {
   await admin.press("Disable user");
-  await admin.fill({ Name: "ana@example.com" });
-  await admin.sees(NO_PREFIX);
+  await admin.fill({ Name: "bea@example.com" });
   await admin.findsAccessible();
   await admin.press("Disable user");
 
-  await admin.sees(`but ${BLOCKED} is not`);
-  await admin.seesIn("Users", `${BLOCKED} is not disabled`);
+  await admin.sees("and so is sso:bea@example.com");
 });
 
 test("a disabled person is out under any letter case, and deleting the user does not let her in", async () => {

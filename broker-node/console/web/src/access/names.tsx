@@ -6,16 +6,21 @@ import { useCaller } from "./caller.ts";
 
 export const PREFIX = "sso:";
 
-export const isEmailAddress = (name: string) => name.indexOf("@") > 0;
+const isEmailAddress = (name: string) => name.indexOf("@") > 0;
 
-/** The restrictions of an email address apply to all of its letter cases. */
-export const isSamePerson = (name: string, other: string) =>
-  isEmailAddress(name) ? name.toLowerCase() === other.toLowerCase() : name === other;
+const withoutPrefix = (name: string) => name.replace(/^sso:/, "");
+
+/** The restrictions of an email address apply to all of its letter cases, with and without the prefix. */
+const isSamePerson = (name: string, other: string) =>
+  isEmailAddress(name) ? withoutPrefix(name).toLowerCase() === withoutPrefix(other).toLowerCase() : name === other;
+
+/** Whether disabling an entry blocks a name. */
+export const disables = (entry: string, name: string) => isSamePerson(name, entry) || withoutPrefix(name) === entry;
 
 export const withPrefix = (name: string) => PREFIX + name.replace(/^sso:/i, "");
 
 /** A warning if the cluster has single sign-on, and the name lacks its prefix. */
-export function PrefixNote({ name }: { name: string }) {
+function PrefixNote({ name }: { name: string }) {
   const { singleSignOn } = useCaller();
   // The first characters of the prefix are no mistake while the name is being typed.
   if (!singleSignOn || name === "*" || /^(sso|ci):/.test(name) || PREFIX.startsWith(name)) return null;
@@ -29,17 +34,19 @@ export function PrefixNote({ name }: { name: string }) {
 type Props = Parameters<typeof Field>[0] & {
   /** Most users who are granted access are applications, so only an email address causes the warning. */
   grants?: boolean;
+  /** The restrictions of an email address need no prefix, unlike the ACLs of a role. */
+  ofRole?: boolean;
 };
 
 /** The name of a user or role, with a warning as it is typed. */
-export function NameField({ grants, ...field }: Props) {
+export function NameField({ grants, ofRole, ...field }: Props) {
   const [name, setName] = useState("");
   return (
     <>
       <div class="wide">
         <Field {...field} onInput={(event) => setName(event.currentTarget.value)} />
       </div>
-      {(!grants || isEmailAddress(name)) && <PrefixNote name={name} />}
+      {(ofRole || !!grants === isEmailAddress(name)) && <PrefixNote name={name} />}
     </>
   );
 }

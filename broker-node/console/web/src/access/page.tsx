@@ -189,7 +189,7 @@ function GranteeAndPermission() {
         onChange={(event) => setDenies(event.currentTarget.value === "PERMISSION_DENY")}
       />
       {role ? (
-        <NameField label="Role" name="role" required hint="such as sso:payments; a role cannot be denied" />
+        <NameField label="Role" name="role" ofRole required hint="such as sso:payments; a role cannot be denied" />
       ) : (
         <NameField label="User" name="user" required hint="* for all authenticated users" grants={!denies} />
       )}

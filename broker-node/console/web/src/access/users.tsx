@@ -7,16 +7,13 @@ import { Field } from "../ui/fields.tsx";
 import { Badge, Card, Empty, Name, Note } from "../ui/parts.tsx";
 import { type Column, Table } from "../ui/table.tsx";
 import { mayCreateCredentials, useCaller } from "./caller.ts";
-import { isEmailAddress, isSamePerson, NameField, PREFIX, PrefixNote, withPrefix } from "./names.tsx";
+import { disables, PREFIX, withPrefix } from "./names.tsx";
 
 /** The entries that block a name. */
 const blocking = (users: UserInfo[], name: string) =>
-  users.filter((user) => user.disabled && isSamePerson(name, user.name)).map((user) => user.name);
+  users.filter((user) => user.disabled && disables(user.name, name)).map((user) => user.name);
 
 export function Users({ users }: { users: UserInfo[] }) {
-  const { singleSignOn } = useCaller();
-  const missesPerson = ({ name, disabled }: UserInfo) =>
-    singleSignOn && disabled && isEmailAddress(name) && blocking(users, withPrefix(name)).length === 0;
   const columns: Column<UserInfo>[] = [
     {
       title: "User",
@@ -29,7 +26,6 @@ export function Users({ users }: { users: UserInfo[] }) {
             <Name text={user.name} /> {user.superUser && <Badge tone="warn">super user</Badge>}{" "}
             {blocker && <Badge tone="bad">disabled</Badge>}
             {blocker && !user.disabled && <small>by the entry {blocker}</small>}
-            {missesPerson(user) && <small>{withPrefix(user.name)} is not disabled</small>}
           </>
         );
       },
@@ -87,7 +83,7 @@ function UserChanges({ user: { name, disabled }, users }: { user: UserInfo; user
     <>
       {mayCreateCredentials(caller) && <SetPassword name={name} />}
       {disabled && <Enable name={name} users={users} />}
-      {!disabled && !isSamePerson(caller.user, name) && <Disable name={name} users={users} />}
+      {!disabled && !disables(name, caller.user) && <Disable name={name} users={users} />}
       {!disabled && caller.user !== name && <Delete name={name} />}
     </>
   );
@@ -115,10 +111,11 @@ function useDisable(users: UserInfo[]) {
       return call("AccessService/CreateUser", { name, disabled: true });
     });
     // A person may have a name with the prefix, and one without it for a password or tokens.
-    const other = name.startsWith(PREFIX)
-      ? users.find((user) => isSamePerson(name, PREFIX + user.name) && (user.tokens || user.mechanisms.length))?.name
-      : singleSignOn && withPrefix(name);
-    return `User ${name} is disabled${other && blocking(users, other).length === 0 ? `, but ${other} is not` : ""}`;
+    const local = users.find((user) => name === PREFIX + user.name && (user.tokens || user.mechanisms.length))?.name;
+    const other = local ?? (singleSignOn ? withPrefix(name) : name);
+    if (other === name) return `User ${name} is disabled`;
+    const blocked = disables(name, other) || blocking(users, other).length > 0;
+    return `User ${name} is disabled, ${blocked ? `and so is ${other}` : `but ${other} is not`}`;
   };
 }
 
@@ -144,7 +141,7 @@ function DisableByName({ users }: { users: UserInfo[] }) {
   const disable = useDisable(users);
   return (
     <Change label="Disable user" kind="danger" apply={(values) => disable(values("name").trim())}>
-      <NameField
+      <Field
         label="Name"
         name="name"
         required
@@ -164,7 +161,6 @@ function Disable({ name, users }: { name: string; users: UserInfo[] }) {
   return (
     <Change label="Disable" title={`Disable user ${name}`} kind="danger" apply={() => disable(name)}>
       <DisableEffect />
-      {blocking(users, withPrefix(name)).length === 0 && <PrefixNote name={name} />}
     </Change>
   );
 }

@@ -29,7 +29,7 @@ public final class AccessEdit {
     TreePMap<String, TreePSet<String>> tokenIds = TreePMap.empty();
     TreePMap<String, TreePSet<AccessRule>> rules = TreePMap.empty();
     TreePMap<String, Quota> quotas = TreePMap.empty();
-    TreePMap<String, TreePSet<String>> spellings = TreePMap.empty(String.CASE_INSENSITIVE_ORDER);
+    TreePMap<String, TreePSet<String>> spellings = TreePMap.empty(UserNames.ADDRESS_ORDER);
     long entriesHash;
     private boolean changed;
 

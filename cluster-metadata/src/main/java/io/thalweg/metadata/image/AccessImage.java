@@ -37,7 +37,7 @@ public final class AccessImage {
     final TreePMap<String, TreePSet<AccessRule>> rules;
     final TreePMap<String, Quota> quotas;
 
-    /** The email addresses in the names of users, ACLs and quotas. The keys ignore letter case. */
+    /** The email addresses in the names of users, ACLs and quotas. The keys ignore letter case and {@code sso:}. */
     final TreePMap<String, TreePSet<String>> spellings;
     /** Sum of the hashes of users, tokens, rules and quotas. */
     final long entriesHash;
@@ -88,18 +88,19 @@ public final class AccessImage {
     }
 
     /**
-     * The letter cases of an email address that have an entry, an ACL or a quota, which may include the given one.
-     * Empty for other names.
+     * The names of an email address that have an entry, an ACL or a quota, which may include the given one. They
+     * differ in letter case, or in the prefix of single sign-on. Empty for other names.
      */
     public Set<String> spellings(String name) {
         Set<String> known = UserNames.isEmailAddress(name) ? spellings.get(name) : null;
         return known == null ? Set.of() : known;
     }
 
-    /** Whether the user is disabled under this name or, for an email address, under any letter case. */
+    /** Whether a disabled entry {@linkplain UserNames#disables blocks} this name. */
     public boolean isDisabled(String name) {
         if (!UserNames.isEmailAddress(name)) {
-            return hasDisabledEntry(name);
+            return hasDisabledEntry(name)
+                    || (name.startsWith(UserNames.SSO_PREFIX) && hasDisabledEntry(UserNames.withoutSsoPrefix(name)));
         }
         return spellings(name).stream().anyMatch(this::hasDisabledEntry);
     }

@@ -35,7 +35,9 @@ final class EndingAccessIT {
 
     @ParameterizedTest
     @CsvSource({
-        "user disable ann@example.com, sso:ann@example.com",
+        "user disable ann@example.com,",
+        "acl deny bob@example.com --topic pay --operation read,",
+        "quota set bob@example.com --connections 1,",
         "user disable SSO:u1, sso:u1",
         "acl deny bob --topic pay --operation write, sso:bob",
         "acl deny bob --topic pay --operation read --dry-run, sso:bob",
@@ -96,26 +98,46 @@ final class EndingAccessIT {
     }
 
     @Test
-    void shouldDeleteADisabledUserWithItsOwnCredentialsAsEarlierReleasesDo() {
+    void shouldKeepADisabledLocalUserThatAlsoBlocksSingleSignOn() {
         for (String name : List.of("lee", "sso:lee")) {
             cluster.run("user create " + name).ended(0);
             cluster.run("token create " + name).ended(0);
             cluster.run("user disable " + name).ended(0);
         }
 
-        cluster.run("user delete lee").ended(0, "still accepted");
+        cluster.run("user delete lee").ended(4, "USER_DISABLED");
         cluster.run("user delete sso:lee").ended(4, "USER_DISABLED");
     }
 
     @Test
     void shouldWarnUntilBothNamesOfAPersonAreDisabled() {
-        cluster.run("user create dee@example.com").ended(0);
-        cluster.run("token create dee@example.com").ended(0);
+        cluster.run("user create dee").ended(0);
+        cluster.run("token create dee").ended(0);
 
-        cluster.run("user disable sso:Dee@example.com").ended(0, "dee@example.com has a password or tokens");
+        cluster.run("user disable sso:dee").ended(0, "dee has a password or tokens");
 
-        assertThat(cluster.run("user disable dee@example.com").ended(0).json().get("warnings"))
+        assertThat(cluster.run("user disable dee").ended(0).json().get("warnings"))
                 .isEmpty();
+    }
+
+    @ParameterizedTest
+    @CsvSource({"joe, sso:joe", "kay@example.com, sso:Kay@example.com", "sso:liv@example.com, liv@example.com"})
+    void shouldDisableTheOtherNameOfAPerson(String disabled, String other) {
+        cluster.run("user disable " + disabled).ended(0);
+        cluster.run("acl test " + other + " read topic:pay").ended(4, "disabled-user");
+
+        cluster.run("user enable " + disabled).ended(0);
+        cluster.run("acl test " + other + " read topic:pay").ended(4, "no-rule");
+    }
+
+    @Test
+    void shouldDenyAnAddressWithAndWithoutThePrefixButAllowOnlyTheExactName() {
+        cluster.run("acl allow max@example.com --topic own --operation read").ended(0);
+        cluster.run("acl allow sso:max@example.com --topic * --operation write").ended(0);
+        cluster.run("acl deny max@example.com --topic own --operation write").ended(0);
+
+        cluster.run("acl test sso:max@example.com read topic:own").ended(4, "no-rule");
+        cluster.run("acl test sso:max@example.com write topic:own").ended(4);
     }
 
     @Test
@@ -129,7 +151,7 @@ final class EndingAccessIT {
     @Test
     void shouldWarnInThePlanOfAFile() {
         CommandRun.withInput("users: [{name: eve@example.com, disabled: true}]", cluster.command("apply -f -"))
-                .ended(0, "eve@example.com: without the prefix sso:");
+                .ended(0, "eve@example.com: sso.user.claim is sub");
     }
 
     @Test

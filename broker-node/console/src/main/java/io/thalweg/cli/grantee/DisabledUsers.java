@@ -15,10 +15,10 @@ public final class DisabledUsers {
 
     private DisabledUsers() {}
 
-    /** The entries that block this name: its own, and those of other letter cases of an email address. */
+    /** The entries that block this name: its own, and those of the same person under other names. */
     public static List<String> blocking(List<UserDescription> users, String name) {
         return users.stream()
-                .filter(user -> user.disabled() && UserNames.isSamePerson(name, user.name()))
+                .filter(user -> user.disabled() && UserNames.disables(user.name(), name))
                 .map(UserDescription::name)
                 .toList();
     }
@@ -28,9 +28,13 @@ public final class DisabledUsers {
         checkDeletion(access, name, user -> true);
     }
 
-    /** The same, but a user with a password or tokens passes, so that scripts can disable an account and delete it. */
-    public static void checkDeletionUnlessLocal(AccessAdmin access, String name) {
-        boolean hasProvider = name.startsWith(SsoPrefix.TEXT) || name.startsWith("ci:");
+    /**
+     * The same, but a user with a password or tokens passes, so that scripts can disable an account and delete it.
+     *
+     * @param blocksSso whether the entry also blocks a name of the cluster's single sign-on
+     */
+    public static void checkDeletionUnlessLocal(AccessAdmin access, String name, boolean blocksSso) {
+        boolean hasProvider = blocksSso || name.startsWith(SsoPrefix.TEXT) || name.startsWith("ci:");
         checkDeletion(access, name, user -> hasProvider || (!user.hasPassword() && user.tokens() == 0));
     }
 

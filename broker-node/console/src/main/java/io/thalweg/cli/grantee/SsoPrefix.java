@@ -20,7 +20,7 @@ import org.jspecify.annotations.Nullable;
  * certificates and {@code oidc.*} have no prefix, so the tools warn instead of refusing it. For one thread.
  */
 public final class SsoPrefix {
-    public static final String TEXT = "sso:";
+    public static final String TEXT = UserNames.SSO_PREFIX;
 
     private final Supplier<DescribeLoginResponse> query;
     private @Nullable DescribeLoginResponse login;
@@ -66,8 +66,17 @@ public final class SsoPrefix {
     /** Most allow ACLs of users are for applications, and a mistake shows as a denial, so only addresses count. */
     public boolean isMissing(AclEntry acl) {
         String name = nameIn(acl);
-        return (acl instanceof RoleRule || acl.permission() == Permission.DENY || UserNames.isEmailAddress(name))
-                && isMissing(name);
+        if (acl instanceof RoleRule) {
+            return isMissing(name);
+        }
+        return acl.permission() == Permission.DENY
+                ? isMissingInRestriction(name)
+                : UserNames.isEmailAddress(name) && isMissing(name);
+    }
+
+    /** For a deny ACL or a quota. Those of an email address also apply with the prefix. */
+    public boolean isMissingInRestriction(String user) {
+        return !UserNames.isSamePerson(user, addTo(user)) && isMissing(user);
     }
 
     /** The user or role of the ACL. */

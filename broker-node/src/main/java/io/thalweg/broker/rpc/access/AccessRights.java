@@ -122,15 +122,15 @@ final class AccessRights {
                 && call.isBy(create.token().user());
     }
 
-    /** Disabling an email address also disables its other letter cases. */
+    /** Disabling a user also disables the other names of that person. */
     private static boolean disablesCaller(AccessCall call, AccessChange change) {
         String caller = call.principal().name();
         if (change instanceof AccessChange.CreateUser create) {
-            return create.disabled() && UserNames.isSamePerson(caller, create.name());
+            return create.disabled() && UserNames.disables(create.name(), caller);
         }
         return change instanceof AccessChange.AlterUser alter
                 && Objects.equals(alter.disabled(), true)
-                && UserNames.isSamePerson(caller, alter.name());
+                && UserNames.disables(alter.name(), caller);
     }
 
     private static boolean locksOut(AccessCall call, AccessChange change) {

@@ -45,7 +45,9 @@ final class EmailLetterCaseTest {
         "ann@example.com, ANN@EXAMPLE.COM, true",
         "sso:\u00e4nn@example.com, sso:\u00c4nn@example.com, true",
         "sso:ann@example.com, sso:anna@example.com, false",
-        "sso:ann@example.com, ann@example.com, false",
+        "sso:ann@example.com, ann@example.com, true",
+        "Ann@example.com, sso:ann@example.com, true",
+        "sso:billing, billing, false",
         "sso:00uAbc, sso:00uabc, false"
     })
     void shouldRestrictTheSamePersonOnly(String stored, String caller, boolean restricted) {

@@ -1,10 +1,11 @@
 package io.thalweg.metadata.model.access;
 
+import java.util.Comparator;
 import org.jspecify.annotations.Nullable;
 
 /**
  * What may name a user. Names are kept without Kafka's {@code User:}. They are compared exactly, except that the
- * restrictions of an email address apply to all of its letter cases.
+ * restrictions of an email address apply to all of its letter cases, with and without the prefix of single sign-on.
  */
 public final class UserNames {
 
@@ -13,6 +14,13 @@ public final class UserNames {
 
     /** In rules and quotas: every authenticated user. */
     public static final String EVERYONE = "*";
+
+    /** The prefix of the people who log in with single sign-on. */
+    public static final String SSO_PREFIX = "sso:";
+
+    /** Under this order, the names of one email address are equal. */
+    public static final Comparator<String> ADDRESS_ORDER =
+            Comparator.comparing(UserNames::withoutSsoPrefix, String.CASE_INSENSITIVE_ORDER);
 
     private UserNames() {}
 
@@ -45,9 +53,22 @@ public final class UserNames {
         return name.indexOf('@') > 0;
     }
 
-    /** Whether the names are equal, or are letter cases of one email address. */
+    /** Whether the names are equal, or are names of one email address. */
     public static boolean isSamePerson(String name, String other) {
-        return isEmailAddress(name) ? name.equalsIgnoreCase(other) : name.equals(other);
+        return isEmailAddress(name) ? ADDRESS_ORDER.compare(name, other) == 0 : name.equals(other);
+    }
+
+    /**
+     * Whether disabling an entry blocks a name. Except for an email address, {@code sso:NAME} does not block {@code
+     * NAME}, which may be an unrelated application.
+     */
+    public static boolean disables(String entry, String name) {
+        return isSamePerson(name, entry) || withoutSsoPrefix(name).equals(entry);
+    }
+
+    /** The name without the prefix of single sign-on, if it has that. */
+    public static String withoutSsoPrefix(String name) {
+        return name.startsWith(SSO_PREFIX) ? name.substring(SSO_PREFIX.length()) : name;
     }
 
     static void checkOrEveryone(String name) {

@@ -74,7 +74,7 @@ final class AclList implements Callable<Integer> {
         return 0;
     }
 
-    /** The deny ACLs of an email address apply to all of its letter cases. */
+    /** The deny ACLs of an email address apply to all of its names. */
     private List<AccessRule> rulesOf(AccessAdmin access, String name) {
         if (!UserNames.isEmailAddress(name)) {
             return cluster.await(access.listRules(name));

@@ -94,6 +94,7 @@ final class AclRemove implements Callable<Integer> {
     private boolean hasPrefixedTwin(AccessAdmin access) {
         String twin = SsoPrefix.addTo(grantee.name());
         return cluster.await(access.listAcls()).stream()
-                .anyMatch(acl -> UserNames.isSamePerson(twin, SsoPrefix.nameIn(acl)));
+                .map(SsoPrefix::nameIn)
+                .anyMatch(name -> name.startsWith(SsoPrefix.TEXT) && UserNames.isSamePerson(twin, name));
     }
 }

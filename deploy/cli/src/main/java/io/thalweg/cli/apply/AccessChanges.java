@@ -95,7 +95,7 @@ final class AccessChanges {
 
     private boolean locksCallerOut(Declaration.User user) {
         return Boolean.TRUE.equals(user.disabled())
-                ? UserNames.isSamePerson(existing.caller().user(), user.name())
+                ? UserNames.disables(user.name(), existing.caller().user())
                 : isCaller(user.name()) && !user.superUser();
     }
 

@@ -3,7 +3,6 @@ package io.thalweg.cli.apply;
 import io.thalweg.cli.apply.file.Declaration;
 import io.thalweg.cli.grantee.SsoPrefix;
 import io.thalweg.client.api.access.Quota;
-import io.thalweg.client.api.access.UserDescription;
 import io.thalweg.client.api.access.rule.AclEntry;
 import io.thalweg.client.api.access.rule.RoleRule;
 import io.thalweg.metadata.model.access.UserNames;
@@ -13,7 +12,7 @@ import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
 /**
- * Warns about the disabled users, ACLs and quotas of a file whose names lack the prefix of single sign-on. An entry
+ * Warns about the ACLs and quotas of a file whose names lack the prefix of single sign-on. An entry
  * that the cluster already has is reported again only for an email address, so that the names of applications do not
  * cause a warning in every run. An entry that the file also has with the prefix is intended.
  */
@@ -42,18 +41,16 @@ final class PrefixWarnings {
                                 .map(SsoPrefix::nameIn))
                 .flatMap(names -> names)
                 .forEach(name -> prefix.claimWarning(name).ifPresent(warning -> plan.warn(name, warning)));
-
-        Set<String> disabled = existing.users().stream()
-                .filter(UserDescription::disabled)
-                .map(UserDescription::name)
-                .collect(Collectors.toSet());
-        warn(file.users().stream()
-                .filter(user -> Boolean.TRUE.equals(user.disabled()))
-                .map(user -> new Named(user.name(), disabled.contains(user.name()))));
+        file.users().stream()
+                .filter(user -> Boolean.TRUE.equals(user.disabled()) && prefix.isMissing(user.name()))
+                .map(Declaration.User::name)
+                .forEach(name ->
+                        prefix.claimWarning(SsoPrefix.addTo(name)).ifPresent(warning -> plan.warn(name, warning)));
 
         Set<Quota> quotas = Set.copyOf(existing.quotas());
         warn(file.quotas().stream()
                 .map(Declaration.UserQuota::quota)
+                .filter(quota -> quota.user().startsWith(SsoPrefix.TEXT) || prefix.isMissingInRestriction(quota.user()))
                 .map(quota -> new Named(quota.user(), quotas.contains(quota))));
 
         Set<AclEntry> acls = Set.copyOf(existing.rules());

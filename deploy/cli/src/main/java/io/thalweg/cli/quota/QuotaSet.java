@@ -58,7 +58,7 @@ final class QuotaSet implements Callable<Integer> {
         try (var client = cluster.connect("quota-set")) {
             SsoPrefix prefix = SsoPrefix.of(client);
             prefix.claimWarning(alone.user()).ifPresent(terminal::note);
-            if (prefix.isMissing(alone.user())) {
+            if (prefix.isMissingInRestriction(alone.user())) {
                 terminal.note(SsoPrefix.warning(alone.user()));
             }
             Quota quota = cluster.await(client.access().listQuotas()).stream()

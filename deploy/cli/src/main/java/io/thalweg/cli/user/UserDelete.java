@@ -40,10 +40,10 @@ final class UserDelete implements Callable<Integer> {
     public Integer call() {
         boolean lacksPrefix;
         try (var client = cluster.connect("user-delete")) {
-            if (!force) {
-                DisabledUsers.checkDeletionUnlessLocal(client.access(), user);
-            }
             lacksPrefix = SsoPrefix.of(client).isMissing(user);
+            if (!force) {
+                DisabledUsers.checkDeletionUnlessLocal(client.access(), user, lacksPrefix);
+            }
             if (!cluster.await(client.access().deleteUser(user))) {
                 throw ThalwegException.of(ErrorReason.USER_NOT_FOUND, "user " + user + " does not exist");
             }

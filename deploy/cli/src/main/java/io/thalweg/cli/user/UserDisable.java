@@ -57,11 +57,15 @@ final class UserDisable implements Callable<Integer> {
             String person = SsoPrefix.addTo(user);
             SsoPrefix prefix = SsoPrefix.of(client);
             boolean matchesNobody = warnIfNobodyHasTheName(access, prefix, changed);
+            boolean lacksPrefix = prefix.isMissing(user);
+            boolean blocksPerson = lacksPrefix && UserNames.disables(user, person);
             boolean missesPerson = !matchesNobody
-                    && prefix.isMissing(user)
+                    && lacksPrefix
                     && DisabledUsers.blocking(users, person).isEmpty();
             if (missesPerson) {
                 warnings.add(SsoPrefix.warning(user));
+            } else if (blocksPerson) {
+                prefix.claimWarning(person).ifPresent(warnings::add);
             }
             warnAboutLocalUsers(users);
             AccessMode mode = cluster.await(access.whoAmI()).mode();
@@ -71,7 +75,7 @@ final class UserDisable implements Callable<Integer> {
             }
             String caveat = matchesNobody
                     ? ", but probably no client has this name"
-                    : missesPerson ? ", but " + person + " is not" : "";
+                    : missesPerson ? ", but " + person + " is not" : blocksPerson ? ", and so is " + person : "";
             output.print(
                     terminal,
                     () -> Json.object("user", user, "changed", changed, "warnings", warnings),
@@ -97,7 +101,7 @@ final class UserDisable implements Callable<Integer> {
     /** A person may also have a password or tokens under the name without the prefix. */
     private void warnAboutLocalUsers(List<UserDescription> users) {
         users.stream()
-                .filter(other -> UserNames.isSamePerson(user, SsoPrefix.TEXT + other.name()))
+                .filter(other -> user.equals(SsoPrefix.TEXT + other.name()))
                 .filter(other -> other.hasPassword() || other.tokens() > 0)
                 .map(UserDescription::name)
                 .filter(name -> DisabledUsers.blocking(users, name).isEmpty())

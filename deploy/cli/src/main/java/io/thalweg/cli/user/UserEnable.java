@@ -39,7 +39,7 @@ final class UserEnable implements Callable<Integer> {
                     () -> "user " + user + " is enabled\n");
             DisabledUsers.blocking(cluster.await(client.access().listUsers()), user)
                     .forEach(other -> terminal.note(
-                            user + " stays blocked until you also enable " + other + ", which is the same address"));
+                            user + " stays blocked until you also enable " + other + ", which names the same person"));
         }
         return 0;
     }

@@ -162,7 +162,7 @@ final class AccessChangesTest {
                 .filteredOn(warning -> warning.contains("prefix sso:"))
                 .singleElement()
                 .asString()
-                .startsWith("allowed@example.com, denied, left, limited, team: ");
+                .startsWith("allowed@example.com, denied, limited, team: ");
     }
 
     @Test
