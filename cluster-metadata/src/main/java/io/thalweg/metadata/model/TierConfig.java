@@ -9,7 +9,8 @@ import org.jspecify.annotations.Nullable;
  * The settings of a topic that apply once the cluster has {@link Tiering}. They are stored with the
  * {@link InertSettings}, because release 0.3.0 stores them there, and the digest of an image must not change.
  *
- * @param uploads false if {@code remote.storage.enable=false} or {@code remote.log.copy.disable=true}
+ * @param uploads false if {@code remote.storage.enable=false} or {@code remote.log.copy.disable=true}, and by default
+ *     with {@code backup.enable=false}
  * @param localRetentionMillis how long records stay on the brokers' disks; -1 for no limit
  * @param localRetentionBytes how much of a partition stays on the brokers' disks; -1 for no limit
  */

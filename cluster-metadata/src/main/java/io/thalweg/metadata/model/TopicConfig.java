@@ -141,8 +141,12 @@ public record TopicConfig(
         return map;
     }
 
+    /** A topic that is excluded from backups stays out of the bucket, unless it asks for tiering explicitly. */
     public TierConfig tier() {
-        return TierConfig.read(inert);
+        TierConfig own = TierConfig.read(inert);
+        return backedUp || "true".equals(inert.get(TierConfig.ENABLE))
+                ? own
+                : new TierConfig(false, own.localRetentionMillis(), own.localRetentionBytes());
     }
 
     public TopicConfig withMinInsyncReplicas(int next) {

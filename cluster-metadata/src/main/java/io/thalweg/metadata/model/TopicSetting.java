@@ -155,7 +155,7 @@ public record TopicSetting<T>(
             SettingSyntax.BOOLEAN,
             true,
             TopicConfig::backedUp,
-            "false excludes the topic from new backups. It does not stop tiering."));
+            "false excludes the topic from new backups and, unless remote.storage.enable is set, from tiering."));
 
     static final TopicSetting<Boolean> KEY_INDEX = add(new TopicSetting<>(
             TopicConfig.KEY_INDEX,

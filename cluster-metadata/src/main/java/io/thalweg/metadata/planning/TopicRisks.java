@@ -172,8 +172,13 @@ final class TopicRisks {
         }
         if (before.config().backedUp() && !after.config().backedUp()) {
             risks.add("New backups omit the topic. Earlier cuts and backups keep its records until they expire, and"
-                    + " records in the tier stay until retention deletes them. Tiering continues unless "
-                    + TierConfig.ENABLE + " is false.");
+                    + " records in the tier stay until retention deletes them.");
+        }
+        if (image.uploadsToTier(before)
+                && !after.config().tier().uploads()
+                && !after.config().backedUp()) {
+            risks.add("Uploads to the tier stop, so the brokers' disks must hold new records for the whole retention."
+                    + " To tier a topic that is not backed up, set " + TierConfig.ENABLE + "=true.");
         }
         if (after.partitions().size() > before.partitions().size()) {
             risks.add("New records of a key may go to a different partition than the earlier records of that key.");

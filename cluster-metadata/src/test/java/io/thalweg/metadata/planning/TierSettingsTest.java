@@ -80,6 +80,19 @@ final class TierSettingsTest {
     }
 
     @Test
+    void shouldTierATopicThatIsExcludedFromBackupsOnlyOnRequest() {
+        cluster = AccessFixture.withBrokers(3, FeatureLevel.BACKUP_EXCLUSION);
+        create(Map.of());
+        cluster.accept(TierFixture.ENABLE);
+
+        assertThat(alter("backup.enable", "false")).anyMatch(warning -> warning.contains("Uploads to the tier stop"));
+        assertThat(cluster.image().uploadsToTier(topic())).isFalse();
+
+        alter("remote.storage.enable", "true");
+        assertThat(cluster.image().uploadsToTier(topic())).isTrue();
+    }
+
+    @Test
     void shouldNotSuggestTheTotalRetentionForAMisspelledLocalOne() {
         assertThat(plan(Map.of("local.retention", "1h")).toString()).contains("did you mean 'local.retention.ms'");
     }

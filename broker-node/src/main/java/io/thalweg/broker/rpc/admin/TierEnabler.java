@@ -19,6 +19,7 @@ import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.TierLocation;
 import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.AlterTieringRequest;
 import io.thalweg.proto.v1.DescribeTieringResponse;
 import io.thalweg.proto.v1.EnableTieringRequest;
@@ -225,8 +226,9 @@ public record TierEnabler(
                 .toList();
         if (!excluded.isEmpty()) {
             int named = Math.min(excluded.size(), MAX_NAMED_TOPICS);
-            warnings.add("These topics are not tiered, because they have " + TierConfig.ENABLE + "=false or "
-                    + TierConfig.COPY_DISABLE + "=true: " + String.join(", ", excluded.subList(0, named))
+            warnings.add("These topics are not tiered, because they have " + TierConfig.ENABLE + "=false, "
+                    + TierConfig.COPY_DISABLE + "=true or " + TopicConfig.BACKUP_ENABLE + "=false: "
+                    + String.join(", ", excluded.subList(0, named))
                     + (named < excluded.size() ? " and " + (excluded.size() - named) + " more." : "."));
         }
         return warnings;

@@ -21,6 +21,10 @@ final class PressureWarnings {
             "a replica's disk is over 70% full, and"
                     + " tier.upload.bytes.per.second delays the uploads that would free it; raise that limit or add disk space");
 
+    private final Warning excluded = new Warning("a replica's disk is over 70% full, and the topic is not tiered"
+            + " because it has backup.enable=false; lower its retention, add disk space, or set"
+            + " remote.storage.enable=true");
+
     private static final class Warning {
         private final String condition;
         private volatile String text = "";
@@ -55,6 +59,11 @@ final class PressureWarnings {
                 && !partition.tier().isEmpty()) {
             overridden.raise(topic, partition, nowMillis);
         }
+        if (topic.supportsTiering()
+                && !topic.config().backedUp()
+                && !topic.config().tier().uploads()) {
+            excluded.raise(topic, partition, nowMillis);
+        }
         if (isThrottled) {
             throttled.raise(topic, partition, nowMillis);
         }
@@ -63,11 +72,12 @@ final class PressureWarnings {
     void expire(long nowMillis) {
         overridden.expire(nowMillis);
         throttled.expire(nowMillis);
+        excluded.expire(nowMillis);
     }
 
     /** Thread-safe. */
     List<String> current() {
-        return Stream.of(overridden.text, throttled.text)
+        return Stream.of(overridden.text, throttled.text, excluded.text)
                 .filter(text -> !text.isEmpty())
                 .toList();
     }

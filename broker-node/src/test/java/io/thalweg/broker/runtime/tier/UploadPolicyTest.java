@@ -8,6 +8,7 @@ import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.metadata.command.TierChange;
 import io.thalweg.metadata.image.ClusterImage;
 import java.time.Duration;
+import java.util.List;
 import java.util.Map;
 import java.util.UUID;
 import java.util.concurrent.CompletableFuture;
@@ -82,6 +83,23 @@ final class UploadPolicyTest {
 
         broker.run(80);
         assertThat(broker.partitions.get(0).storedStart).isEqualTo(100);
+    }
+
+    @Test
+    void shouldKeepAnExcludedTopicOutOfTheBucketAndWarnOfItsDisk() {
+        TieredBroker broker = broker(1, 0, Map.of());
+        broker.partitions.get(0).append(50);
+        broker.run(60);
+        var uploaded = List.copyOf(broker.bucket.objects().keySet());
+
+        broker.alter(Map.of("backup.enable", "false"));
+        broker.partitions.get(0).append(50);
+        broker.pressure = true;
+        broker.run(60);
+
+        assertThat(broker.bucket.objects().keySet()).isNotEmpty().containsExactlyElementsOf(uploaded);
+        assertThat(broker.partitions.get(0).storedStart).isEqualTo(50);
+        assertThat(broker.pass.pressureWarnings()).singleElement().asString().contains("backup.enable=false");
     }
 
     @Test

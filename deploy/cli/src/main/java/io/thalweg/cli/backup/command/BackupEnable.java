@@ -89,7 +89,7 @@ final class BackupEnable implements Callable<Integer> {
         return 0;
     }
 
-    /** Tiering and the backup store records in the same bucket, and each has its own setting. */
+    /** Tiering and the backup store records in the same bucket. */
     private void noteScope(List<TopicShape> topics) {
         note(
                 topics,
@@ -97,7 +97,10 @@ final class BackupEnable implements Callable<Integer> {
                 "the backup stores these topics in the bucket although they are not tiered; to keep one out, also set "
                         + TopicConfig.BACKUP_ENABLE + "=false");
         String excluded = "the backup omits these topics, which have " + TopicConfig.BACKUP_ENABLE + "=false";
-        Predicate<TopicShape> local = topic -> stopsTiering(topic) || topic.isCompacted() || topic.isIndexed();
+        Predicate<TopicShape> local = topic -> !"true".equals(topic.config().get(TierConfig.ENABLE))
+                || stopsTiering(topic)
+                || topic.isCompacted()
+                || topic.isIndexed();
         note(
                 topics,
                 topic -> !topic.isBackedUp() && local.test(topic),
@@ -105,7 +108,7 @@ final class BackupEnable implements Callable<Integer> {
         note(
                 topics,
                 topic -> !topic.isBackedUp() && !local.test(topic),
-                excluded + ", but tiering still uploads them unless you set " + TierConfig.ENABLE + "=false");
+                excluded + ", but tiering still uploads them, because they have " + TierConfig.ENABLE + "=true");
     }
 
     private static boolean stopsTiering(TopicShape topic) {
