@@ -240,6 +240,8 @@ backup:
   # A backup is removed when it is neither among the newest `keep` backups nor younger than `keepDays`.
   keep: 7
   keepDays: 30
+  # The last copy of a deleted or recreated topic stays for another 90 days, unless the topic is listed here.
+  forgetTopics: []
   # Further options of `thalweg backup create`, such as [--exclude, "tmp-*"].
   extraArgs: []
   # For the S3 endpoint and credentials, in manifest syntax.

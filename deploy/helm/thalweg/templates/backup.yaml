@@ -7,7 +7,8 @@
 {{- $steps = append $steps (printf "thalweg backup verify %s" $store) }}
 {{- end }}
 {{- $days := eq (int $backup.keepDays) 0 | ternary "" (printf " --keep-days %d" (int $backup.keepDays)) }}
-{{- $steps = append $steps (printf "thalweg backup prune %s --keep %d%s" $store (int $backup.keep) $days) }}
+{{- $forget := empty $backup.forgetTopics | ternary "" (printf " --forget-topic='%s'" (join "," $backup.forgetTopics)) }}
+{{- $steps = append $steps (printf "thalweg backup prune %s --keep %d%s%s" $store (int $backup.keep) $days $forget) }}
 {{- $job := dict "root" . "job" "backup" "script" (join "\n" $steps) "options" $backup }}
 {{- with $backup.claimName }}
 {{- $_ := set $job "volume" (dict "persistentVolumeClaim" (dict "claimName" .)) }}

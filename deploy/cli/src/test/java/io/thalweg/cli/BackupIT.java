@@ -297,10 +297,14 @@ final class BackupIT {
     }
 
     @Test
-    void shouldWarnAtEveryStepThatLosesACompactedOrDeletedTopic(@TempDir Path other) {
+    void shouldKeepAndNameATopicThatOnlyAnOlderBackupHas(@TempDir Path other) {
         fresh.run("topic create table --config cleanup.policy=compact").ended(0);
         fresh.run("topic create temporary").ended(0);
-        fresh.run("backup create --topic moved,table,temp*", other).ended(0);
+        String first = fresh.run("backup create --topic moved,table,temp*", other)
+                .ended(0)
+                .json()
+                .get("id")
+                .asString();
         fresh.run("topic delete temporary").ended(0);
 
         fresh.run("backup create --topic moved --without-access", other)
@@ -309,7 +313,12 @@ final class BackupIT {
                 .doesNotContain("leaves out");
         fresh.run("backup restore --prefix partial- --without-groups", other).ended(0, "such as table, temporary");
         fresh.run("backup restore --topic table", other).ended(3, "such as table;", "--id");
-        CommandRun.of("backup", "prune", other.toString(), "--keep", "2").ended(0, "such as table, temporary");
+        CommandRun.of("backup", "prune", other.toString(), "--keep", "2")
+                .ended(0, "keeps the last copy", "such as table, temporary");
+        fresh.run("backup restore --topic table --prefix last- --id " + first, other)
+                .ended(0);
+        CommandRun.of("backup", "prune", other.toString(), "--keep", "2", "--forget-topic", "table,temporary")
+                .ended(0, "removes the last copy of 2 topics", "2 kept");
     }
 
     @Test

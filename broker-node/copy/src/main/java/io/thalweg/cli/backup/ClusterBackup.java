@@ -19,6 +19,7 @@ import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
+import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
@@ -99,6 +100,7 @@ public final class ClusterBackup {
         Manifest previous = newestReadable(before);
         Map<LogName, Manifest.Log> earlier = reusableLogs(previous, before);
         ExportedAccess access = withAccess ? source.access("add --without-access") : null;
+        AccessMode mode = access == null ? source.accessMode() : access.mode();
         List<TopicShape> shapes = source.topics(choice);
         List<TopicShape> included = shapes.stream()
                 .filter(topic -> BackupSource.includes(choice, topic))
@@ -140,7 +142,9 @@ public final class ClusterBackup {
                         access,
                         at.settings(),
                         files,
-                        defaults);
+                        defaults,
+                        mode,
+                        null);
                 backups.finish(manifest, before);
                 made.set(manifest);
                 return true;

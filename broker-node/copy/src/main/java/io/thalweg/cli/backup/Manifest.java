@@ -4,6 +4,7 @@ import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.QueueCopy;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
@@ -13,6 +14,7 @@ import java.util.Collections;
 import java.util.List;
 import java.util.Map;
 import java.util.NavigableMap;
+import java.util.Set;
 import java.util.TreeMap;
 import java.util.function.Predicate;
 import java.util.stream.Stream;
@@ -26,6 +28,8 @@ import org.jspecify.annotations.Nullable;
  * @param access null if users and rules were left out
  * @param schemas the parts of the schema registry, in the order in which they are imported
  * @param topicDefaults the defaults for new topics that the cluster has stored
+ * @param accessMode of the cluster, also without {@code access}; null if an earlier release left both out
+ * @param reducedAt when pruning reduced the backup to the topics that no later one has; null if it is whole
  */
 public record Manifest(
         String id,
@@ -37,7 +41,36 @@ public record Manifest(
         @Nullable ExportedAccess access,
         GroupSettings groupSettings,
         List<SchemaFile> schemas,
-        TopicDefaults topicDefaults) {
+        TopicDefaults topicDefaults,
+        @Nullable AccessMode accessMode,
+        @Nullable Instant reducedAt) {
+
+    /** A whole backup, with the mode of its {@code access}. */
+    public Manifest(
+            String id,
+            String clusterId,
+            Instant began,
+            List<Topic> topics,
+            Map<String, Map<TopicPartition, CommittedOffset>> groups,
+            Map<String, QueueCopy> queues,
+            @Nullable ExportedAccess access,
+            GroupSettings groupSettings,
+            List<SchemaFile> schemas,
+            TopicDefaults topicDefaults) {
+        this(
+                id,
+                clusterId,
+                began,
+                topics,
+                groups,
+                queues,
+                access,
+                groupSettings,
+                schemas,
+                topicDefaults,
+                access == null ? null : access.mode(),
+                null);
+    }
 
     /**
      * One object with a part of the schema registry.
@@ -137,7 +170,36 @@ public record Manifest(
 
     Manifest withTopics(List<Topic> others) {
         return new Manifest(
-                id, clusterId, began, others, groups, queues, access, groupSettings, schemas, topicDefaults);
+                id,
+                clusterId,
+                began,
+                others,
+                groups,
+                queues,
+                access,
+                groupSettings,
+                schemas,
+                topicDefaults,
+                accessMode,
+                reducedAt);
+    }
+
+    /** Without users and ACLs, which a later backup has in a newer state. */
+    Manifest reducedTo(Set<String> names, Instant time) {
+        Manifest rest = only(names::contains);
+        return new Manifest(
+                id,
+                clusterId,
+                began,
+                rest.topics,
+                rest.groups,
+                rest.queues,
+                null,
+                rest.groupSettings,
+                schemas,
+                topicDefaults,
+                accessMode,
+                reducedAt == null ? time : reducedAt);
     }
 
     /** With the chosen topics only, and the groups and queues that read them. */
@@ -160,6 +222,8 @@ public record Manifest(
                 access,
                 kept.size() == topics.size() ? groupSettings : groupSettings.only(readers.keySet()),
                 schemas,
-                topicDefaults);
+                topicDefaults,
+                accessMode,
+                reducedAt);
     }
 }

@@ -1,8 +1,10 @@
 package io.thalweg.cli.backup;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static com.fasterxml.jackson.annotation.Nulls.AS_EMPTY;
 import static com.fasterxml.jackson.annotation.Nulls.SET;
 
+import com.fasterxml.jackson.annotation.JsonInclude;
 import com.fasterxml.jackson.annotation.JsonSetter;
 import io.thalweg.cli.copy.GroupSettings;
 import io.thalweg.cli.copy.QueueCopy;
@@ -42,7 +44,13 @@ record ManifestDocument(
         @JsonSetter(nulls = AS_EMPTY) Map<String, Settings> groupSettings,
         @JsonSetter(nulls = SET) @Nullable Settings topicDefaults,
         @JsonSetter(nulls = AS_EMPTY) List<Manifest.SchemaFile> schemas,
-        @JsonSetter(nulls = SET) @Nullable Access access) {
+        @JsonSetter(nulls = SET) @Nullable Access access,
+
+        @JsonSetter(nulls = SET) @JsonInclude(NON_NULL) @Nullable
+        String accessMode,
+
+        @JsonSetter(nulls = SET) @JsonInclude(NON_NULL) @Nullable
+        Long reducedAt) {
 
     /** Formats 1 and 2 have a subset of the fields. */
     static final long FORMAT = 3;
@@ -155,6 +163,8 @@ record ManifestDocument(
 
     static ManifestDocument of(Manifest manifest) {
         ExportedAccess access = manifest.access();
+        AccessMode mode = manifest.accessMode();
+        Instant reduced = manifest.reducedAt();
         return new ManifestDocument(
                 FORMAT,
                 manifest.id(),
@@ -171,7 +181,9 @@ record ManifestDocument(
                 mapValues(manifest.groupSettings().byGroup(), Settings::new),
                 new Settings(manifest.topicDefaults().values()),
                 manifest.schemas(),
-                access == null ? null : new Access(access.mode().name(), access.encoded()));
+                access == null ? null : new Access(access.mode().name(), access.encoded()),
+                access != null || mode == null ? null : mode.name(),
+                reduced == null ? null : reduced.toEpochMilli());
     }
 
     /** @throws IllegalArgumentException if the values are inconsistent */
@@ -181,6 +193,7 @@ record ManifestDocument(
                     Backups.ID.matcher(file.backup()).matches() && file.sha256().matches("[0-9a-f]{64}"),
                     "a schema file has an invalid name");
         }
+        String mode = access == null ? accessMode : access.mode();
         return new Manifest(
                 id,
                 clusterId,
@@ -191,7 +204,9 @@ record ManifestDocument(
                 access == null ? null : new ExportedAccess(AccessMode.valueOf(access.mode()), access.entries()),
                 new GroupSettings(mapValues(groupSettings, Settings::config)),
                 schemas,
-                topicDefaults == null ? TopicDefaults.NONE : new TopicDefaults(topicDefaults.config()));
+                topicDefaults == null ? TopicDefaults.NONE : new TopicDefaults(topicDefaults.config()),
+                mode == null ? null : AccessMode.valueOf(mode),
+                reducedAt == null ? null : Instant.ofEpochMilli(reducedAt));
     }
 
     private static Map<TopicPartition, CommittedOffset> toPositions(List<Position> rows) {

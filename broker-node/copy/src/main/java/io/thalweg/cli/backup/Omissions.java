@@ -2,6 +2,8 @@ package io.thalweg.cli.backup;
 
 import io.thalweg.cli.copy.TopicShape;
 import java.time.Instant;
+import java.time.temporal.ChronoUnit;
+import java.util.ArrayList;
 import java.util.Collection;
 import java.util.List;
 import java.util.Map;
@@ -14,8 +16,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 
 /**
- * Warnings about topics that older backups contain and a newer one does not. Such a topic is easily lost: a restore
- * uses the newest backup, and pruning removes the others.
+ * Warnings about topics that older backups contain and a newer one does not. Such a topic is easily missed, because a
+ * restore uses the newest backup.
  */
 public final class Omissions {
 
@@ -33,7 +35,8 @@ public final class Omissions {
         return missing.isEmpty()
                 ? Optional.empty()
                 : Optional.of("this backup leaves out " + missing.size() + " of the previous backup's topics, such as "
-                        + names(missing) + "; pruning will remove their records from the store");
+                        + names(missing) + "; pruning keeps their last copy for " + Pruning.LAST_COPY_TIME.toDays()
+                        + " days");
     }
 
     /** For topics that were created again since an earlier backup, as in a cluster that has come back empty. */
@@ -48,7 +51,7 @@ public final class Omissions {
                 ? Optional.empty()
                 : Optional.of(replaced.size() + " topics were created again after backup " + earlier.id()
                         + ", such as " + names(replaced) + "; later backups lack their earlier records, which --id "
-                        + earlier.id() + " restores until it is pruned");
+                        + earlier.id() + " restores");
     }
 
     /** For a restore of the newest backup: the selected topics that only older backups contain. */
@@ -75,16 +78,22 @@ public final class Omissions {
                         + replaced.map("; "::concat).orElse(""));
     }
 
-    /** For a pruning that has not been applied yet: the topics whose last backup it removes. */
-    public static Optional<String> ofPruning(Backups backups, Pruning pruning) {
-        NavigableSet<String> lost = topicsOf(backups, pruning.removed());
-        for (int index = pruning.kept().size() - 1; index >= 0 && !lost.isEmpty(); index--) {
-            backups.manifest(pruning.kept().get(index)).topicNames().forEach(lost::remove);
+    /** For a pruning: the topics whose last copy it keeps, and those whose last copy it removes. */
+    public static List<String> ofPruning(Pruning pruning) {
+        List<String> notes = new ArrayList<>();
+        for (Pruning.LastCopy copy : pruning.lastCopies()) {
+            Manifest manifest = copy.manifest();
+            notes.add("backup " + manifest.id() + " keeps the last copy of "
+                    + manifest.topics().size()
+                    + " topics until " + copy.until().truncatedTo(ChronoUnit.SECONDS) + ", such as "
+                    + names(new TreeSet<>(manifest.topicNames()))
+                    + "; restore them with --id, or remove them with --forget-topic");
         }
-        return lost.isEmpty()
-                ? Optional.empty()
-                : Optional.of("no remaining backup contains " + lost.size() + " of the pruned backups' topics, such as "
-                        + names(lost));
+        if (!pruning.forgotten().isEmpty()) {
+            notes.add("this removes the last copy of " + pruning.forgotten().size() + " topics, such as "
+                    + names(new TreeSet<>(pruning.forgotten())));
+        }
+        return notes;
     }
 
     /** What every restore lacks: the changes after its point in time. */

@@ -47,7 +47,9 @@ final class TierMerge {
                 backup.access(),
                 backup.groupSettings(),
                 backup.schemas(),
-                backup.topicDefaults());
+                backup.topicDefaults(),
+                backup.accessMode() == null ? catalog.accessMode() : backup.accessMode(),
+                backup.reducedAt());
     }
 
     /** The topics of both, each with its latest settings and records. */
@@ -88,7 +90,9 @@ final class TierMerge {
                 newer.access() == null ? catalog.access() : newer.access(),
                 newer.groupSettings(),
                 backup.schemas(),
-                newer.topicDefaults());
+                newer.topicDefaults(),
+                newer.accessMode() == null ? catalog.accessMode() : newer.accessMode(),
+                null);
     }
 
     private Manifest.Log latest(Manifest.Log either) {

@@ -7,6 +7,7 @@ import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.RejectedException;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.copy.ClusterCut;
@@ -317,6 +318,11 @@ public final class SourceCluster {
                     log + " is compacted faster than it is copied",
                     "increase its min.compaction.lag.ms, or skip the topic with --exclude");
         }
+    }
+
+    /** Needs no permission. */
+    public AccessMode accessMode() {
+        return Workers.await(client.access().whoAmI()).mode();
     }
 
     /** @param otherwise how to do without */

@@ -18,6 +18,7 @@ import io.thalweg.objectstore.ObjectStore;
 import java.io.IOException;
 import java.io.InputStream;
 import java.io.UncheckedIOException;
+import java.time.Duration;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -25,6 +26,7 @@ import java.util.Map;
 import java.util.Random;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.UUID;
 import java.util.concurrent.ConcurrentSkipListMap;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Supplier;
@@ -32,6 +34,8 @@ import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 import org.junit.jupiter.api.Test;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 final class BackupsTest {
 
@@ -241,7 +245,7 @@ final class BackupsTest {
         store.delete(store.list(Backups.DATA).firstKey());
 
         assertThatThrownBy(() -> text(second)).hasMessageContaining("is missing");
-        assertThatThrownBy(() -> Pruning.plan(backups, 1, Instant.MAX)).hasMessageContaining("is missing");
+        assertThatThrownBy(() -> plan(1, Instant.MAX)).hasMessageContaining("is missing");
         assertThat(text(backUp())).isEqualTo(source.text());
     }
 
@@ -265,7 +269,7 @@ final class BackupsTest {
             }
             try {
                 expected.put(growAndBackUp().id(), source.text());
-                Pruning.plan(backups, 2, Instant.MAX).apply(backups);
+                plan(2, Instant.MAX).apply(backups);
             } catch (IllegalStateException e) {
                 interruptions++;
             }
@@ -284,8 +288,8 @@ final class BackupsTest {
         List<String> before = backups.ids();
         Manifest running = draft();
 
-        assertThat(Pruning.plan(backups, 1, Instant.EPOCH).removed()).isEmpty();
-        Pruning.plan(backups, 1, Instant.MAX).apply(backups);
+        assertThat(plan(1, Instant.EPOCH).removed()).isEmpty();
+        plan(1, Instant.MAX).apply(backups);
         backups.finish(running, before);
 
         assertThat(backups.ids()).containsExactly(kept.id(), running.id());
@@ -302,10 +306,74 @@ final class BackupsTest {
         growAndBackUp();
         Manifest newest = growAndBackUp();
 
-        Pruning.plan(backups, 1, Instant.MAX).apply(backups);
+        plan(1, Instant.MAX).apply(backups);
 
         assertThat(backups.ids()).containsExactly(lost.id(), newest.id());
         assertThat(text(requireNonNull(backups.newestOf("c")))).isEqualTo(records);
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"orders", "other"})
+    void shouldKeepTheLastCopyOfARecreatedOrDeletedTopic(String laterTopic) {
+        growAndBackUp();
+        Manifest last = growAndBackUp();
+        backUpEmpty(laterTopic);
+        Manifest newest = backUpEmpty(laterTopic);
+        Instant first = Instant.EPOCH.plus(Duration.ofDays(365));
+        Instant end = first.plus(Pruning.LAST_COPY_TIME);
+
+        for (Instant time : List.of(first, end.minusSeconds(1))) {
+            Pruning.plan(backups, 1, Instant.MAX, _ -> false, time).apply(backups);
+
+            assertThat(backups.ids()).containsExactly(last.id(), newest.id());
+            assertThat(text(backups.manifest(last.id()))).isEqualTo(source.text());
+        }
+
+        assertThat(Pruning.plan(backups, 9, Instant.EPOCH, "orders"::equals, first)
+                        .removed())
+                .containsExactly(last.id());
+        Pruning.plan(backups, 1, Instant.MAX, _ -> false, end).apply(backups);
+        assertThat(store.list("")).containsOnlyKeys(Backups.keyOf(newest.id()));
+    }
+
+    @Test
+    void shouldKeepNoOtherRecordsWithALastCopy() {
+        source.produce(2);
+        Manifest both = draft();
+        both = both.withTopics(List.of(both.topics().getFirst(), emptyTopic("deleted")));
+        backups.finish(both, List.of());
+        source.expire();
+        Manifest newest = backUp();
+
+        plan(1, Instant.MAX).apply(backups);
+
+        assertThat(backups.manifest(both.id()).topicNames()).containsExactly("deleted");
+        assertThat(store.list(Backups.DATA).keySet()).allMatch(key -> key.contains(newest.id()));
+    }
+
+    private Manifest backUpEmpty(String topic) {
+        Manifest manifest = new Manifest(
+                Backups.nextId(backups.ids(), Instant.EPOCH),
+                cluster,
+                Instant.EPOCH,
+                List.of(emptyTopic(topic)),
+                Map.of(),
+                Map.of(),
+                null,
+                GroupSettings.NONE,
+                List.of(),
+                TopicDefaults.NONE);
+        backups.finish(manifest, backups.ids());
+        return manifest;
+    }
+
+    private static Manifest.Topic emptyTopic(String name) {
+        var shape = new TopicShape(name, new UUID(9, 9), 1, 1, Map.of());
+        return new Manifest.Topic(shape, List.of(new Manifest.Log(shape.log(0), 0, 0, 0, -1, List.of())));
+    }
+
+    private Pruning plan(int keep, Instant keepFrom) {
+        return Pruning.plan(backups, keep, keepFrom, _ -> false, Instant.EPOCH);
     }
 
     @Test

@@ -10,6 +10,8 @@ import io.thalweg.cli.terminal.Json;
 import io.thalweg.cli.terminal.Terminal;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
 import java.util.stream.Stream;
@@ -33,6 +35,14 @@ final class BackupPrune implements Callable<Integer> {
     @Option(names = "--keep-days", paramLabel = "N", description = "also keep all backups from the last N days")
     private @Nullable Integer days;
 
+    @Option(
+            names = "--forget-topic",
+            paramLabel = "TOPIC",
+            split = ",",
+            description = "also remove the last copy of this deleted, recreated or omitted topic; '*' for all"
+                    + " (default: keep it for 90 days)")
+    private List<String> forgotten = new ArrayList<>();
+
     @Option(names = "--dry-run", description = "show what would be removed without removing it")
     private boolean dryRun;
 
@@ -52,8 +62,10 @@ final class BackupPrune implements Callable<Integer> {
         Pruning pruning = Pruning.plan(
                 backups,
                 keep == null ? 1 : keep,
-                days == null ? Instant.MAX : Instant.now().minus(Duration.ofDays(days)));
-        Omissions.ofPruning(backups, pruning).ifPresent(terminal::note);
+                days == null ? Instant.MAX : Instant.now().minus(Duration.ofDays(days)),
+                topic -> forgotten.contains(topic) || forgotten.contains("*"),
+                Instant.now());
+        Omissions.ofPruning(pruning).forEach(terminal::note);
         if (!dryRun) {
             pruning.apply(backups);
         }

@@ -47,7 +47,9 @@ final class BackupView {
         boolean access = manifest.access() != null;
         table.row(
                 label(manifest),
-                state + (manifest.needsTier() ? " (needs the tier)" : ""),
+                state
+                        + (manifest.reducedAt() == null ? "" : " (last copies only)")
+                        + (manifest.needsTier() ? " (needs the tier)" : ""),
                 manifest.topics().size(),
                 manifest.groupCount(),
                 Words.yesOrNo(access),
