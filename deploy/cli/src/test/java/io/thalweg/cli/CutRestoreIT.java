@@ -235,7 +235,8 @@ final class CutRestoreIT {
         try (var twin = CopiedCluster.open(folder.resolve("twin"), settings)) {
             twin.run("cluster tiering enable", folder.resolve("twin-bucket")).ended(0);
 
-            twin.run("backup restore --topic orders", copy).ended(0, "\"attachedTopics\":1");
+            twin.run("backup restore --topic orders", copy).ended(4, "TARGET_NOT_SECURED");
+            twin.run("backup restore --topic orders --allow-open-target", copy).ended(0, "\"attachedTopics\":1");
 
             assertThat(copy.resolve("attached"))
                     .as("the command has written marks")

@@ -230,6 +230,8 @@ final class StandbyMishapsIT {
                     """.formatted(
                             directory.resolve("kafka/security/ca.crt"), PlainLoginModule.class.getName()));
             String from = "--from-kafka " + address + " --kafka-config " + login;
+            mirror(from).ended(4, "TARGET_NOT_SECURED", "--allow-open-target");
+            from += " --allow-open-target";
             mirror(from).ended(0);
             kafka.run("acl deny mirror --group hidden --operation describe").ended(0);
 

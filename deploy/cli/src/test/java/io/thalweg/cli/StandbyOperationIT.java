@@ -165,8 +165,11 @@ final class StandbyOperationIT {
                         source.name())
                 .ended(4, "TOPIC_EXISTS");
         assertThat(original.listUsers().join()).as("with swapped clusters").hasSize(2);
+        original.createUser(NewUser.named("leaver").superUser(true).password(PASSWORD))
+                .join();
         mirror("--with-access").ended(0);
-        assertThat(copy.listUsers().join()).hasSize(4);
+        assertThat(copy.listUsers().join()).hasSize(5);
+        original.deleteUser("leaver").join();
         mirror("--follow-access").ended(0, "do not follow the source: ops");
         assertThat(copy.listUsers().join()).extracting("name").containsExactly("app", "ops");
         assertThat(copy.listAcls().join()).isEmpty();

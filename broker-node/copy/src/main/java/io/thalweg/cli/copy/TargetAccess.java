@@ -21,7 +21,9 @@ import java.util.Base64;
 import java.util.List;
 import java.util.Optional;
 import java.util.function.Consumer;
+import java.util.function.Supplier;
 import java.util.stream.Stream;
+import org.jspecify.annotations.Nullable;
 
 /** Brings users, tokens, rules and quotas into the target. */
 public final class TargetAccess {
@@ -38,20 +40,42 @@ public final class TargetAccess {
             return;
         }
         if (!hasOnlyQuotas(access) || quotasIfPermitted(target).isEmpty()) {
-            check(target, access.mode(), otherwise);
+            requireSuperUser(target, otherwise);
         }
     }
 
-    /** Fails unless the target is as secure as a source in this mode, and the caller may change its ACLs. */
-    public static void check(ThalwegClient target, AccessMode sourceMode, String otherwise) {
-        Identity caller = Workers.await(target.access().whoAmI());
-        if (sourceMode == AccessMode.ENFORCE && caller.mode() != AccessMode.ENFORCE) {
+    /**
+     * Fails if the target would serve to anyone what the source protects. Every copy of records calls this.
+     *
+     * @param protection says how the source protects its records; empty if it does not
+     */
+    public static void requireSecured(
+            ThalwegClient target, TargetOptions options, Supplier<Optional<String>> protection) {
+        if (options.allowsOpenTarget()
+                || Workers.await(target.access().whoAmI()).mode() == AccessMode.ENFORCE) {
+            return;
+        }
+        protection.get().ifPresent(cause -> {
             throw new CommandFailure(
                     ExitCode.REFUSED,
                     "TARGET_NOT_SECURED",
-                    "the source enforces ACLs and the target does" + " not, so anyone could read the copied records",
-                    "secure the target first (docs/operations/security.md), or " + otherwise);
-        }
+                    cause + ", and the target does not enforce ACLs, so anyone could read the copied records",
+                    "secure the target first (docs/operations/security.md), or add --allow-open-target");
+        });
+    }
+
+    /** For {@link #requireSecured}. The mode is null for a backup that does not have it. */
+    public static Optional<String> protection(@Nullable AccessMode source) {
+        return switch (source) {
+            case null -> Optional.of("the backup does not say whether its cluster was secured");
+            case ENFORCE -> Optional.of("the source enforces ACLs");
+            default -> Optional.empty();
+        };
+    }
+
+    /** Fails unless the caller may change the target's users and ACLs. */
+    public static void requireSuperUser(ThalwegClient target, String otherwise) {
+        Identity caller = Workers.await(target.access().whoAmI());
         if (!caller.superUser() || caller.credential() == Identity.CredentialKind.API_TOKEN) {
             throw new CommandFailure(
                     ExitCode.REFUSED,

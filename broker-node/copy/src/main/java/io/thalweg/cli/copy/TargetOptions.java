@@ -9,10 +9,12 @@ import java.util.stream.Stream;
  *
  * @param replicas of new topics; 0 for as many as the source has
  * @param config the settings that override those of every topic
+ * @param allowsOpenTarget whether protected records may be copied into a cluster that does not enforce ACLs
  */
-public record TargetOptions(int replicas, Map<String, String> config, boolean withGroups, boolean withSchemas) {
+public record TargetOptions(
+        int replicas, Map<String, String> config, boolean withGroups, boolean withSchemas, boolean allowsOpenTarget) {
 
-    public static final TargetOptions NONE = new TargetOptions(0, Map.of(), true, true);
+    public static final TargetOptions NONE = new TargetOptions(0, Map.of(), true, true, false);
 
     private static final String MIN_IN_SYNC = "min.insync.replicas";
 

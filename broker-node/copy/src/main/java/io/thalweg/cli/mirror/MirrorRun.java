@@ -31,6 +31,7 @@ import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.metadata.model.TopicDefaults;
+import java.util.Optional;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
@@ -71,9 +72,9 @@ public record MirrorRun(Rules rules, Terminal terminal, CopyReport report, Mirro
                 rules.followsDeletions(),
                 rules.continuous(),
                 json);
-        MirrorTarget target = target(writer, false, () -> source.topicDefaults(report));
+        var access = new KafkaAccess(source, writer, report::note);
+        MirrorTarget target = target(writer, false, access::protection, () -> source.topicDefaults(report));
         try (var mirror = new KafkaMirror(source, writer, target, kafkaRules, report, tally, terminal)) {
-            var access = new KafkaAccess(source, writer, report::note);
             if (rules.access().copiesOnce()) {
                 access.copy(WITHOUT_ACCESS);
             } else if (!rules.access().follows()) {
@@ -88,12 +89,14 @@ public record MirrorRun(Rules rules, Terminal terminal, CopyReport report, Mirro
         MirrorTarget target = target(
                 writer,
                 true,
+                () -> TargetAccess.protection(source.accessMode()),
                 () -> new TopicDefaults(TargetDefaults.read(reader.admin()).effective()));
         if (rules.access().copiesOnce()) {
             source.requireLevel();
             ExportedAccess access = source.access(WITHOUT_ACCESS);
             TargetAccess.check(writer, access, WITHOUT_ACCESS);
             TargetAccess.copy(writer, access, report::note);
+            ClusterAccessSync.markCopies(writer, access);
         }
         var logRules = new MirroredLog.Rules(
                 losses(),
@@ -125,8 +128,13 @@ public record MirrorRun(Rules rules, Terminal terminal, CopyReport report, Mirro
         return run(mode, mirror, target, new ClusterAccessSync(reader, writer, terminal::note));
     }
 
-    private MirrorTarget target(ThalwegClient writer, boolean mayShift, Supplier<TopicDefaults> sourceDefaults) {
+    private MirrorTarget target(
+            ThalwegClient writer,
+            boolean mayShift,
+            Supplier<Optional<String>> sourceProtection,
+            Supplier<TopicDefaults> sourceDefaults) {
         LevelCheck.require(writer.admin(), "target");
+        TargetAccess.requireSecured(writer, rules.target(), sourceProtection);
         var job = new TargetCluster.Job(MirrorTarget.JOB, "", mayShift);
         var cluster = new TargetCluster(writer, rules.target(), job, report::note);
         if (rules.continuous()) {
@@ -134,8 +142,11 @@ public record MirrorRun(Rules rules, Terminal terminal, CopyReport report, Mirro
         }
         var target = new MirrorTarget(writer, cluster, rules.topics(), report, tally::completed);
         var defaults = new TargetDefaults(writer.admin(), rules.target(), report);
-        target.followDefaults(
-                () -> defaults.copy(sourceDefaults.get(), rules.topics().named().isEmpty()));
+        target.followDefaults(() -> {
+            // The source may be secured, or the target opened, while the mirror runs.
+            TargetAccess.requireSecured(writer, rules.target(), sourceProtection);
+            defaults.copy(sourceDefaults.get(), rules.topics().named().isEmpty());
+        });
         return target;
     }
 

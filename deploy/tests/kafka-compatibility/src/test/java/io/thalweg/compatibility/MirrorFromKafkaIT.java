@@ -232,7 +232,8 @@ final class MirrorFromKafkaIT {
                 "ALLOW User:* * READ TOPIC payroll",
                 "DENY User:intern 192.0.2.1 READ TOPIC payroll",
                 "ALLOW User:app 192.0.2.1 WRITE TOPIC payroll");
-        assertThat(mirror("payroll").line("--until-end --with-access").fail()).contains("TARGET_NOT_SECURED");
+        assertThat(mirrorTo(target()).line("--topic payroll --until-end").fail())
+                .contains("TARGET_NOT_SECURED");
 
         Path directory = Scratch.path("acl-target");
         Path profile = directory.resolve("security/admin.properties");
@@ -268,7 +269,7 @@ final class MirrorFromKafkaIT {
     }
 
     private Program mirror(String topics) {
-        return mirrorTo(target()).with("--topic", topics, "--replicas", 3);
+        return mirrorTo(target()).with("--topic", topics, "--replicas", 3, "--allow-open-target");
     }
 
     /** On a busy machine, TLS and SCRAM in a new JVM can take longer than the default connect timeout of 10 s. */

@@ -12,7 +12,6 @@ import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.ErrorReason;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.access.AccessAdmin;
-import io.thalweg.client.api.access.AccessMode;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.access.rule.AclEntry;
 import io.thalweg.client.api.access.rule.Permission;
@@ -23,6 +22,7 @@ import java.util.Collections;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
+import java.util.Optional;
 import java.util.Set;
 import java.util.SortedSet;
 import java.util.TreeSet;
@@ -50,6 +50,21 @@ public final class KafkaAccess implements AccessSync {
         this.notes = notes;
     }
 
+    /**
+     * For {@link TargetAccess#requireSecured}. An authorizer without ACLs denies by default, or has its rules
+     * elsewhere, so it counts too.
+     */
+    public Optional<String> protection() {
+        if (source.usesLogin()) {
+            return Optional.of("the mirror logs in to Kafka");
+        }
+        try {
+            return source.acls().map(_ -> "Kafka has an authorizer");
+        } catch (CommandFailure e) {
+            return Optional.of("Kafka does not show its ACLs to the mirror");
+        }
+    }
+
     /** Says that Kafka has ACLs, if the mirror's user may know. */
     public void reportOmitted() {
         try {
@@ -71,7 +86,7 @@ public final class KafkaAccess implements AccessSync {
 
     @Override
     public void check() {
-        TargetAccess.check(target, AccessMode.ENFORCE, OTHERWISE);
+        TargetAccess.requireSuperUser(target, OTHERWISE);
     }
 
     /** The target loses permissions before it gains any. */
@@ -89,7 +104,7 @@ public final class KafkaAccess implements AccessSync {
         // One call can outlast a short outage, and reach a Kafka that was installed again.
         boolean emptied = applied != null && applied.size() > 1 && bindings.isEmpty();
         applied = null;
-        TargetAccess.check(target, AccessMode.ENFORCE, OTHERWISE);
+        TargetAccess.requireSuperUser(target, OTHERWISE);
         KafkaAcls acls = translate(bindings, target);
         acls.notes().forEach(notes);
         if (round == Round.FIRST
@@ -133,10 +148,9 @@ public final class KafkaAccess implements AccessSync {
         }
     }
 
-    /** An authorizer without ACLs denies by default, or has its rules elsewhere, so the target must be secured. */
     static void checkAndCopy(
             Collection<AclBinding> acls, ThalwegClient target, String otherwise, Consumer<String> notes) {
-        TargetAccess.check(target, AccessMode.ENFORCE, otherwise);
+        TargetAccess.requireSuperUser(target, otherwise);
         if (acls.isEmpty()) {
             notes.accept("Kafka has no ACLs to copy");
         }

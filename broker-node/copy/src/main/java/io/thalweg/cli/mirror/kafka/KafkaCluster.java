@@ -112,6 +112,10 @@ public final class KafkaCluster implements AutoCloseable {
         }
     }
 
+    boolean usesLogin() {
+        return properties.hasLogin();
+    }
+
     Duration timeout() {
         return properties.requestTimeout();
     }

@@ -13,6 +13,7 @@ import java.nio.file.Path;
 import java.time.Duration;
 import java.util.HashMap;
 import java.util.List;
+import java.util.Locale;
 import java.util.Map;
 import java.util.Properties;
 import java.util.stream.Collectors;
@@ -94,6 +95,16 @@ final class KafkaProperties {
         if (!values.isEmpty()) {
             System.getProperties().putIfAbsent("org.apache.kafka.sasl.oauthbearer.allowed." + kind + "s", values);
         }
+    }
+
+    /** Whether the clients use SASL or a certificate. */
+    boolean hasLogin() {
+        String protocol = String.valueOf(common.get(CommonClientConfigs.SECURITY_PROTOCOL_CONFIG))
+                .strip()
+                .toUpperCase(Locale.ROOT);
+        return protocol.startsWith("SASL")
+                || (protocol.equals("SSL")
+                        && common.keySet().stream().anyMatch(name -> name.startsWith("ssl.keystore.")));
     }
 
     private static int millis(Duration duration) {

@@ -7,6 +7,7 @@ import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.copy.ExportedAccess;
+import io.thalweg.proto.v1.CreateUserRequest;
 import io.thalweg.proto.v1.ExportAccessResponse;
 import java.util.HashSet;
 import java.util.Set;
@@ -36,6 +37,16 @@ public final class ClusterAccessSync implements AccessSync {
         this.target = target;
         this.notes = notes;
         source.addStateListener((state, cause) -> disconnected.compareAndSet(false, cause != null));
+    }
+
+    /** Marks the super users of a single copy, so that a later follower does not spare their old passwords. */
+    public static void markCopies(ThalwegClient target, ExportedAccess copied) {
+        ExportAccessResponse original = TargetAccess.decode(copied);
+        if (original.getUsersList().stream().anyMatch(CreateUserRequest::getSuperUser)) {
+            ExportAccessResponse present = TargetAccess.decode(target.copying().exportAccess());
+            target.copying()
+                    .importAccess(TargetAccess.encode(copied.mode(), FollowedAccess.marksOfCopies(original, present)));
+        }
     }
 
     @Override

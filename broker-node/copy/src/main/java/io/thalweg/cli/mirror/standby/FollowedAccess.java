@@ -48,6 +48,17 @@ record FollowedAccess(ExportAccessResponse current, ExportAccessResponse wanted,
         return new FollowedAccess(without(target, kept), wanted.build(), kept);
     }
 
+    /** The marks of the source's super users that the target has as equal copies. */
+    static ExportAccessResponse marksOfCopies(ExportAccessResponse source, ExportAccessResponse target) {
+        Set<CreateUserRequest> copies = new HashSet<>(target.getUsersList());
+        return ExportAccessResponse.newBuilder()
+                .addAllRules(source.getUsersList().stream()
+                        .filter(user -> user.getSuperUser() && copies.contains(user))
+                        .map(user -> mark(user.getName()))
+                        .toList())
+                .build();
+    }
+
     /**
      * Fails if entries would be deleted from a target that shares nothing with the source. Salts and tokens are random,
      * so they tell a copy from a cluster that was set up alike, even with the same cluster id.

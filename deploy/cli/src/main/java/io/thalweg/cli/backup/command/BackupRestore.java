@@ -13,6 +13,7 @@ import io.thalweg.cli.backup.store.StoreOptions;
 import io.thalweg.cli.copy.CopyReport;
 import io.thalweg.cli.copy.LevelCheck;
 import io.thalweg.cli.copy.Numbering;
+import io.thalweg.cli.copy.RenamedTopics;
 import io.thalweg.cli.copy.SchemaIndex;
 import io.thalweg.cli.copy.TargetAccess;
 import io.thalweg.cli.copy.TargetCluster;
@@ -181,6 +182,8 @@ final class BackupRestore implements Callable<Integer> {
         try (var client = cluster.connect("restore");
                 var report = new CopyReport(terminal::note, false)) {
             LevelCheck.require(client.admin(), "target");
+            TargetAccess.requireSecured(client, options, () -> TargetAccess.protection(whole.accessMode()));
+            RenamedTopics.requireSameDenials(client.access(), manifest.topicNames(), prefix);
             if (access != null) {
                 TargetAccess.check(client, access, "add --without-access");
             }

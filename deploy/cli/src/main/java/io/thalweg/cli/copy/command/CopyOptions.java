@@ -23,7 +23,12 @@ public final class CopyOptions {
     @Option(names = "--without-schemas", description = "do not copy the schema registry")
     private boolean withoutSchemas;
 
+    @Option(
+            names = "--allow-open-target",
+            description = "copy from a secured source although the target does not enforce ACLs")
+    private boolean allowOpenTarget;
+
     public TargetOptions target() {
-        return new TargetOptions(replicas, config, !withoutGroups, !withoutSchemas);
+        return new TargetOptions(replicas, config, !withoutGroups, !withoutSchemas, allowOpenTarget);
     }
 }

@@ -211,11 +211,6 @@ final class KafkaLogIT {
     }
 
     /** A mirror that starts with its oldest checkpoint. */
-    @Test
-    void shouldRejectAnOpenTargetIfKafkaHasAnAuthorizerWithoutAcls() {
-        assertFails("TARGET_NOT_SECURED", () -> KafkaAccess.checkAndCopy(List.of(), client, "omit it", losses::add));
-    }
-
     private KafkaLog located(long start, long end) {
         if (client.copying().topics().stream().noneMatch(each -> each.name().equals(topic))) {
             client.admin().createTopic(new NewTopic(topic, 1, 1, config)).join();
