@@ -18,9 +18,8 @@ import org.slf4j.LoggerFactory;
  * with the default partitions and settings. A name is forgotten when no client has asked for it for a day. Thread-safe.
  */
 final class RecentDeletions implements ImageView.Listener {
-    static final Duration RETENTION = Duration.ofDays(1);
-
     private static final Logger LOG = LoggerFactory.getLogger(RecentDeletions.class);
+    private static final Duration RETENTION = Duration.ofDays(1);
     private static final int MAX_NAMES = 10_000;
 
     private record Use(long nanos, boolean logged) {}

@@ -463,6 +463,7 @@ final class PartitionFetch {
             outOfRange(error);
             return;
         }
+        atEarliest = false; // Records may arrive and expire during an outage.
         waits.warn(error);
         if (isTemporary(error)) {
             meters.retried();

@@ -138,8 +138,7 @@ public class WatchedFuture<T> extends CompletableFuture<T> {
 
     @Override
     public CompletableFuture<T> whenCompleteAsync(BiConsumer<? super T, ? super Throwable> action) {
-        observe();
-        return super.whenCompleteAsync(action);
+        return whenCompleteAsync(action, defaultExecutor());
     }
 
     @Override
@@ -156,8 +155,7 @@ public class WatchedFuture<T> extends CompletableFuture<T> {
 
     @Override
     public <U> CompletableFuture<U> handleAsync(BiFunction<? super T, Throwable, ? extends U> action) {
-        observe();
-        return super.handleAsync(action);
+        return handleAsync(action, defaultExecutor());
     }
 
     @Override
@@ -175,8 +173,7 @@ public class WatchedFuture<T> extends CompletableFuture<T> {
 
     @Override
     public CompletableFuture<T> exceptionallyAsync(Function<Throwable, ? extends T> action) {
-        observe();
-        return super.exceptionallyAsync(action);
+        return exceptionallyAsync(action, defaultExecutor());
     }
 
     @Override
@@ -193,8 +190,7 @@ public class WatchedFuture<T> extends CompletableFuture<T> {
 
     @Override
     public CompletableFuture<T> exceptionallyComposeAsync(Function<Throwable, ? extends CompletionStage<T>> action) {
-        observe();
-        return super.exceptionallyComposeAsync(action);
+        return exceptionallyComposeAsync(action, defaultExecutor());
     }
 
     @Override
