@@ -22,7 +22,7 @@ public final class ConsumerBuilder<K, V> {
     private Duration autoCommitInterval = Duration.ZERO;
     private @Nullable Duration maxPollInterval;
     private boolean leaveOnThreadExit = true;
-    private boolean allRedeliveries;
+    private boolean includeRedeliveries;
 
     /** Internal, and not part of the API. Get a builder from {@code ThalwegClient.consumer}. */
     public ConsumerBuilder(
@@ -66,7 +66,7 @@ public final class ConsumerBuilder<K, V> {
      * of its own group, and a consumer without a group gets none.
      */
     public ConsumerBuilder<K, V> includeRedeliveries() {
-        allRedeliveries = true;
+        includeRedeliveries = true;
         return this;
     }
 
@@ -153,7 +153,7 @@ public final class ConsumerBuilder<K, V> {
                         autoCommitInterval,
                         maxPollInterval,
                         leaveOnThreadExit);
-        FetchSettings fetch = new FetchSettings(maxPollRecords, bufferMemory, reset, allRedeliveries);
+        FetchSettings fetch = new FetchSettings(maxPollRecords, bufferMemory, reset, includeRedeliveries);
         return factory.apply(new ConsumerSettings<>(keyDeserializer, valueDeserializer, fetch, isolation, membership));
     }
 }
