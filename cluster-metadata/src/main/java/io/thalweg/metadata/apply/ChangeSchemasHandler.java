@@ -84,14 +84,12 @@ final class ChangeSchemasHandler {
     }
 
     private CommandReply apply(SchemaChange change) {
-        if (change instanceof SchemaChange.Register register) {
-            return register(register);
-        } else if (change instanceof SchemaChange.Delete delete) {
-            return delete(delete);
-        } else if (change instanceof SchemaChange.Configure configure) {
-            return configure(configure);
-        }
-        return importAll((SchemaChange.Import) change);
+        return switch (change) {
+            case SchemaChange.Register register -> register(register);
+            case SchemaChange.Delete delete -> delete(delete);
+            case SchemaChange.Configure configure -> configure(configure);
+            case SchemaChange.Import all -> importAll(all);
+        };
     }
 
     private CommandReply register(SchemaChange.Register change) {
