@@ -35,8 +35,8 @@ import java.util.stream.Collectors;
 
 /**
  * Manages and inspects the cluster. Thread-safe. Every method retries transient failures until the request timeout
- * expires, and its future then fails with a {@link ThalwegException}. Callbacks run on the library's callback thread
- * and must not block.
+ * expires, and its future then fails with a {@link ThalwegException}. Each future completes on a virtual thread of its
+ * own, which runs its callbacks.
  */
 public interface Admin {
     /**
