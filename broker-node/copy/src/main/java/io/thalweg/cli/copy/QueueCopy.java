@@ -1,10 +1,17 @@
 package io.thalweg.cli.copy;
 
+import static io.thalweg.broker.share.ShareSettingCatalogue.AUTO_OFFSET_RESET;
+import static io.thalweg.broker.share.ShareSettingCatalogue.COPY_RECORD;
+import static io.thalweg.broker.share.ShareSettingCatalogue.DELIVERY_LIMIT;
+import static io.thalweg.broker.share.ShareSettingCatalogue.ISOLATION_LEVEL;
+
+import io.thalweg.broker.share.ShareSettingCatalogue;
 import io.thalweg.cli.terminal.Words;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.queue.QueueDescription;
 import io.thalweg.client.api.copy.QueueState;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.TreeMap;
 import java.util.function.Predicate;
@@ -22,6 +29,10 @@ public record QueueCopy(
     static QueueCopy of(QueueDescription queue) {
         // A stored value can say more than its effective value: a delivery limit may be "auto".
         Map<String, String> settings = new HashMap<>(queue.settings());
+        // A source of release 0.6.0 reports Kafka's defaults for the settings that nobody chose.
+        for (String name : List.of(AUTO_OFFSET_RESET, ISOLATION_LEVEL, DELIVERY_LIMIT, COPY_RECORD)) {
+            settings.put(name, ShareSettingCatalogue.require(name).defaultValue());
+        }
         settings.putAll(queue.storedSettings());
         return new QueueCopy(settings, queue.startOffsets(), Map.of());
     }

@@ -14,13 +14,18 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.HashSet;
 import java.util.List;
+import java.util.Map;
 import java.util.Optional;
 import java.util.Set;
 import java.util.stream.IntStream;
+import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.AcknowledgeType;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
+import org.apache.kafka.clients.consumer.KafkaConsumer;
 import org.apache.kafka.clients.producer.ProducerRecord;
+import org.apache.kafka.common.TopicPartition;
 import org.apache.kafka.common.errors.InvalidRecordStateException;
+import org.apache.kafka.common.serialization.StringDeserializer;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.extension.ExtendWith;
 import org.junit.jupiter.params.ParameterizedTest;
@@ -71,6 +76,39 @@ final class ShareConsumerIT {
         assertThat(ofKey(seen, "b")).containsExactly("b1 1", "b2-always 1", "b2-always 2", "b2-always 3", "b3 1");
         assertThat(ofKey(seen, "c")).containsExactly("c1 1", "c2-rejected 1", "c3 1");
         assertThat(cluster.values("ordered-dead")).containsExactlyInAnyOrder("b2-always", "c2-rejected");
+    }
+
+    @Test
+    void shouldRetryARejectedJobAndGetOnlyItsOwnRedeliveriesWithDefaultSettings() {
+        List<String> seen = new ArrayList<>();
+        try (var group = new ShareGroup(cluster, "plain", 1);
+                var consumer = group.consumer(EXPLICIT, "fetch.max.wait.ms=50")) {
+            cluster.write(Stream.of("audit", "plain", "billing")
+                    .map(target -> io.thalweg.client.api.producer.ProducerRecord.of("plain", "k", target)
+                            .header("thalweg.redelivery", "plain/" + target))
+                    .toList());
+
+            poll(
+                    consumer,
+                    record -> {
+                        seen.add(record.value());
+                        consumer.acknowledge(record, seen.size() < 3 ? AcknowledgeType.REJECT : AcknowledgeType.ACCEPT);
+                    },
+                    () -> seen.size() == 3);
+            consumer.commitSync();
+
+            group.awaitLag(0);
+        }
+        assertThat(seen).containsOnly("plain");
+        var partition = new TopicPartition("plain", 0);
+        try (var reader = new KafkaConsumer<>(
+                Map.of("bootstrap.servers", cluster.bootstrap()), new StringDeserializer(), new StringDeserializer())) {
+            reader.assign(List.of(partition));
+            reader.seek(partition, 0);
+            while (reader.position(partition) < 3) {
+                assertThat(reader.poll(Duration.ofMillis(100))).isEmpty();
+            }
+        }
     }
 
     private static AcknowledgeType outcome(ConsumerRecord<String, String> record) {
