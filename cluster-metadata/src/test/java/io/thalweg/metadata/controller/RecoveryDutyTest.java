@@ -4,7 +4,9 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.metadata.apply.ClusterFixture;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.BrokerIdentity;
+import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.LostNumbers;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.RecoveryEvidence;
@@ -36,6 +38,13 @@ final class RecoveryDutyTest {
         cluster.fence(1, 2);
         cluster.restart(1, RestartKind.LOSSY, 0);
         cluster.restart(2, RestartKind.LOSSY, 0);
+    }
+
+    /** The fixture's brokers can register only at level 1, which has no gaps. */
+    private void setLevel(int level) {
+        var edit = new ImageEdit(cluster.image(), cluster.image().index());
+        edit.counters(edit.counters().withFeatureLevel(level));
+        cluster.restartFrom(edit.restored());
     }
 
     private RecoveryDuty.Due due() {
@@ -70,6 +79,7 @@ final class RecoveryDutyTest {
         cluster.activate(2);
         assertThat(due().questions()).containsOnlyKeys(cluster.identity(2));
         hear(cluster.identity(2), 80);
+        setLevel(FeatureLevel.OLDEST_SERVED);
         List<Command> recoveries = due().recoveries();
 
         assertThat(recoveries).hasSize(1);
@@ -103,7 +113,9 @@ final class RecoveryDutyTest {
         cluster.activate(2);
         hear(cluster.identity(1), 70);
         hear(cluster.identity(2), 80);
+        setLevel(FeatureLevel.OLDEST_SERVED);
         cluster.accept(due().recoveries().get(0));
+        setLevel(1);
         cluster.fence(2);
 
         assertThat(cluster.leader(lazy)).isZero();
