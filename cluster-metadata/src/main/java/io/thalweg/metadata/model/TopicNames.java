@@ -16,9 +16,11 @@ public final class TopicNames {
     /** Reserved for the internal topics of later versions. */
     private static final String RESERVED_PREFIX = "__thalweg";
 
+    public static final String COORDINATOR = "__coordinator";
+
     /** Our internal topic, and Kafka's: a tool that reads one of those must fail rather than find it empty. */
     private static final Set<String> RESERVED = Set.of(
-            "__coordinator", "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
+            COORDINATOR, "__consumer_offsets", "__transaction_state", "__share_group_state", "__cluster_metadata");
 
     /** The topics in which mirrors keep their state. Clients with ALTER on the cluster manage them. */
     public static final String MIRROR_PREFIX = RESERVED_PREFIX + "_mirror.";

@@ -56,6 +56,8 @@ final class CutWorkload implements Workload {
     /** In some runs, whole transactions fit between the marks of two coordinators. */
     private final long maxSkewMillis;
 
+    private boolean coordinatorsLost;
+
     CutWorkload(World world, List<Application> applications) {
         this.world = world;
         this.cluster = world.cluster;
@@ -118,6 +120,21 @@ final class CutWorkload implements Workload {
             return cuts.size() > before;
         });
         cuts.forEach(new CutOracle(world, applications)::check);
+        takeCutOfLogs();
+    }
+
+    /** No barrier ends from here on. */
+    private void takeCutOfLogs() {
+        coordinatorsLost = true;
+        var scope = new CutCensus.Scope(REQUEST.getTopicIdsList(), _ -> true, _ -> true);
+        CompletableFuture<TakeCutResponse> cut = new CutCensus(
+                        new ImageView(cluster.topics.image()), _ -> peers, thread, scope)
+                .take(REQUEST.toBuilder().setLogsOnly(true).build());
+        cluster.await("L4", () -> "no cut of the logs ends", 10_000, cut::isDone);
+        if (cut.join().getLogsCount() != cuts.getLast().getLogsCount()
+                || cut.join().getPlainTopicIdsCount() > 0) {
+            throw new Violation("L4", "a cut without coordinators is " + cut.join());
+        }
     }
 
     private final class Peer extends FakePartitionAccess implements CutPeer {
@@ -129,7 +146,7 @@ final class CutWorkload implements Workload {
 
         @Override
         public CompletableFuture<AwaitBarrierResponse> awaitBarrier() {
-            return call(CutPeer::awaitBarrier);
+            return coordinatorsLost ? new CompletableFuture<>() : call(CutPeer::awaitBarrier);
         }
 
         @Override

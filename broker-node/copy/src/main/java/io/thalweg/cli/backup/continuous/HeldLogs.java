@@ -13,7 +13,7 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.planning.TopicPlanner;
+import io.thalweg.metadata.model.TopicNames;
 import java.time.Instant;
 import java.util.Comparator;
 import java.util.HashMap;
@@ -63,7 +63,7 @@ final class HeldLogs {
 
     /** The index of a coordinator partition that cannot commit. */
     static Optional<Integer> unavailableCoordinator(ClusterImage image) {
-        return Stream.ofNullable(image.topic(TopicPlanner.COORDINATOR_TOPIC))
+        return Stream.ofNullable(image.topic(TopicNames.COORDINATOR))
                 .flatMap(topic -> topic.partitions().stream())
                 .map(uid -> requireNonNull(image.partition(uid)))
                 .filter(shard -> shard.leader() == null || image.inSync(shard).size() < image.minInsyncReplicas(shard))
