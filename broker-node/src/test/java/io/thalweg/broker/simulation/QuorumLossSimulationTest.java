@@ -22,11 +22,6 @@ final class QuorumLossSimulationTest {
     }
 
     @Test
-    void shouldRecognizeARetriedFirstBatchAfterRetentionHasEmptiedTheTier() {
-        assertThat(Simulation.runLosingQuorum(37, false).failure()).isNull();
-    }
-
-    @Test
     void shouldContinueFromOneSurvivorWithOutdatedMetadata() {
         Long only = Long.getLong("thalweg.quorum.seed");
         int seeds = only == null ? Integer.getInteger("thalweg.quorum.seeds", Simulation.scaled(SEEDS)) : 1;

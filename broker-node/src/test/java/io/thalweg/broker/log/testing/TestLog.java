@@ -100,6 +100,16 @@ public final class TestLog {
         return write(next(records, timeMillis));
     }
 
+    /** Appends the first batch of an idempotent producer. */
+    public void appendFirstOf(long producerId, long timeMillis) {
+        RecordBatch batch = new BatchBuilder(SEED)
+                .producer(producerId, 0, 0)
+                .add(new byte[] {1}, new byte[valueBytes], timeMillis)
+                .build();
+        batch.stamp(end, epoch, timeMillis);
+        write(batch);
+    }
+
     /** Appends one record that is due later. */
     public void appendJob(long timeMillis, long dueMillis) {
         RecordBatch batch = next(1, dueMillis);

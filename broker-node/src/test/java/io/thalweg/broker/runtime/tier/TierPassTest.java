@@ -4,9 +4,13 @@ import static io.thalweg.broker.runtime.tier.TieredBroker.BATCH_BYTES;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.log.FixedJobs;
+import io.thalweg.broker.tier.SegmentProducers;
+import io.thalweg.broker.tier.SegmentReader;
+import io.thalweg.broker.tier.TierKeys;
 import io.thalweg.metadata.model.TierRoot;
 import java.time.Duration;
 import java.util.HashSet;
+import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.CompletableFuture;
@@ -187,6 +191,30 @@ final class TierPassTest {
         broker.run(20);
         assertThat(log.root().isEmpty()).isTrue();
         assertThat(log.expire(23)).isTrue();
+    }
+
+    @Test
+    void shouldKnowAProducerAfterRetentionHasEmptiedTheTier() {
+        log.appendFirstOf(7);
+        log.append(9);
+        broker.run(5);
+        broker.alter(Map.of("retention.ms", "1000"));
+        broker.run(20);
+        assertThat(log.root().isEmpty()).isTrue();
+        assertThat(producersInTier()).hasSize(1);
+
+        broker.alter(Map.of("retention.ms", "-1"));
+        log.append(10);
+        broker.run(5);
+        assertThat(log.root().endOffset()).isEqualTo(20);
+        assertThat(producersInTier()).hasSize(1);
+    }
+
+    /** What a leader would find after the loss of all disks. */
+    private List<byte[]> producersInTier() {
+        SegmentProducers found = SegmentReader.of(broker.bucket, new TierKeys(TieredProcess.TIER), log.partition())
+                .producersAtEnd(log.root());
+        return found == null ? List.of() : found.table().rows().rows();
     }
 
     @Test

@@ -232,6 +232,10 @@ final class TieredBroker {
             batches.appendJob(nowMillis, nowMillis + delayMillis);
         }
 
+        void appendFirstOf(long producerId) {
+            batches.appendFirstOf(producerId, nowMillis);
+        }
+
         void appendGap() {
             batches.appendGap(nowMillis);
         }
