@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  * neither does {@link CompletableFuture#allOf}, which calls no method of its arguments.
  */
 public class WatchedFuture<T> extends CompletableFuture<T> {
+    @SuppressWarnings("UnnecessaryLambda") // A state, which needs one instance.
     private static final Runnable OBSERVED = () -> {};
 
     @SuppressWarnings("rawtypes") // A class literal has no type arguments.
