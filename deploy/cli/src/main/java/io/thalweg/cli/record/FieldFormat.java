@@ -134,6 +134,7 @@ public final class FieldFormat {
         return kind;
     }
 
+    @SuppressWarnings("ReferenceEquality") // The cache holds the result for one array.
     private @Nullable String json(byte[] bytes) {
         if (lookup != null && bytes != lastBytes) {
             try {

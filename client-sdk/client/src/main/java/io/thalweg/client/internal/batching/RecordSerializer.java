@@ -29,6 +29,7 @@ public final class RecordSerializer<K, V> {
         return new RecordSerializer<>(settings.using(keys, values), clock);
     }
 
+    @SuppressWarnings("ReferenceEquality") // It detects a reused array.
     public RawRecord serialize(ProducerRecord<K, V> record) {
         byte[] key = serializeKey(settings.keySerializer(), record.topic(), record.key());
         byte[] value = serialize(settings.valueSerializer(), record.topic(), record.value(), "value");
