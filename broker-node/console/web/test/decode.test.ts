@@ -75,6 +75,12 @@ test("a search finds a Protobuf value that is empty, because all its fields have
   assert.ok(fieldMatch("paid=false", { schema: { format: "Protobuf", decode } })(record));
 });
 
+test("an Avro value may end with the checksum of its logical types", () => {
+  const decode = avroDecoder(AVRO_SCHEMA);
+  assert.equal(decode(Uint8Array.of(...AVRO, 1, 2, 3, 4)), decode(AVRO));
+  assert.throws(() => decode(Uint8Array.of(...AVRO, 1, 2, 3)), /bytes are left/);
+});
+
 test("a schema that does not fit says so", () => {
   assert.throws(() => protobufDecoder(PROTO, "")(ORDER), /sku is not of type string/);
   assert.throws(() => protobufDecoder(PROTO, "Bill"), /no message Bill/);

@@ -7,6 +7,8 @@ import { DEEPEST, type Decode, fail, floatText, numberText, Reader, viewOf, zigz
 /** A few bytes can claim any number of nulls. */
 const MOST_PARTS_PER_BYTE = 100;
 const LONGEST_DECIMAL = 64;
+/** `AvroSerde` ends a value with a checksum of its schema's logical types, if there are any. */
+const CHECKSUM_BYTES = 4;
 
 function integerText(value: bigint, { logicalType }: AvroType): string {
   if (logicalType === "date") return `"${exactTime(`${value * 86_400_000n}`).replace(/T.*/, "")}"`;
@@ -36,14 +38,15 @@ class Decoding {
     this.mostParts = Math.min(4_000_000, MOST_PARTS_PER_BYTE * (bytes.length + 10));
   }
 
-  whole(type: AvroType, cut = false): string {
+  whole(type: AvroType, cut = false, trailerBytes = 0): string {
     try {
       this.value(type, 0);
     } catch (thrown) {
       if (cut) return `${this.json.join("")}…`;
       throw thrown;
     }
-    return this.reader.left() ? fail("bytes are left after the last field") : this.json.join("");
+    const left = this.reader.left();
+    return left && left !== trailerBytes ? fail("bytes are left after the last field") : this.json.join("");
   }
 
   private count = () => Number(zigzag(this.reader.varint()));
@@ -112,8 +115,8 @@ export function avroDecoder(text: string): Decode {
   const byPrint = new Map(schemas.flatMap((each) => [each, ...each.parts]).map((each) => [fingerprint(each), each]));
   return (bytes, cut) => {
     if (isSingleObject(bytes)) {
-      const writer = byPrint.get(viewOf(bytes).getBigUint64(2, true));
-      return new Decoding(bytes.subarray(10)).whole(writer ?? fail("the writer schema is unknown; add it"), cut);
+      const writer = byPrint.get(viewOf(bytes).getBigUint64(2, true)) ?? fail("the writer schema is unknown; add it");
+      return new Decoding(bytes.subarray(10)).whole(writer, cut, CHECKSUM_BYTES);
     }
     // Confluent's serializer puts a zero and the schema's id first, but a bare value may begin with a zero too.
     try {
