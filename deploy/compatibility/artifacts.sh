@@ -1,8 +1,8 @@
 # shellcheck shell=bash disable=SC2034,SC2154  # The files of this directory share their variables.
 # Checks with japicmp that programs that follow the manual of the release still compile and link.
 
-# Not the version in the pom, whose jar with dependencies does not resolve.
-japicmp_version=1.1.0
+# The latest version whose jar with dependencies resolves.
+japicmp_version=0.26.1
 japicmp=$cache/japicmp-$japicmp_version-jar-with-dependencies.jar
 
 # Public names of the release that its manual does not show, and that have changed or are gone.
