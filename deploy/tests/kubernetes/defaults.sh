@@ -77,7 +77,7 @@ defaults_base() {
 # The load runs throughout. minReadySeconds only shortens the rollout.
 defaults_upgrade() { # VERSION
   local before values=(--set minReadySeconds=0)
-  quietly helm_here install "$(released "$1")/deploy/helm/thalweg" "${values[@]}"
+  quietly helm_here install "$(released "$1")/deploy/helm/thalweg" "${values[@]}" --set "image.tag=$1"
   await_rollout
   start_client_pod
   start_thalweg_load

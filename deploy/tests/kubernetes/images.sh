@@ -24,7 +24,7 @@ build_kcat_image() { # FILE
 # Each release is packed by its own image script.
 build_released_image() { # VERSION FILE
   local root=$2.root release java_home
-  "$home/deploy/compatibility.sh" --prepare "$1"
+  "$home/deploy/compatibility.sh" --build "$1"
   release=$(released "$1")
   mkdir "$root"
   cp -R "$release"/deploy/{bin,local,package} "$root"

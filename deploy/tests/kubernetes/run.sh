@@ -1,7 +1,7 @@
 #!/usr/bin/env bash
 # Tests the manifests and the chart under load on real Kubernetes nodes. See docs/operations/kubernetes.md#what-is-tested.
 #   run.sh [--image FILE] [--zones] [--all | VARIANT | VARIANT:SCENARIO,...]...
-#   run.sh [--image FILE] --defaults     on three nodes: the default chart, the base, and an upgrade of the default chart 0.6.0
+#   run.sh [--image FILE] --defaults[=chart|base|upgrade-0.6.0]     installs or upgrades with default values, on three nodes
 # Variants: kustomize-plain, kustomize-tls, helm-plain, helm-tls. A variant alone runs its default scenarios.
 # The first scenario creates the cluster: install or upgrade-0.6.0. Any of these may follow:
 # restart, scale, missing-image, external (TLS only), chart (Helm only), second-cluster (kustomize-plain only).
@@ -121,6 +121,7 @@ while [ $# -gt 0 ]; do
     --image) archive=${2:?--image needs a file} && shift ;;
     --zones) ;;
     --defaults) nodes=3 plan+=(defaults:{chart,base,upgrade-0.6.0}) ;;
+    --defaults=chart | --defaults=base | --defaults=upgrade-0.6.0) nodes=3 plan+=("defaults:${1#*=}") ;;
     --all) plan+=("${full_plan[@]}") ;;
     kustomize-plain | kustomize-tls | helm-plain | helm-tls)
       for run in "${default_plan[@]}"; do [[ $run != "$1":* ]] || plan+=("$run"); done

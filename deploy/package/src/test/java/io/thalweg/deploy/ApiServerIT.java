@@ -194,6 +194,23 @@ final class ApiServerIT {
         assertThat(shell(read).succeeded()).isEqualTo("replaced");
     }
 
+    @Test
+    void shouldSecureAPlaintextReleaseOnlyStepByStep() throws Exception {
+        assumeTrue(Program.isInstalled("helm"), "helm is not installed");
+        String upgrade = "helm upgrade --install thalweg '" + Helm.CHART + "' --set replicas=0";
+        String read = "kubectl get secret thalweg-ca -o 'jsonpath={.data}'";
+        shell(upgrade + ",insecure=true").succeeded();
+        assertThat(shell(upgrade).err()).contains("set insecure=true");
+        assertThat(shell(read).err()).contains("not found");
+
+        shell(upgrade + ",settings.insecure=true,'settings.tls\\.mode=optional'")
+                .succeeded();
+        String authority = shell(read).succeeded();
+        shell(upgrade).succeeded();
+
+        assertThat(shell(read).succeeded()).isEqualTo(authority);
+    }
+
     /** Reports the status of a running pod in place of a kubelet. */
     private void report(int pod, boolean ready, String lastState) {
         eventually("""
