@@ -2,7 +2,10 @@ package io.thalweg.metadata.planning;
 
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.InheritedLimits;
 import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.RetentionHold;
+import io.thalweg.metadata.model.TierSource;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
@@ -25,6 +28,9 @@ public final class DefaultedSettings {
     private final Map<String, String> config;
     private final Set<String> reset;
     private final List<String> warnings = new ArrayList<>();
+
+    /** The limits that a restore has suspended. To set one back does not make it the topic's own. */
+    private final Set<String> suspended = new TreeSet<>();
 
     private DefaultedSettings(Map<String, String> config, Set<String> reset) {
         this.config = new TreeMap<>(config);
@@ -70,6 +76,10 @@ public final class DefaultedSettings {
         TopicDefaults own = TopicDefaults.ofTopic(topic.config().inert());
         TopicDefaults cluster = ofCluster(image, configured);
         Map<String, String> present = topic.config().everySetting();
+        settings.suspended.addAll(RetentionHold.release(topic.config()).keySet());
+        if (topic.config().retentionMillis() == TierSource.RESTORING_RETENTION_MILLIS) {
+            settings.suspended.addAll(List.of(TopicConfig.RETENTION_MS, TopicConfig.RETENTION_BYTES));
+        }
         for (String setting : TopicDefaults.NAMES) {
             boolean resets = reset.contains(setting) && !config.containsKey(setting);
             String next =
@@ -103,15 +113,24 @@ public final class DefaultedSettings {
             if (own.values().containsKey(name)) {
                 reset.add(entry);
             }
+            if (InheritedLimits.NAMES.contains(name) && !value.equals("-1")) {
+                declare(name, value);
+            }
             return;
         }
         config.put(entry, value);
         if (inherits) {
             reset.remove(name);
             config.put(name, value);
-        } else if (chosen == null && config.containsKey(name) && means(name, value)) {
-            // Otherwise the value would be described as inherited.
-            config.putIfAbsent(InertSettings.declarationOf(name), value);
+        } else if (chosen == null) {
+            declare(name, value);
+        }
+    }
+
+    /** A value that equals the default would otherwise count as inherited. */
+    private void declare(String name, String defaultValue) {
+        if (config.containsKey(name) && !suspended.contains(name) && means(name, defaultValue)) {
+            config.putIfAbsent(InertSettings.declarationOf(name), defaultValue);
         }
     }
 

@@ -158,6 +158,31 @@ final class TopicDefaultsIT {
     }
 
     @Test
+    void shouldExportAnInheritedRetentionAsInherited() {
+        createWeekAndMonth("file");
+        source.run("topic create file.day").ended(0);
+        source.run("topic create file.own --config retention.ms=7d").ended(0);
+        String file = source.run("export").ended(0).out();
+
+        apply(target, file).ended(0);
+
+        apply(target, file).ended(0, "\"changes\":[]");
+        for (String topic : List.of("file.week", "file.month", "file.day", "file.own")) {
+            assertThat(target.client()
+                            .admin()
+                            .describeTopicWithDefaults(topic)
+                            .join()
+                            .defaults())
+                    .isEqualTo(source.client()
+                            .admin()
+                            .describeTopicWithDefaults(topic)
+                            .join()
+                            .defaults());
+            assertThat(config(target, topic)).isEqualTo(config(source, topic));
+        }
+    }
+
+    @Test
     void shouldNotPruneATopicBackToAnEarlierDefault() {
         source.run("topic defaults --config retention.ms=30d --config cleanup.policy=compact")
                 .ended(0);

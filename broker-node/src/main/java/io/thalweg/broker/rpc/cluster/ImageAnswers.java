@@ -6,6 +6,7 @@ import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.InertSettings;
+import io.thalweg.metadata.model.InheritedLimits;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Topic;
@@ -84,11 +85,14 @@ public final class ImageAnswers {
         return TopicDefaults.ofTopic(topic.config().inert()).addedTo(settings(topic));
     }
 
-    /** Returns those of these settings, in canonical form, that differ from the default. */
+    /** Returns those of these settings, in canonical form, that differ from the default or are declared limits. */
     public static Map<String, String> settings(Map<String, String> all) {
         Map<String, String> settings = new TreeMap<>(all);
         settings.entrySet().removeAll(TopicConfig.DEFAULT.toMap().entrySet());
         settings.keySet().removeIf(InertSettings::isInternal);
+        InheritedLimits.NAMES.stream()
+                .filter(name -> InheritedLimits.isDeclared(all, name))
+                .forEach(name -> settings.putIfAbsent(name, TopicDefaults.NONE.valueOf(name)));
         return settings;
     }
 

@@ -159,7 +159,7 @@ final class TopicChangesTest {
         var dry = alter(
                 AlterTopicRequest.newBuilder().putConfig("retention.ms", "1h").setValidateOnly(true));
         metadata.catchUp();
-        var none = alter(AlterTopicRequest.newBuilder().putConfig("retention.ms", "7d"));
+        var none = alter(AlterTopicRequest.newBuilder().putConfig("max.message.bytes", "1MiB"));
         metadata.catchUp();
 
         assertThat(dry.join().getChanged()).isTrue();

@@ -4,8 +4,11 @@ import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.metadata.codec.ImageCodec;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.InheritedLimits;
+import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
 import io.thalweg.metadata.model.TopicNames;
@@ -51,6 +54,49 @@ final class TopicDefaultsTest {
                         "max.message.bytes",
                         "1048576"));
         assertThat(ImageCodec.decode(ImageCodec.encode(metadata.image()))).isEqualTo(metadata.image());
+    }
+
+    @Test
+    void shouldTellAnInheritedRetentionFromAnEqualOneOfTheTopic() throws Exception {
+        create("week", Map.of());
+        create("own-week", Map.of(RETENTION, "7d"));
+        setDefaults(Map.of(RETENTION, "30d")).join();
+        create("month", Map.of());
+        create("own-month", Map.of(RETENTION, "30d"));
+        create("letters", Map.of(RETENTION, "30d", "max.message.bytes", "8MiB"));
+        for (String name : List.of("week", "own-week", "month")) {
+            create("copy-" + name, copied(name));
+        }
+
+        assertThat(List.of("week", "month", "letters", "copy-week", "copy-month"))
+                .allMatch(this::inheritsRetention);
+        assertThat(List.of("own-week", "own-month", "copy-own-week")).noneMatch(this::inheritsRetention);
+
+        alter("own-month", Map.of(), List.of(RETENTION));
+        alter("month", Map.of(RETENTION, "30d"), List.of());
+        assertThat(inheritsRetention("own-month")).isTrue();
+        assertThat(inheritsRetention("month")).isFalse();
+    }
+
+    @Test
+    void shouldKeepARetentionInheritedThroughTheHoldOfARestore() throws Exception {
+        create("orders", Map.of(RETENTION, Long.toString(RetentionHold.held(7 * DAY))));
+
+        alter("orders", RetentionHold.release(config("orders")), List.of());
+
+        assertThat(inheritsRetention("orders")).isTrue();
+    }
+
+    private boolean inheritsRetention(String topic) {
+        return InheritedLimits.ofAge(config(topic));
+    }
+
+    /** A copy names every default. */
+    private Map<String, String> copied(String topic) {
+        var settings = new HashMap<>(ImageAnswers.settingsToCopy(
+                Objects.requireNonNull(metadata.image().topic(topic))));
+        settings.putIfAbsent(TopicDefaults.entryOf(RETENTION), TopicDefaults.NONE.valueOf(RETENTION));
+        return settings;
     }
 
     @Test

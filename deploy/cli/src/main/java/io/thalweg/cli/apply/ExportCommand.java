@@ -20,6 +20,7 @@ import io.thalweg.client.api.access.UserDescription;
 import io.thalweg.client.api.access.rule.AclEntry;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.metadata.model.InheritedLimits;
 import io.thalweg.metadata.model.RetentionHold;
 import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TopicDefaults;
@@ -72,6 +73,19 @@ public final class ExportCommand implements Callable<Integer> {
         return 0;
     }
 
+    /** A limit in the file would become the topic's own, which does not wait for readers. */
+    private static void keepInherited(
+            Map<String, String> config, TopicDefaults own, TopicDefaults ofFile, Map<String, String> described) {
+        for (String name : InheritedLimits.NAMES) {
+            String value = own.valueOf(name);
+            boolean declared =
+                    value.equals(described.get(name)) && !own.values().containsKey(name);
+            if (!declared && config.remove(name, value) && !value.equals(ofFile.valueOf(name))) {
+                config.put(TopicDefaults.entryOf(name), value);
+            }
+        }
+    }
+
     private Declaration read(ThalwegClient client, TopicDefaults defaults, boolean hasSchemas) {
         var existing = new ExistingTopics(client);
         List<Declaration.Topic> topics = Workers.map(existing.names(), name -> {
@@ -87,6 +101,7 @@ public final class ExportCommand implements Callable<Integer> {
                     .forEach(key -> config.putIfAbsent(key, TopicDefaults.NONE.valueOf(key)));
             // A file with a held limit would start the hold again after its release.
             config.putAll(RetentionHold.release(config));
+            keepInherited(config, new TopicDefaults(described.defaults()), defaults, topic.config());
             var spec = new NewTopic(name, topic.partitions().size(), existing.replicas(topic), config);
             return new Declaration.Topic(0, spec, Map.of());
         });

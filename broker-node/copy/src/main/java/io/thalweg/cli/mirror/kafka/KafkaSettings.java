@@ -1,6 +1,8 @@
 package io.thalweg.cli.mirror.kafka;
 
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.metadata.model.InheritedLimits;
+import io.thalweg.metadata.model.TopicDefaults;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.Map;
@@ -92,6 +94,9 @@ record KafkaSettings(Map<String, String> required, Map<String, String> optional,
             String value = translate(name, entry.value().strip());
             if (!value.equals(REQUIRED_DEFAULTS.get(name))) {
                 required.put(name, value);
+                if (InheritedLimits.NAMES.contains(name) && entry.source() != ConfigSource.DYNAMIC_TOPIC_CONFIG) {
+                    required.put(TopicDefaults.entryOf(name), value);
+                }
             }
         } else if (name.equals(MIN_INSYNC_REPLICAS)) {
             // Kafka's cluster-wide default of 1 is nobody's choice, and Thalweg's default is safer.

@@ -34,7 +34,14 @@ final class KafkaSettingsTest {
                 entry("min.insync.replicas", "3", STATIC_BROKER_CONFIG),
                 entry("compression.type", "zstd", STATIC_BROKER_CONFIG));
 
-        assertThat(settings.required()).isEqualTo(Map.of("retention.ms", "2592000000", "min.insync.replicas", "3"));
+        assertThat(settings.required())
+                .isEqualTo(Map.of(
+                        "retention.ms",
+                        "2592000000",
+                        "default.retention.ms",
+                        "2592000000",
+                        "min.insync.replicas",
+                        "3"));
         assertThat(settings.optional()).isEqualTo(Map.of("compression.type", "zstd"));
     }
 
