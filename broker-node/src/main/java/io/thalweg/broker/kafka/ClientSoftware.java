@@ -6,6 +6,7 @@ public final class ClientSoftware {
     private static final String JAVA_CLIENT = "apache-kafka-java";
 
     private volatile boolean verifiesChecksums;
+    private volatile boolean resetsAfterFetch;
 
     public static ClientSoftware of(KafkaConnection connection) {
         return connection.state(ClientSoftware.class, ClientSoftware::new);
@@ -14,6 +15,12 @@ public final class ClientSoftware {
     /** @param name empty before version 3, which the Java client also uses once, before a SASL login */
     public void onNamed(String name) {
         verifiesChecksums = JAVA_CLIENT.equals(name);
+        resetsAfterFetch = verifiesChecksums || name.contains("rdkafka") || name.startsWith("confluent-kafka");
+    }
+
+    /** Whether its consumer is known to learn of an offset below the log start from a fetch. */
+    public boolean resetsAfterFetch() {
+        return resetsAfterFetch;
     }
 
     /** Whether its consumer is known to verify the checksum of every batch by default. */

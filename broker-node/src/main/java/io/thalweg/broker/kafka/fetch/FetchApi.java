@@ -86,6 +86,7 @@ final class FetchApi implements ApiTable.Handler<FetchRequestData> {
                 rack.isLocal() ? mode.orFollower() : mode,
                 rack,
                 state.tier(),
+                MissedStarts.of(call.connection()),
                 !call.isOld() && sendsFiles(call.connection()) ? state.files() : null,
                 call.isOld() ? OldFetch.of(call.sentVersion(), emptyRanges) : null);
         return new PendingFetch(context, request, call, state.slot(), use).start();

@@ -116,7 +116,9 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
             }
             Topic topic = led.topic(call.caller(), Operation.DESCRIBE, name);
             PartitionPositions positions = led.positions(topic, wanted.partitionIndex(), wanted.currentLeaderEpoch());
-            Found found = find(positions, wanted.timestamp(), search);
+            boolean resets = MissedStarts.of(call.connection()).onListOffsets(positions.partition())
+                    && wanted.timestamp() == LATEST;
+            Found found = find(positions, resets ? EARLIEST : wanted.timestamp(), search);
             if (call.isOld() && found.offset() < 0) {
                 // In version 0, a time after the last record stands for the end.
                 found = find(positions, LATEST, search);

@@ -50,6 +50,7 @@ final class PartitionFetch {
             ReadMode mode,
             ConsumerRack rack,
             TierTurns tier,
+            MissedStarts missed,
             @Nullable FileFetches files,
             @Nullable OldFetch old) {}
 
@@ -59,6 +60,7 @@ final class PartitionFetch {
     private final ReadMode mode;
     private final ConsumerRack rack;
     private final TierTurns tier;
+    private final MissedStarts missed;
     private final @Nullable FileFetches files;
     private final @Nullable OldFetch old;
     private final SessionPartition wanted;
@@ -94,6 +96,7 @@ final class PartitionFetch {
         this.mode = context.mode();
         this.rack = context.rack();
         this.tier = context.tier();
+        this.missed = context.missed();
         this.files = context.files();
         this.old = context.old();
         this.wanted = wanted;
@@ -403,6 +406,9 @@ final class PartitionFetch {
             }
             return null;
         }
+        if (outcome instanceof Outcome.Refused<CommittedBatches>(Refusal.OffsetOutOfRange range)) {
+            missed.onFetch(id(), range.offset() < range.logStart());
+        }
         CommittedBatches found = led.found(outcome, id());
         blockEnd = tiered && !found.midBlock() ? found.nextOffset() : Long.MAX_VALUE;
         return found;
@@ -416,6 +422,7 @@ final class PartitionFetch {
                 ? led.replicaPositions(topic(), index, wanted.leaderEpoch(), offset)
                 : led.positions(topic(), index, wanted.leaderEpoch());
         onFollower = !positions.leading();
+        missed.onFetch(positions.partition(), offset < positions.logStart());
         if (offset < positions.logStart()
                 || offset > positions.logEnd() && positions.epochCommitted() && positions.leased()) {
             throw new LedPartitions.Refused(Errors.OFFSET_OUT_OF_RANGE);

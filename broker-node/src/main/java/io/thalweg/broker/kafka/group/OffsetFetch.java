@@ -3,6 +3,7 @@ package io.thalweg.broker.kafka.group;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.transactional.StableOffsets;
+import io.thalweg.broker.kafka.ClientSoftware;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
@@ -24,6 +25,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
 import java.util.function.Predicate;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData;
 import thalweg.shaded.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestGroup;
@@ -62,12 +64,11 @@ final class OffsetFetch {
             Map<String, OffsetFetchRequestGroup> once = new LinkedHashMap<>();
             request.groups().forEach(group -> once.putIfAbsent(group.groupId(), group));
             return GroupCalls.each(
-                            List.copyOf(once.values()),
-                            group -> fetch(group, request.requireStable(), call.caller(), loading))
+                            List.copyOf(once.values()), group -> fetch(group, request.requireStable(), call, loading))
                     .thenApply(groups -> new OffsetFetchResponseData().setGroups(groups));
         }
         OffsetFetchRequestGroup asked = batched(request);
-        return fetch(asked, request.requireStable(), call.caller(), loading).thenApply(group -> {
+        return fetch(asked, request.requireStable(), call, loading).thenApply(group -> {
             if (group.errorCode() != Errors.NONE.code() && call.version() < FIRST_VERSION_WITH_GROUP_ERROR) {
                 Errors error = Errors.forCode(group.errorCode());
                 named(asked).forEach((name, indexes) -> group.topics().add(without(name, indexes, error)));
@@ -77,7 +78,10 @@ final class OffsetFetch {
     }
 
     private CompletableFuture<OffsetFetchResponseGroup> fetch(
-            OffsetFetchRequestGroup asked, boolean stable, Caller caller, LoadingCheck loading) {
+            OffsetFetchRequestGroup asked, boolean stable, KafkaCall call, LoadingCheck loading) {
+        Caller caller = call.caller();
+        boolean passesExpired =
+                asked.topics() != null && !ClientSoftware.of(call.connection()).resetsAfterFetch();
         var response = new OffsetFetchResponseGroup().setGroupId(asked.groupId());
         return GroupCalls.group(caller, Operation.DESCRIBE, asked.groupId())
                 .thenCompose(group -> read(group, asked, stable))
@@ -92,6 +96,7 @@ final class OffsetFetch {
                                     name -> caller.admits(Right.topic(Operation.DESCRIBE, name)),
                                     image);
                 })
+                .thenCompose(topics -> passesExpired ? afterExpired(topics) : CompletableFuture.completedFuture(topics))
                 .thenApply(response::setTopics)
                 .exceptionallyCompose(problem -> loading.refine(asked.groupId(), GroupErrors.of(problem))
                         .thenApply(error -> response.setErrorCode(error.code())));
@@ -165,13 +170,39 @@ final class OffsetFetch {
      */
     private CompletableFuture<Void> withinRecords(
             Map<PartitionId, OffsetFetchResponsePartitions> answers, ClusterImage image) {
+        return correct(answers, positions -> ends.before(positions, image));
+    }
+
+    private static CompletableFuture<Void> correct(
+            Map<PartitionId, OffsetFetchResponsePartitions> answers,
+            Function<Map<PartitionId, Long>, CompletableFuture<Map<PartitionId, Long>>> corrections) {
         Map<PartitionId, Long> positions = new HashMap<>();
         answers.forEach((partition, answer) -> positions.put(partition, answer.committedOffset()));
-        return ends.before(positions, image)
-                .thenAccept(
-                        earlier -> earlier.forEach((partition, end) -> Objects.requireNonNull(answers.get(partition))
-                                .setCommittedOffset(end)
-                                .setCommittedLeaderEpoch(KafkaIds.UNKNOWN)));
+        return corrections
+                .apply(positions)
+                .thenAccept(found -> found.forEach((partition, end) -> Objects.requireNonNull(answers.get(partition))
+                        .setCommittedOffset(end)
+                        .setCommittedLeaderEpoch(KafkaIds.UNKNOWN)));
+    }
+
+    /**
+     * Some clients compare the offset with the log start themselves, and would then jump to the end, past the records
+     * that are still stored. They get the log start as the position.
+     */
+    private CompletableFuture<List<OffsetFetchResponseTopics>> afterExpired(List<OffsetFetchResponseTopics> topics) {
+        ClusterImage image = view.image();
+        Map<PartitionId, OffsetFetchResponsePartitions> answers = new HashMap<>();
+        for (OffsetFetchResponseTopics topic : topics) {
+            var named = new NamedTopic(image.topic(topic.name()), true);
+            for (OffsetFetchResponsePartitions answer : topic.partitions()) {
+                PartitionId partition = named.partition(answer.partitionIndex());
+                if (partition != null && answer.committedOffset() >= 0) {
+                    answers.put(partition, answer);
+                }
+            }
+        }
+        return correct(answers, positions -> ends.afterExpired(positions, image))
+                .thenApply(_ -> topics);
     }
 
     private static Map<String, Set<Integer>> named(OffsetFetchRequestGroup asked) {

@@ -6,6 +6,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.proto.v1.CountRecordsRequest;
+import io.thalweg.proto.v1.CountRecordsResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
 import java.util.List;
@@ -32,6 +33,32 @@ public final class RecordEnds {
 
     /** The end of the records for those positions that are behind it. Lacks what a leader does not tell in time. */
     public CompletableFuture<Map<PartitionId, Long>> before(Map<PartitionId, Long> positions, ClusterImage image) {
+        return corrected(
+                positions,
+                image,
+                (_, position, counts, at) ->
+                        counts.getRecordsEnds(at) < position && position <= counts.getHighWatermarks(at)
+                                ? counts.getRecordsEnds(at)
+                                : position);
+    }
+
+    /** The log start for those positions whose records have expired. Lacks what a leader does not tell in time. */
+    public CompletableFuture<Map<PartitionId, Long>> afterExpired(
+            Map<PartitionId, Long> positions, ClusterImage image) {
+        return corrected(
+                positions,
+                image,
+                (partition, position, counts, at) -> partition.deliberateTrim() < counts.getLogStarts(at)
+                        ? Math.max(position, counts.getLogStarts(at))
+                        : position);
+    }
+
+    private interface Correction {
+        long of(Partition partition, long position, CountRecordsResponse counts, int at);
+    }
+
+    private CompletableFuture<Map<PartitionId, Long>> corrected(
+            Map<PartitionId, Long> positions, ClusterImage image, Correction correction) {
         Map<Broker, List<Partition>> byLeader = new HashMap<>();
         for (PartitionId id : positions.keySet()) {
             Partition partition = image.partition(id);
@@ -43,13 +70,14 @@ public final class RecordEnds {
         }
         Map<PartitionId, Long> ends = new ConcurrentHashMap<>();
         return CompletableFuture.allOf(byLeader.entrySet().stream()
-                        .map(led -> ask(led.getKey(), led.getValue(), positions).thenAccept(ends::putAll))
+                        .map(led -> ask(led.getKey(), led.getValue(), positions, correction)
+                                .thenAccept(ends::putAll))
                         .toArray(CompletableFuture<?>[]::new))
                 .thenApply(all -> ends);
     }
 
     private CompletableFuture<Map<PartitionId, Long>> ask(
-            Broker leader, List<Partition> led, Map<PartitionId, Long> positions) {
+            Broker leader, List<Partition> led, Map<PartitionId, Long> positions, Correction correction) {
         CountRecordsRequest.Builder request = CountRecordsRequest.newBuilder();
         led.forEach(partition -> request.addPartitionUids(partition.uid().value())
                 .addOffsets(Objects.requireNonNull(positions.get(partition.id()))));
@@ -59,8 +87,9 @@ public final class RecordEnds {
                     Map<PartitionId, Long> ends = new HashMap<>();
                     for (int at = 0; at < counts.getRecordsEndsCount(); at++) {
                         long position = request.getOffsets(at);
-                        if (counts.getRecordsEnds(at) < position && position <= counts.getHighWatermarks(at)) {
-                            ends.put(led.get(at).id(), counts.getRecordsEnds(at));
+                        long corrected = correction.of(led.get(at), position, counts, at);
+                        if (corrected != position) {
+                            ends.put(led.get(at).id(), corrected);
                         }
                     }
                     return ends;

@@ -203,6 +203,7 @@ final class FileFetchesTest {
                 ReadMode.KAFKA_UNCOMMITTED,
                 new ConsumerRack(parts, "kafka", "", null),
                 new TierTurns(() -> 0),
+                new MissedStarts(),
                 files,
                 old);
         var wanted =

@@ -102,6 +102,7 @@ final class PartitionFetchTest {
                 ReadMode.KAFKA_UNCOMMITTED_FROM_ANY,
                 new ConsumerRack(parts, "kafka", "", null),
                 null,
+                new MissedStarts(),
                 null,
                 null);
         var wanted =
