@@ -111,6 +111,15 @@ groups:
         annotations:
           summary: "Group {{ $labels.group }} is falling behind on topic {{ $labels.topic }}."
           runbook: docs/operations/alerts.md#thalweggroupfallsbehind
+      - alert: ThalwegUnreadRecordsExpired
+        expr: >-
+          max by (job, group, topic) (thalweg_group_expired_records{group!~"thalweg-copy-.*"}) > 0
+          or sum by (job, instance) (increase(thalweg_retention_unread_records_total[1h])) > 0
+        for: 1m
+        labels: {severity: warning}
+        annotations:
+          summary: "Retention has deleted records that a group had not read."
+          runbook: docs/operations/alerts.md#thalwegunreadrecordsexpired
       - alert: ThalwegGroupMemberStalled
         expr: max by (job, group) (thalweg_group_stalled_members) > 0
         for: 10m

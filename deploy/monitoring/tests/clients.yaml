@@ -26,6 +26,26 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: thalweg_group_expired_records{job="thalweg", instance="b1", group="billing", topic="orders"}
+        values: 0x4 90x5
+      - series: thalweg_group_expired_records{job="thalweg", instance="b1", group="audit", topic="orders"}
+        values: 0x10
+      - series: thalweg_retention_unread_records_total{job="thalweg", instance="b2"}
+        values: 0x4 90x5
+    alert_rule_test:
+      - {alertname: ThalwegUnreadRecordsExpired, eval_time: 5m, exp_alerts: []}
+      - alertname: ThalwegUnreadRecordsExpired
+        eval_time: 6m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg, group: billing, topic: orders}
+            exp_annotations: &expired
+              summary: Retention has deleted records that a group had not read.
+              runbook: docs/operations/alerts.md#thalwegunreadrecordsexpired
+          - exp_labels: {severity: warning, job: thalweg, instance: b2}
+            exp_annotations: *expired
+
+  - interval: 1m
+    input_series:
       - series: thalweg_group_stalled_members{job="thalweg", instance="b1", group="billing"}
         values: 1x12
       - series: thalweg_group_stalled_members{job="thalweg", instance="b1", group="slow"}

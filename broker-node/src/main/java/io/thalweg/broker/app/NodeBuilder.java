@@ -408,7 +408,7 @@ final class NodeBuilder {
         var tier = new TierReports(self, view::image, tiering, runtime);
         tier.start(metrics, timer);
         var sources = new NodeStatistics.Sources(
-                view, groups.access(), runtime.access(), listeners.dialler(), storage::usage, tier);
+                view, groups.access(), runtime.access(), listeners.dialler(), storage::usage, tier, runtime.holds());
         var statistics = new NodeStatistics(settings, sources, metrics, clock, threads, assembly);
         metrics.add(new ClientMeters(security.authorization().activity(), statistics.seriesLimit()));
         return statistics;

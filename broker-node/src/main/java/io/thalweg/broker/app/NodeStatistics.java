@@ -7,6 +7,7 @@ import io.thalweg.broker.config.ShownSetting;
 import io.thalweg.broker.log.StorageUsage;
 import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.metrics.ClusterMeters;
+import io.thalweg.broker.metrics.HoldMeters;
 import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.metrics.RequestMeters;
 import io.thalweg.broker.metrics.RoomMeters;
@@ -24,6 +25,7 @@ import io.thalweg.broker.rpc.statistics.LagCensus;
 import io.thalweg.broker.rpc.statistics.LocalReports;
 import io.thalweg.broker.rpc.statistics.LocalTopicUsage;
 import io.thalweg.broker.rpc.statistics.PeerStatisticsEndpoint;
+import io.thalweg.broker.rpc.statistics.ReaderCensus;
 import io.thalweg.broker.rpc.statistics.RemoteReports;
 import io.thalweg.broker.rpc.statistics.StatisticsEndpoint;
 import io.thalweg.broker.rpc.statistics.TopicCounters;
@@ -31,6 +33,7 @@ import io.thalweg.broker.rpc.statistics.TopicUsageCensus;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
 import io.thalweg.broker.runtime.link.DiskSpace;
+import io.thalweg.broker.runtime.retention.ReaderHolds;
 import io.thalweg.broker.storage.folder.FreeSpace;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
@@ -40,6 +43,7 @@ import io.thalweg.proto.v1.BrokerStatistics;
 import io.thalweg.proto.v1.DescribeStatisticsRequest;
 import io.thalweg.proto.v1.GroupLag;
 import io.thalweg.proto.v1.LatencyBucket;
+import io.thalweg.proto.v1.PartitionLag;
 import io.thalweg.proto.v1.TopicLag;
 import java.time.Duration;
 import java.util.List;
@@ -56,6 +60,9 @@ final class NodeStatistics {
 
     static final Duration SCRAPE_PATIENCE = Duration.ofSeconds(1);
 
+    /** If retention waits for no group, the losses of those that were used within this time are still counted. */
+    private static final Duration COUNTED_WITHOUT_HOLD = Duration.ofDays(30);
+
     /** Where the figures come from. */
     record Sources(
             ImageView view,
@@ -63,7 +70,8 @@ final class NodeStatistics {
             PartitionAccess partitions,
             PeerDialler dialler,
             Supplier<StorageUsage> store,
-            TierReports tier) {}
+            TierReports tier,
+            ReaderHolds holds) {}
 
     private final BrokerId self;
     private final List<ShownSetting> shownSettings;
@@ -74,6 +82,7 @@ final class NodeStatistics {
     private final FreeSpace fileSystem;
     private final Supplier<StorageUsage> store;
     private final TierReports tier;
+    private final ReaderHolds holds;
     private final SeriesLimit limit;
     private final RequestMeterListener requests;
     private final Function<Broker, BrokerReports> reports;
@@ -98,6 +107,7 @@ final class NodeStatistics {
         this.fileSystem = new FreeSpace(settings.node().dataDirectory());
         this.store = sources.store();
         this.tier = sources.tier();
+        this.holds = sources.holds();
         ImageView view = sources.view();
         MonitoringSettings monitoring = settings.monitoring();
         this.limit = new SeriesLimit(
@@ -130,6 +140,8 @@ final class NodeStatistics {
         LagCensus census = new LagCensus(view, reports, gatherer);
         this.forClients = new StatisticsEndpoint(view, reports, census, new TopicUsageCensus(view, reports, gatherer));
         this.forPeers = new PeerStatisticsEndpoint(own);
+        connectHolds(settings.node().retentionHold(), sources, metrics);
+        assembly.add("retention holds", holds, holds::disconnect);
         this.cuts = new NodeCuts(self, sources, clock, threads, assembly);
 
         if (!monitoring.deprecated()) {
@@ -143,13 +155,20 @@ final class NodeStatistics {
         view.subscribe(new ClusterMeters(metrics, view::image, clock.nanos())::onImage);
     }
 
+    private void connectHolds(Duration hold, Sources sources, MetricsRegistry metrics) {
+        sources.groups().holdRecords(hold.isZero() ? COUNTED_WITHOUT_HOLD : hold);
+        holds.connect(new ReaderCensus(sources.view()::image, reports), !hold.isZero());
+        HoldMeters.register(metrics, holds::heldBytes, holds::lostRecords);
+    }
+
     NodeCuts cuts() {
         return cuts;
     }
 
-    /** The warnings about the tier, the heap and the open files, for the health check. */
+    /** The warnings about the tier, the heap, the open files and retention, for the health check. */
     List<String> warnings() {
-        return Stream.concat(tier.warnings().stream(), resources.warnings().stream())
+        return Stream.of(tier.warnings(), resources.warnings(), holds.warnings())
+                .flatMap(List::stream)
                 .toList();
     }
 
@@ -231,6 +250,12 @@ final class NodeStatistics {
             for (TopicLag topic : group.getTopicsList()) {
                 if (topic.getUnknownPartitions() < topic.getPartitionsCount()) {
                     sample.addTopic(group.getGroup(), topic.getTopic(), topic.getLag());
+                    sample.addExpired(
+                            group.getGroup(),
+                            topic.getTopic(),
+                            topic.getPartitionsList().stream()
+                                    .mapToLong(PartitionLag::getExpired)
+                                    .sum());
                 }
                 topic.getPartitionsList()
                         .forEach(one -> sample.addPartition(

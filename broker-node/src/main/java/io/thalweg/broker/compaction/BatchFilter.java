@@ -115,7 +115,8 @@ final class BatchFilter {
         if (walk.hasValue() || unreadableBatches > 0) {
             return true;
         }
-        if (ages.isExpired(offset, rules.nowMillis(), rules.config().deleteRetentionMillis())) {
+        if (offset < rules.tombstonesFrom()
+                && ages.isExpired(offset, rules.nowMillis(), rules.config().deleteRetentionMillis())) {
             return false;
         }
         usedAges |= 1L << ages.indexOf(offset);

@@ -8,8 +8,15 @@ import io.thalweg.metadata.model.CompactionConfig;
  * @param nowMillis it is this time or later
  * @param latestMillis no batch can have been appended after it: one that says so was stamped by a wrong clock, and does
  *     not hold up compaction
+ * @param tombstonesFrom the tombstones from this offset on stay, because a reader has not seen them
  */
-public record CleaningRules(CompactionConfig config, CleanerSettings settings, long nowMillis, long latestMillis) {
+public record CleaningRules(
+        CompactionConfig config, CleanerSettings settings, long nowMillis, long latestMillis, long tombstonesFrom) {
+
+    /** For a log without readers. */
+    public CleaningRules(CompactionConfig config, CleanerSettings settings, long nowMillis, long latestMillis) {
+        this(config, settings, nowMillis, latestMillis, Long.MAX_VALUE);
+    }
 
     /** For the target of a mirror: its cleaning must fit into the offsets that the source's cleaning took. */
     public CleaningRules withLargerParts() {
@@ -19,7 +26,7 @@ public record CleaningRules(CompactionConfig config, CleanerSettings settings, l
                 2 * settings.partBytes(),
                 settings.leastDirtyBytes(),
                 settings.leastDirtyMillis());
-        return new CleaningRules(config, larger, nowMillis, latestMillis);
+        return new CleaningRules(config, larger, nowMillis, latestMillis, tombstonesFrom);
     }
 
     /** Whether a batch is too young to be compacted, or to take the place of older records. */

@@ -192,6 +192,11 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
         return bytes[0];
     }
 
+    /** The size of the local batches that clients can read from an offset on. */
+    public long bytesFrom(long offset) {
+        return directory().bytesFrom(offset) + visibleBytes(offset, layout.highWatermark());
+    }
+
     /** Visits the committed batches behind the cut, from the one that holds an offset. */
     void outline(long offset, Predicate<BatchOutline> visitor) {
         store.outline(id, Math.max(offset, layout.cut()), layout.highWatermark(), visitor);

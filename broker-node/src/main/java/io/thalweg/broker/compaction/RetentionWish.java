@@ -33,6 +33,27 @@ public record RetentionWish(LogLayout basis, long logStart, long cut) {
         return new RetentionWish(layout, logStart, walked.partsEnd() > logStart ? walked.passedTo() : logStart);
     }
 
+    /** The same wish, except that it keeps the batch with this offset and all later ones. */
+    public RetentionWish keeping(LogicalLog log, long offset) {
+        if (offset >= logStart) {
+            return this;
+        }
+        long[] boundary = {offset};
+        // A log can start at any offset of a clean section, and the tier's retention decides about its own offsets.
+        if (offset > basis.logStart() && offset >= basis.cut()) {
+            log.outline(offset, batch -> {
+                boundary[0] = Math.min(offset, batch.baseOffset());
+                return false;
+            });
+        }
+        return at(log, basis.isInTier(offset) ? basis.logStart() : boundary[0]);
+    }
+
+    /** The wish that deletes more. */
+    public RetentionWish max(RetentionWish other) {
+        return other.logStart > logStart ? other : this;
+    }
+
     static RetentionWish at(LogicalLog log, long boundary) {
         long logStart = recordsEndAt(log, boundary);
         return new RetentionWish(log.layout(), logStart, logStart);

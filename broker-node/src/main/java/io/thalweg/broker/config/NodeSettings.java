@@ -20,6 +20,7 @@ import org.jspecify.annotations.Nullable;
  * @param directWrites whether the journal may bypass the page cache
  * @param transactionMaxTimeoutMillis the longest timeout of a transaction that this broker coordinates
  * @param offsetsRetention how long an unused consumer group is kept; null for no limit
+ * @param retentionHold how long an unused group or queue holds records; zero if none does
  */
 public record NodeSettings(
         UUID clusterId,
@@ -33,4 +34,5 @@ public record NodeSettings(
         TierLimits tierLimits,
         boolean directWrites,
         int transactionMaxTimeoutMillis,
-        @Nullable Duration offsetsRetention) {}
+        @Nullable Duration offsetsRetention,
+        Duration retentionHold) {}

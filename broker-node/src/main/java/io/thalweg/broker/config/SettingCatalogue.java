@@ -27,6 +27,7 @@ public final class SettingCatalogue {
     static final String BULK_RATE = "replication.bulk.bytes.per.second";
     static final String TRANSACTION_TIMEOUT = "transaction.max.timeout.ms";
     static final String OFFSETS_RETENTION = "offsets.retention";
+    static final String RETENTION_HOLD = "retention.hold";
     static final String SHUTDOWN_TIMEOUT = "shutdown.timeout";
     static final String AWAIT_PEERS = "shutdown.await.peers";
     static final String CLIENT_BIND = "listener.client.bind";
@@ -213,6 +214,12 @@ public final class SettingCatalogue {
                     "never",
                     "a duration such as 12h or 30d, from 1s to 3650d, or never",
                     "How long a consumer group without members or commits keeps its offsets. Use the same value on all brokers."),
+            new Setting(
+                    RETENTION_HOLD,
+                    "30d",
+                    DURATION + "0s to 3650d",
+                    "How long after its last use a group or queue keeps its unread records from a retention that the topic"
+                            + " inherits. 0s makes such a retention a hard limit. Use the same value on all brokers."),
             new Setting(
                     SHUTDOWN_TIMEOUT,
                     "285s",

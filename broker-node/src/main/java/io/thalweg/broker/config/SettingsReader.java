@@ -43,7 +43,8 @@ final class SettingsReader {
                         duration(TierLimits.SCRUB_INTERVAL, Duration.ZERO, Duration.ofDays(7))),
                 values.choice(SettingCatalogue.DIRECT_WRITES, new Boolean[] {true, false}),
                 transactionMaxTimeoutMillis(),
-                durationOrNever(SettingCatalogue.OFFSETS_RETENTION));
+                durationOrNever(SettingCatalogue.OFFSETS_RETENTION),
+                duration(SettingCatalogue.RETENTION_HOLD, Duration.ZERO, Duration.ofDays(3_650)));
         QuorumSettings quorum = new QuorumSettings(
                 voters(),
                 duration(SettingCatalogue.SESSION_TIMEOUT, Duration.ofSeconds(2), Duration.ofMinutes(1)),

@@ -4,8 +4,8 @@ import java.util.Map;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Deletes the consumer groups of a shard that have been unused for the retention. A group is in use while it has a
- * member or a pending offset, and at each commit.
+ * Counts how long the consumer groups of a shard have been unused, and deletes those that reach the retention. A group
+ * is in use while it has a member or a pending offset, and at each commit.
  *
  * <p>Clocks of different brokers are never compared. A coordinator counts the time for which it has seen a group
  * unused, and stores the sum now and then. A use removes that row in its own decision. The next coordinator continues
@@ -14,7 +14,7 @@ import org.jspecify.annotations.Nullable;
  * <p>Used like the {@link GroupShard}, for one term.
  */
 public final class GroupExpiry {
-    /** The retention with which no time is counted, and the stored times are removed. */
+    /** No limit. Without any limit, no time is counted, and the stored times are removed. */
     public static final long NEVER = Long.MAX_VALUE;
 
     static final int MAX_GROUPS_PER_TICK = 1_000;
@@ -30,6 +30,7 @@ public final class GroupExpiry {
 
     private final GroupShard shard;
     private @Nullable GroupId lastVisited;
+    private long lastTickMillis;
 
     public GroupExpiry(GroupShard shard) {
         this.shard = shard;
@@ -39,9 +40,12 @@ public final class GroupExpiry {
      * Visits the next groups.
      *
      * @param servedMillis the time for which this term has accepted commits
+     * @param holdMillis the idle time at which a group stops holding records
      * @param recoveryEpoch the epoch of the coordinator partition's last recovery, or 0
      */
-    public GroupDecision onTick(long servedMillis, long retentionMillis, long recoveryEpoch) {
+    public GroupDecision onTick(long servedMillis, long retentionMillis, long holdMillis, long recoveryEpoch) {
+        lastTickMillis = servedMillis;
+        long countedMillis = retentionMillis == NEVER ? holdMillis : retentionMillis;
         var decision = new DecisionBuilder();
         for (int visits = 0; visits < MAX_GROUPS_PER_TICK && decision.rowCount() < MAX_ROWS_PER_TICK; visits++) {
             Map.Entry<GroupId, ConsumerGroup> next = lastVisited == null
@@ -54,15 +58,23 @@ public final class GroupExpiry {
             lastVisited = next.getKey();
             ConsumerGroup group = next.getValue();
             IdleTime idle = group.idle();
-            if (retentionMillis == NEVER || isKept(group) || (idle != null && idle.recoveryEpoch() != recoveryEpoch)) {
+            if (countedMillis == NEVER || isKept(group) || (idle != null && idle.recoveryEpoch() != recoveryEpoch)) {
                 group.resetIdle(decision);
             } else if (idle == null) {
                 group.setIdle(new IdleTime(servedMillis, 0, recoveryEpoch));
-            } else {
-                count(group, idle, servedMillis - idle.sinceMillis(), retentionMillis, decision);
+            } else if (retentionMillis != NEVER || idle.storedMillis() < holdMillis) {
+                count(group, idle, servedMillis - idle.sinceMillis(), retentionMillis, countedMillis, decision);
             }
         }
         return decision.build();
+    }
+
+    /** Whether a group was used within this time. The checkpoints of a copy are not the offsets of a reader. */
+    public boolean holdsRecords(GroupId id, long holdMillis) {
+        ConsumerGroup group = shard.groups().get(id);
+        IdleTime idle = group == null || isKept(group) ? null : group.idle();
+        return !id.value().startsWith(COPY_PREFIX)
+                && (idle == null || lastTickMillis - idle.sinceMillis() < holdMillis);
     }
 
     /** A group without offsets is removed by its protocol. */
@@ -76,8 +88,13 @@ public final class GroupExpiry {
     }
 
     private void count(
-            ConsumerGroup group, IdleTime idle, long idleMillis, long retentionMillis, DecisionBuilder decision) {
-        long checkpointMillis = Math.min(retentionMillis / CHECKPOINTS_PER_RETENTION, MAX_CHECKPOINT_MILLIS);
+            ConsumerGroup group,
+            IdleTime idle,
+            long idleMillis,
+            long retentionMillis,
+            long countedMillis,
+            DecisionBuilder decision) {
+        long checkpointMillis = Math.min(countedMillis / CHECKPOINTS_PER_RETENTION, MAX_CHECKPOINT_MILLIS);
         if (idleMillis >= retentionMillis) {
             decision.note(
                     "Group %s: deleted with its %d offsets after %d s without members or commits (offsets.retention)"

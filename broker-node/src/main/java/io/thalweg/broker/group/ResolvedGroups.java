@@ -11,8 +11,8 @@ import org.jspecify.annotations.Nullable;
  * The offsets of the group {@code TOPIC.resolved} record which dead letters of the topic were redelivered or discarded.
  * Without them, those letters would be pending again, so the offsets are removed only with their topic.
  */
-final class ResolvedGroups {
-    static final String SUFFIX = ".resolved";
+public final class ResolvedGroups {
+    public static final String SUFFIX = ".resolved";
 
     private ResolvedGroups() {}
 

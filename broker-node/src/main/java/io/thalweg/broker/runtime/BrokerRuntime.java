@@ -25,6 +25,7 @@ import io.thalweg.broker.runtime.remote.RemoteThreads;
 import io.thalweg.broker.runtime.retention.CollectionPass;
 import io.thalweg.broker.runtime.retention.JobRetention;
 import io.thalweg.broker.runtime.retention.PassSchedule;
+import io.thalweg.broker.runtime.retention.ReaderHolds;
 import io.thalweg.broker.runtime.retention.RetentionPass;
 import io.thalweg.broker.runtime.retention.TimeBounds;
 import io.thalweg.broker.runtime.sending.BulkThrottle;
@@ -202,7 +203,7 @@ public final class BrokerRuntime implements AutoCloseable {
 
     /** Runs the pass on the retention thread from now on. Call it before the first image. */
     public void startUploads(TierPass pass, long intervalMillis) {
-        HostedTier tier = new HostedTier(hosting.partitions(), ports.disk(), peerDisks, this::passTime, pass);
+        HostedTier tier = new HostedTier(hosting.partitions(), ports.disk(), peerDisks, this::passTime, pass, holds());
         expiryGate = tier::mayExpire;
         pass.retainJobsOf(jobs::find);
         jobs.onCleaningDue(pass::onHeldByJobs);
@@ -214,6 +215,10 @@ public final class BrokerRuntime implements AutoCloseable {
         long monotonicMillis =
                 TimeUnit.NANOSECONDS.toMillis(ports.clock().nanos().getAsLong());
         return new PassTime(monotonicMillis, time.earliestMillis(), time.latestAppendMillis());
+    }
+
+    public ReaderHolds holds() {
+        return jobs.holds();
     }
 
     public HostedPartitions hosted() {

@@ -1,5 +1,6 @@
 package io.thalweg.broker.tier;
 
+import io.thalweg.broker.log.ReaderHold;
 import io.thalweg.broker.log.RetentionLimits;
 import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.metadata.model.TierRoot;
@@ -14,8 +15,29 @@ import java.util.function.Consumer;
  * deletes the objects after that root is committed.
  *
  * @param tailBytes the size of the log above the tier end, which counts toward the size limit
+ * @param hold a segment with a record that a reader needs expires only by the topic's own limits
  */
-public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, long tailBytes, UnfinishedJobs jobs) {
+public record TierExpiry(
+        TierRoot root, long logStart, RetentionLimits limits, long tailBytes, UnfinishedJobs jobs, ReaderHold hold) {
+
+    /** For a partition whose readers hold no records. */
+    public TierExpiry(TierRoot root, long logStart, RetentionLimits limits, long tailBytes, UnfinishedJobs jobs) {
+        this(root, logStart, limits, tailBytes, jobs, ReaderHold.NONE);
+    }
+
+    public TierExpiry heldBy(ReaderHold readers) {
+        return new TierExpiry(root, logStart, limits, tailBytes, jobs, readers);
+    }
+
+    /** The end of the first segment if it has expired; otherwise 0. */
+    public long expiredEnd() {
+        TierSegment first = root.first();
+        return first != null && hasExpired(first) ? first.nextOffset() : 0;
+    }
+
+    private RetentionLimits limitsOf(TierSegment segment) {
+        return hold.limitsUpTo(segment.nextOffset(), limits);
+    }
 
     /** For a partition that no scheduled queue reads. */
     public TierExpiry(TierRoot root, long logStart, RetentionLimits limits, long tailBytes) {
@@ -69,7 +91,7 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
     public boolean hasBatchExpiredFor(long millis) {
         TierSegment first = root.first();
         return first != null
-                && first.times().minAppendMillis() + millis < limits.appendedBeforeMillis()
+                && first.times().minAppendMillis() + millis < limitsOf(first).appendedBeforeMillis()
                 && !holdsJobs(first);
     }
 
@@ -118,12 +140,13 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
             return expired;
         }
         StoredBatches batches = new StoredBatches(parts, first);
-        long start = batches.retainedFrom(logStart, holdsJobs(first) ? RetentionLimits.bySize(Long.MAX_VALUE) : limits);
+        long start = batches.retainedFrom(
+                logStart, holdsJobs(first) ? RetentionLimits.bySize(Long.MAX_VALUE) : limitsOf(first));
         if (start == first.baseOffset()) {
             return expired;
         }
         if (start == first.nextOffset()) {
-            return new TierExpiry(root, start, limits, tailBytes, jobs).expire(parts);
+            return new TierExpiry(root, start, limits, tailBytes, jobs, hold).expire(parts);
         }
         SegmentUpload replacement = batches.copyFrom(start, expired.version(), nonce);
         send.accept(replacement);
@@ -149,7 +172,7 @@ public record TierExpiry(TierRoot root, long logStart, RetentionLimits limits, l
     boolean isPastLimits(TierSegment segment) {
         long bytesAfter = Objects.requireNonNull(root.last()).totals().bytesEnd()
                 - segment.totals().bytesEnd();
-        return limits.passes(segment.times().maxAppendMillis(), bytesAfter + tailBytes);
+        return limitsOf(segment).passes(segment.times().maxAppendMillis(), bytesAfter + tailBytes);
     }
 
     /** Whether a segment may have an unfinished job that is scheduled, or that waits for one with its key. */

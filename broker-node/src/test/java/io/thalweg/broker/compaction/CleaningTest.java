@@ -110,6 +110,36 @@ final class CleaningTest {
     }
 
     @Test
+    void shouldKeepAnOldTombstoneUntilItsReadersHaveSeenIt() {
+        write("a=1", "b=1", "a", "b", "c=1");
+        partition.clean();
+        partition.nowMillis += 9 * DAY;
+
+        partition.tombstonesFrom = 4;
+        partition.clean();
+        assertThat(read()).containsExactly("4:b", "5:c=1");
+
+        partition.tombstonesFrom = 5;
+        partition.clean();
+        assertThat(read()).containsExactly("5:c=1");
+    }
+
+    @Test
+    void shouldKeepTheExpiredRecordsOfAReaderInAndAfterTheCleanSection() {
+        write("a=1", "b=1", "c=1");
+        partition.clean();
+        write("d=1");
+        long last = partition.log().layout().recordsEnd() - 1;
+        RetentionLimits all = RetentionLimits.bySize(0);
+
+        partition.retain(partition.wish(all).keeping(partition.log(), 2));
+        assertThat(read()).containsExactly("2:b=1", "3:c=1", last + ":d=1");
+
+        partition.retain(partition.wish(all).keeping(partition.log(), last));
+        assertThat(read()).containsExactly(last + ":d=1");
+    }
+
+    @Test
     void shouldKeepTheLastRecordAlthoughItIsAnOldTombstone() {
         write("a=1", "a");
         partition.clean();

@@ -32,6 +32,7 @@ final class ModelPartition {
     CompactionConfig config = CompactionConfig.DEFAULT;
     CleanerSettings settings = new CleanerSettings(1, 1 << 20, 1 << 10, 0, 0);
     long room = Long.MAX_VALUE;
+    long tombstonesFrom = Long.MAX_VALUE;
 
     /** What cleanings have read. */
     long readBytes;
@@ -128,7 +129,7 @@ final class ModelPartition {
     }
 
     CleaningRules rules() {
-        return new CleaningRules(config, settings, nowMillis, nowMillis + 3_600_000);
+        return new CleaningRules(config, settings, nowMillis, nowMillis + 3_600_000, tombstonesFrom);
     }
 
     Backlog.Finding look() {

@@ -28,6 +28,7 @@ final class GroupExpiryTest {
     private GroupExpiry expiry = new GroupExpiry(shard);
     private long servedMillis;
     private long retentionMillis = RETENTION_SECONDS * 1_000;
+    private long holdMillis = GroupExpiry.NEVER;
     private long recoveryEpoch;
 
     /** The group is two seconds from its expiry, and most of that time is stored. */
@@ -93,6 +94,27 @@ final class GroupExpiryTest {
         retentionMillis = RETENTION_SECONDS * 1_000;
 
         assertWholeRetentionIsLeft(true);
+    }
+
+    @Test
+    void shouldEndTheHoldOfAnUnusedGroupForGoodAndKeepItsOffsets() {
+        retentionMillis = GroupExpiry.NEVER;
+        holdMillis = 2 * RETENTION_SECONDS * 1_000L;
+        pass(RETENTION_SECONDS);
+        assertThat(expiry.holdsRecords(GROUP, holdMillis)).isTrue();
+
+        pass(RETENTION_SECONDS);
+        failOver();
+
+        assertThat(expiry.holdsRecords(GROUP, holdMillis)).isFalse();
+        assertThat(shard.hasOffsets(GROUP)).isTrue();
+        for (int second = 0; second < RETENTION_SECONDS; second++) {
+            assertThat(tick().rows()).isEmpty();
+        }
+        table.keep(shard.onCommit(GROUP, null, 0, AT_7));
+        assertThat(expiry.holdsRecords(GROUP, holdMillis)).isTrue();
+        assertThat(expiry.holdsRecords(new GroupId("thalweg-copy-restore-1"), holdMillis))
+                .isFalse();
     }
 
     @Test
@@ -189,6 +211,6 @@ final class GroupExpiryTest {
 
     private GroupDecision tick() {
         servedMillis += 1_000;
-        return table.keep(expiry.onTick(servedMillis, retentionMillis, recoveryEpoch));
+        return table.keep(expiry.onTick(servedMillis, retentionMillis, holdMillis, recoveryEpoch));
     }
 }

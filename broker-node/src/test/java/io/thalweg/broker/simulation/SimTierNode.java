@@ -7,6 +7,7 @@ import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.compaction.RetentionWish;
 import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.log.ReaderHold;
 import io.thalweg.broker.replication.action.ReplicaRole;
 import io.thalweg.broker.replication.view.ReplicaPositions;
 import io.thalweg.broker.runtime.link.Proposed;
@@ -232,6 +233,11 @@ final class SimTierNode {
         @Override
         public boolean diskPressure() {
             return simulation.brokers().stream().anyMatch(each -> !each.disk().room());
+        }
+
+        @Override
+        public ReaderHold hold(long expiredEnd) {
+            return ReaderHold.NONE;
         }
 
         @Override

@@ -10,12 +10,14 @@ public final class LagSample {
     private final LargestSeries stalled;
     private final LargestSeries topics;
     private final LargestSeries partitions;
+    private final LargestSeries expired;
     private long unknownPartitions;
 
     public LagSample(SeriesLimit limit) {
         members = new LargestSeries(limit.most(), "group");
         stalled = new LargestSeries(limit.most(), "group");
         topics = new LargestSeries(limit.most(), "group", "topic");
+        expired = new LargestSeries(limit.most(), "group", "topic");
         partitions = new LargestSeries(limit.most(), "group", "topic", "partition");
     }
 
@@ -26,6 +28,10 @@ public final class LagSample {
 
     public void addTopic(String group, String topic, long lag) {
         topics.add(lag, group, topic);
+    }
+
+    public void addExpired(String group, String topic, long records) {
+        expired.add(records, group, topic);
     }
 
     /** @param lag negative if unknown */
@@ -46,6 +52,10 @@ public final class LagSample {
                         named),
                 topics.gauge(
                         "thalweg_group_lag_records", "Records of a topic that a group has not consumed yet", named),
+                expired.gauge(
+                        "thalweg_group_expired_records",
+                        "Records after a group's offsets that retention has deleted",
+                        named),
                 partitions.gauge(
                         "thalweg_group_partition_lag_records",
                         "Records of a partition that a group has not consumed yet",

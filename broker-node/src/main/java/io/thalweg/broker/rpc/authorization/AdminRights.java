@@ -14,6 +14,7 @@ import io.thalweg.proto.v1.ListReassignmentsResponse;
 import io.thalweg.proto.v1.PartitionName;
 import java.util.List;
 import java.util.function.Predicate;
+import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 
 /** The rights that requests of the admin service need, and what of its answers a caller may see. */
@@ -29,6 +30,10 @@ final class AdminRights {
 
     /** A partition as the warnings of tiering name it. */
     private static final Pattern NAMED_PARTITION = Pattern.compile("(?<=partition )([\\w.-]+)[-/]\\d+(?=[: ])");
+
+    /** A group or queue as the warnings of retention name it. Its name may contain any text. */
+    private static final Pattern NAMED_READER =
+            Pattern.compile("(?s)(?<=(?:group|queue) \")(.*)(?=\" (?:holds|has lost) )");
 
     private AdminRights() {}
 
@@ -87,7 +92,10 @@ final class AdminRights {
                     .clearProblems()
                     .addAllProblems(masked(cluster.getProblemsList(), LISTED_PARTITION, visible))
                     .clearWarnings()
-                    .addAllWarnings(masked(cluster.getWarningsList(), NAMED_PARTITION, visible))
+                    .addAllWarnings(masked(
+                            masked(cluster.getWarningsList(), NAMED_READER, caller.visible(ResourceType.GROUP)),
+                            NAMED_PARTITION,
+                            visible))
                     .build();
         }
         if (answer instanceof DescribeStatisticsResponse statistics) {
@@ -121,7 +129,8 @@ final class AdminRights {
         return texts.stream()
                 .map(text -> partition
                         .matcher(text)
-                        .replaceAll(found -> visible.test(found.group(1)) ? found.group() : "(hidden)"))
+                        .replaceAll(found ->
+                                visible.test(found.group(1)) ? Matcher.quoteReplacement(found.group()) : "(hidden)"))
                 .toList();
     }
 }

@@ -42,6 +42,7 @@ public final class PeerMethods {
                     PeerStatisticsServiceGrpc.getReportGroupsMethod(),
                     PeerStatisticsServiceGrpc.getCountRecordsMethod(),
                     PeerStatisticsServiceGrpc.getReportTopicUsageMethod(),
+                    PeerStatisticsServiceGrpc.getReportReadersMethod(),
                     AdminServiceGrpc.getDescribePartitionsMethod(),
                     AdminServiceGrpc.getReportReplicasMethod())
             .map(MethodDescriptor::getFullMethodName)

@@ -8,6 +8,8 @@ import io.thalweg.proto.v1.DescribeStatisticsRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.ReportGroupsResponse;
+import io.thalweg.proto.v1.ReportReadersRequest;
+import io.thalweg.proto.v1.ReportReadersResponse;
 import java.util.concurrent.CompletableFuture;
 
 /** What one broker knows by itself; see {@code PeerStatisticsService}. Thread-safe; never blocks or waits long. */
@@ -19,6 +21,8 @@ public interface BrokerReports {
     CompletableFuture<BrokerStatistics> statistics(DescribeStatisticsRequest request);
 
     CompletableFuture<ReportGroupsResponse> groups(DescribeLagRequest request);
+
+    CompletableFuture<ReportReadersResponse> readers(ReportReadersRequest request);
 
     CompletableFuture<CountRecordsResponse> count(CountRecordsRequest request);
 

@@ -137,7 +137,7 @@ public final class LagCensus {
     }
 
     /** Completes when all calls have ended, with the answers of those that did not fail. */
-    private static <T> CompletableFuture<Map<BrokerId, T>> answered(Map<BrokerId, CompletableFuture<T>> calls) {
+    static <T> CompletableFuture<Map<BrokerId, T>> answered(Map<BrokerId, CompletableFuture<T>> calls) {
         return CompletableFuture.allOf(calls.values().toArray(CompletableFuture<?>[]::new))
                 .handle((ended, problem) -> {
                     Map<BrokerId, T> answers = new HashMap<>();

@@ -112,6 +112,12 @@ final class LagTable {
                 .setCommitted(cell.committed())
                 .setLogStart(counts == null ? UNKNOWN : counts.getLogStarts(cell.question()))
                 .setHighWatermark(counts == null ? UNKNOWN : counts.getHighWatermarks(cell.question()))
-                .setLag(counts == null ? UNKNOWN : counts.getRecords(cell.question()));
+                .setLag(counts == null ? UNKNOWN : counts.getRecords(cell.question()))
+                .setExpired(counts == null ? 0 : expired(cell, counts.getLogStarts(cell.question())));
+    }
+
+    private static long expired(Cell cell, long logStart) {
+        long first = Math.max(cell.committed(), cell.partition().deliberateTrim());
+        return cell.committed() == UNKNOWN ? 0 : Math.max(0, logStart - first);
     }
 }

@@ -25,6 +25,8 @@ import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.GroupOffsets;
 import io.thalweg.proto.v1.ReportGroupsResponse;
+import io.thalweg.proto.v1.ReportReadersRequest;
+import io.thalweg.proto.v1.ReportReadersResponse;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -153,6 +155,11 @@ public final class LocalReports implements BrokerReports {
             }
         });
         return offsets.build();
+    }
+
+    @Override
+    public CompletableFuture<ReportReadersResponse> readers(ReportReadersRequest request) {
+        return bounded(() -> ReaderFloors.report(coordinators.readers(), view::image, request, worker));
     }
 
     @Override

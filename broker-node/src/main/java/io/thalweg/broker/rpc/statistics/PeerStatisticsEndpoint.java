@@ -11,6 +11,8 @@ import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.PeerStatisticsServiceGrpc;
 import io.thalweg.proto.v1.ReportGroupsResponse;
+import io.thalweg.proto.v1.ReportReadersRequest;
+import io.thalweg.proto.v1.ReportReadersResponse;
 
 /** Gives this broker's reports to other brokers. Thread-safe. */
 public final class PeerStatisticsEndpoint extends PeerStatisticsServiceGrpc.PeerStatisticsServiceImplBase {
@@ -29,6 +31,11 @@ public final class PeerStatisticsEndpoint extends PeerStatisticsServiceGrpc.Peer
     @Override
     public void reportGroups(DescribeLagRequest request, StreamObserver<ReportGroupsResponse> peer) {
         Replies.send(own.groups(request), peer);
+    }
+
+    @Override
+    public void reportReaders(ReportReadersRequest request, StreamObserver<ReportReadersResponse> peer) {
+        Replies.send(own.readers(request), peer);
     }
 
     @Override

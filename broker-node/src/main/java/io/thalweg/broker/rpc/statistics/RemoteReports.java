@@ -12,6 +12,8 @@ import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.PeerStatisticsServiceGrpc;
 import io.thalweg.proto.v1.ReportGroupsResponse;
+import io.thalweg.proto.v1.ReportReadersRequest;
+import io.thalweg.proto.v1.ReportReadersResponse;
 import java.io.IOException;
 import java.util.concurrent.CompletableFuture;
 
@@ -31,6 +33,11 @@ public record RemoteReports(Broker broker, Transport transport) implements Broke
     @Override
     public CompletableFuture<ReportGroupsResponse> groups(DescribeLagRequest request) {
         return call(PeerStatisticsServiceGrpc.getReportGroupsMethod(), request);
+    }
+
+    @Override
+    public CompletableFuture<ReportReadersResponse> readers(ReportReadersRequest request) {
+        return call(PeerStatisticsServiceGrpc.getReportReadersMethod(), request);
     }
 
     @Override

@@ -142,7 +142,7 @@ public final class Cleaner {
                         !leaderOf(entry.getKey(), entry.getValue(), () -> true).isWanted());
         for (HostedPartition partition : jobs.toClean()) {
             Led state = failedJobCleanings.computeIfAbsent(
-                    partition, unused -> new Led(partition.reader().positions().leaderEpoch()));
+                    partition, _ -> new Led(partition.reader().positions().leaderEpoch()));
             guarded(partition, state, () -> cleanAroundJobs(partition, state));
             jobs.toClean().remove(partition);
         }
@@ -280,7 +280,11 @@ public final class Cleaner {
 
     private CleaningRules rules(HostedPartition partition) {
         return new CleaningRules(
-                partition.config().compaction(), settings, time.earliestMillis(), time.latestAppendMillis());
+                partition.config().compaction(),
+                settings,
+                time.earliestMillis(),
+                time.latestAppendMillis(),
+                jobs.holds().tombstonesFrom(partition.name().id(), partition.config()));
     }
 
     private boolean isDiskTight(HostedPartition hostedPartition) {

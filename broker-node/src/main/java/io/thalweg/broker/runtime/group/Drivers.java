@@ -17,6 +17,7 @@ final class Drivers implements Iterable<Shard> {
     final TransactionDriver transactions;
     final ShareDriver shares;
     final CutMarks cuts;
+    final ExpiryDriver expiry;
     final StoredCalls calls = new StoredCalls();
     private final List<Shard> all;
 
@@ -36,7 +37,7 @@ final class Drivers implements Iterable<Shard> {
         var topics = new TransactionalTopics(term, context.storesTopics);
         transactions.shard().storeWithCommits(topics::onCommit);
         cuts = new CutMarks(term, transactions.shard(), consumers.shard(), topics);
-        var expiry =
+        expiry =
                 new ExpiryDriver(term, consumers.shard(), retention, () -> context.recoveryEpoch(term.partition()));
         // The first owner of a row restores it, and the groups claim every kind that they do not know.
         all = List.of(new CallDriver(calls), topics, groups, transactions, shares, cuts, expiry);

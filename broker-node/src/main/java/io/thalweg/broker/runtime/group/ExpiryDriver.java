@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.group;
 import io.thalweg.broker.coordinator.Decision;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupExpiry;
+import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupShard;
 import io.thalweg.broker.group.classic.ListeningClock;
 import io.thalweg.broker.runtime.coordinator.Shard;
@@ -27,6 +28,10 @@ final class ExpiryDriver implements Shard {
         this.clock = new ListeningClock(term.nowMillis());
     }
 
+    boolean holdsRecords(GroupId group) {
+        return expiry.holdsRecords(group, retention.holdMillis());
+    }
+
     @Override
     public boolean owns(byte[] key) {
         return false;
@@ -41,7 +46,7 @@ final class ExpiryDriver implements Shard {
         if (term.isDraining()) {
             return;
         }
-        long millis = retention.millis();
+        boolean counts = !retention.isStandby();
         String obstacle = retention.obstacle();
         // Only the first partition reports, so that the line is not repeated 64 times.
         if (obstacle != null && !obstacle.equals(reported) && term.partition().index() == 0) {
@@ -49,7 +54,10 @@ final class ExpiryDriver implements Shard {
         }
         reported = obstacle;
         GroupDecision decision = expiry.onTick(
-                clock.at(term.nowMillis()), obstacle == null ? millis : GroupExpiry.NEVER, recoveryEpoch.getAsLong());
+                clock.at(term.nowMillis()),
+                counts ? retention.millis() : GroupExpiry.NEVER,
+                counts ? retention.holdMillis() : GroupExpiry.NEVER,
+                recoveryEpoch.getAsLong());
         if (!decision.rows().isEmpty()) {
             term.submit(new Decision(decision.rows(), () -> decision.notes().forEach(term::note)));
         }

@@ -101,6 +101,9 @@ public interface GroupAccess {
     /** For share groups, which are not among the groups of the other methods. */
     ShareCoordinators shares();
 
+    /** The readers by the index of their coordinator partition; empty for one that does not serve here. */
+    Map<Integer, CompletableFuture<Optional<ShardReaders>>> readers();
+
     /** All groups that this broker coordinates now, by shard; called once, from some loop or the calling thread. */
     void list(Consumer<Map<Integer, List<GroupDescription>>> listener);
 

@@ -16,12 +16,14 @@ import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.coordinator.CoordinatorPartition;
 import io.thalweg.broker.runtime.coordinator.DiskUse;
 import io.thalweg.broker.runtime.coordinator.HostedCoordinators;
+import io.thalweg.broker.runtime.coordinator.OpenRequest;
 import io.thalweg.broker.runtime.group.memory.CoordinatorMemory;
 import io.thalweg.broker.runtime.link.CommittedApplier;
 import io.thalweg.broker.runtime.link.PartitionMailbox;
 import io.thalweg.broker.runtime.link.TableReader;
 import io.thalweg.broker.security.authorization.NewestPolicy;
 import io.thalweg.broker.security.authorization.Right;
+import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.coordinator.ShardLimits;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
@@ -123,6 +125,11 @@ public final class GroupCoordinators implements GroupAccess {
     /** Sets how long an unused consumer group is kept; null, the default, for no limit. */
     public void retainOffsets(@Nullable Duration duration) {
         retention.set(duration);
+    }
+
+    /** Sets how long an unused group or queue holds records. By default, there is no limit. */
+    public void holdRecords(Duration duration) {
+        retention.setHold(duration);
     }
 
     /** Makes the applier of a coordinator partition that appears here; on its loop. */
@@ -303,6 +310,31 @@ public final class GroupCoordinators implements GroupAccess {
                             () -> drivers.groups.describeAll(request, wanted, limit, found::complete)));
         });
         return shards;
+    }
+
+    @Override
+    public Map<Integer, CompletableFuture<Optional<ShardReaders>>> readers() {
+        Map<Integer, CompletableFuture<Optional<ShardReaders>>> shards = new HashMap<>();
+        hosted.partitions().forEach((id, partition) -> {
+            var found = new CompletableFuture<Optional<ShardReaders>>();
+            shards.put(id.index(), found);
+            partition.request(
+                    DiskUse.READ_ONLY,
+                    failure -> found.complete(Optional.empty()),
+                    (drivers, request) -> request.withLease(() -> readers(drivers, request, found)));
+        });
+        return shards;
+    }
+
+    private void readers(Drivers drivers, OpenRequest request, CompletableFuture<Optional<ShardReaders>> found) {
+        List<ShareGroupDescription> queues = drivers.shares.shard().list();
+        Set<GroupId> idle =
+                retention.isStandby() ? Set.of() : drivers.shares.shard().idleFor(retention.holdMillis());
+        drivers.groups.describeAll(
+                request,
+                drivers.expiry::holdsRecords,
+                Integer.MAX_VALUE,
+                groups -> found.complete(groups.map(inUse -> new ShardReaders(inUse, queues, idle))));
     }
 
     /**

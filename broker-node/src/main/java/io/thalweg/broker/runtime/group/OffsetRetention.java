@@ -7,10 +7,11 @@ import java.time.Duration;
 import java.util.function.Supplier;
 import org.jspecify.annotations.Nullable;
 
-/** This broker's {@code offsets.retention}, and whether it applies in the cluster. Thread-safe. */
+/** This broker's limits for unused groups, and whether they apply in the cluster. Thread-safe. */
 final class OffsetRetention {
     private final Supplier<ClusterImage> image;
     private volatile long millis = GroupExpiry.NEVER;
+    private volatile long holdMillis = GroupExpiry.NEVER;
 
     OffsetRetention(Supplier<ClusterImage> image) {
         this.image = image;
@@ -20,6 +21,14 @@ final class OffsetRetention {
         millis = retention == null ? GroupExpiry.NEVER : retention.toMillis();
     }
 
+    void setHold(Duration hold) {
+        holdMillis = hold.toMillis();
+    }
+
+    long holdMillis() {
+        return holdMillis;
+    }
+
     long millis() {
         return millis;
     }
@@ -27,12 +36,14 @@ final class OffsetRetention {
     /** Why the retention has no effect although it is set, or null. */
     @Nullable
     String obstacle() {
-        if (millis == GroupExpiry.NEVER) {
-            return null;
-        }
+        return millis != GroupExpiry.NEVER && isStandby()
+                ? "until this standby is promoted with `thalweg cluster promote`"
+                : null;
+    }
+
+    /** The members are then in the source, and a mirror writes only the offsets that change. */
+    boolean isStandby() {
         ClusterImage now = image.get();
-        // The members are in the source, and a mirror writes only the offsets that change.
-        boolean standby = now.topic(TopicNames.MIRROR_REGISTER) != null && now.topic(TopicNames.MIRROR_FENCE) == null;
-        return standby ? "until this standby is promoted with `thalweg cluster promote`" : null;
+        return now.topic(TopicNames.MIRROR_REGISTER) != null && now.topic(TopicNames.MIRROR_FENCE) == null;
     }
 }

@@ -86,6 +86,11 @@ public final class LogShortener {
         }
     }
 
+    /** The offset below which records were deleted on purpose. */
+    public long deliberateTrim() {
+        return resources.trim().deliberate();
+    }
+
     /** Stores a trim in the metadata, where it takes no offset. */
     private void propose(Turn turn, LeaderEpoch epoch, long logStart, long requested, Answer answer) {
         long stored = resources.trim().storesRequests() ? requested : 0;

@@ -36,6 +36,7 @@ public final class JobRetention {
     private static final Logger LOG = LoggerFactory.getLogger(JobRetention.class);
 
     private final Set<HostedPartition> toClean = ConcurrentHashMap.newKeySet();
+    private final ReaderHolds holds = new ReaderHolds();
     private final Set<String> logged = new HashSet<>();
     private long loggedInterval;
     private volatile @Nullable Duration eraseAfter;
@@ -56,6 +57,10 @@ public final class JobRetention {
     /** The cleaner skips a topic that may upload, so the tier must know too. */
     public void onCleaningDue(Consumer<PartitionId> listener) {
         onCleaningDue = listener;
+    }
+
+    public ReaderHolds holds() {
+        return holds;
     }
 
     public CompletableFuture<UnfinishedJobs> find(PartitionId partition) {
@@ -90,7 +95,8 @@ public final class JobRetention {
         }
         if (partition.config().retentionBytes() >= 0 && partition.shortener().isDiskTight(Stream.empty())) {
             RetentionWish bySize = RetentionWish.of(
-                    log, RetentionLimits.bySize(batches.limits().keepBytes()), true);
+                            log, RetentionLimits.bySize(batches.limits().keepBytes()), true)
+                    .keeping(log, batches.expired().logStart());
             if (new ScheduledBatches(log, batches.limits(), bySize).exceeds(jobs, MAX_KEPT_BYTES, nowMillis)) {
                 warn(
                         partition,
@@ -116,7 +122,9 @@ public final class JobRetention {
     public void clean(HostedPartition partition, Cleaning.Leader leader, TimeBounds time, int partBytes) {
         LogicalLog log = leader.log();
         RetentionLimits limits = RetentionPass.limits(partition.config(), time, time.earliestMillis());
-        var batches = new ScheduledBatches(log, limits, RetentionWish.of(log, limits, true));
+        RetentionWish expired = RetentionWish.of(log, limits, true)
+                .keeping(log, holds.keptFrom(partition.name().id()));
+        var batches = new ScheduledBatches(log, limits, expired);
         UnfinishedJobs jobs = find(partition.name().id()).join();
         long now = time.earliestMillis();
         boolean erases = batches.isErasureDue(eraseAfter, now);

@@ -11,10 +11,15 @@ import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.RuntimeListener;
 import io.thalweg.broker.runtime.partition.HostedPartition;
 import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.TopicConfig;
 import java.time.Duration;
 import java.time.Instant;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.function.BooleanSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -66,6 +71,7 @@ public final class RetentionPass {
     public void run(JobRetention jobs) {
         ClusterImage image = hosted.image();
         time.look(image == null ? 0 : image.timeMillis(), metadataLedByAnother.getAsBoolean());
+        survey(image, jobs.holds());
         boolean anyHeldBack = false;
         for (HostedPartition partition : hosted.all()) {
             PartitionPositions positions = partition.reader().positions();
@@ -80,6 +86,27 @@ public final class RetentionPass {
                     .postUnlessWaiting(partition, turn -> partition.onProducerExpiry(turn, appendedBeforeMillis));
         }
         tell(anyHeldBack);
+    }
+
+    /** Waits for the coordinators, so that no record is deleted on an old report. */
+    private void survey(@Nullable ClusterImage image, ReaderHolds holds) {
+        List<ReaderHolds.Led> led = new ArrayList<>();
+        for (HostedPartition each : hosted.all()) {
+            PartitionPositions positions = each.reader().positions();
+            Partition partition =
+                    image == null ? null : image.partition(each.name().id());
+            TopicConfig config = each.config();
+            boolean deletes =
+                    config.cleanupPolicy().compacts() || config.retentionMillis() >= 0 || config.retentionBytes() >= 0;
+            if (partition != null && positions.leading() && deletes) {
+                led.add(new ReaderHolds.Led(
+                        partition,
+                        each.name().text(),
+                        positions.logStart(),
+                        each.shortener().deliberateTrim()));
+            }
+        }
+        holds.accept(holds.ask(led, time.earliestMillis()).join(), time.earliestMillis());
     }
 
     /** @return whether records stay only because the clock is in doubt */
@@ -120,7 +147,11 @@ public final class RetentionPass {
         RetentionLimits limits = limits(config, time, time.earliestMillis());
         RetentionWish expired =
                 RetentionWish.of(log, limits, compacts || jobs.toClean().contains(partition));
-        RetentionWish wish = jobs.limit(partition, new ScheduledBatches(log, limits, expired), time.earliestMillis());
+        PartitionId id = partition.name().id();
+        RetentionWish allowed = jobs.holds().limit(id, config, new ScheduledBatches(log, limits, expired));
+        var batches = new ScheduledBatches(log, limits, allowed);
+        RetentionWish wish =
+                jobs.holds().afterQueues(id, config, batches, jobs.limit(partition, batches, time.earliestMillis()));
         boolean staysLocal =
                 !log.layout().hasTier() && (compacts || log.layout().hasWithheld());
         if (!wish.isEmpty() && (staysLocal || gate.mayExpire(positions, wish.logStart()))) {

@@ -2,11 +2,13 @@ package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.log.ReaderHold;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.DiskSpace;
 import io.thalweg.broker.runtime.link.PeerDisks;
 import io.thalweg.broker.runtime.partition.HostedPartition;
+import io.thalweg.broker.runtime.retention.ReaderHolds;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
@@ -25,9 +27,16 @@ public final class HostedTier {
     private final PeerDisks peerDisks;
     private final Supplier<PassTime> time;
     private final TierPass pass;
+    private final ReaderHolds holds;
 
     public HostedTier(
-            HostedPartitions hosted, DiskSpace disk, PeerDisks peerDisks, Supplier<PassTime> time, TierPass pass) {
+            HostedPartitions hosted,
+            DiskSpace disk,
+            PeerDisks peerDisks,
+            Supplier<PassTime> time,
+            TierPass pass,
+            ReaderHolds holds) {
+        this.holds = holds;
         this.hosted = hosted;
         this.disk = disk;
         this.peerDisks = peerDisks;
@@ -51,7 +60,8 @@ public final class HostedTier {
                         positions.leaderEpoch(),
                         partition.reader().log(),
                         positions.durableEnd(),
-                        pressure));
+                        pressure,
+                        holds));
             }
         }
         // This image is at least as new as each log, so the pass skips a log whose epoch has changed meanwhile.
@@ -76,7 +86,12 @@ public final class HostedTier {
     }
 
     private record Led(
-            HostedPartition partition, long leaderEpoch, LogicalLog log, long durableEnd, boolean diskPressure)
+            HostedPartition partition,
+            long leaderEpoch,
+            LogicalLog log,
+            long durableEnd,
+            boolean diskPressure,
+            ReaderHolds holds)
             implements LedPartition {
 
         @Override
@@ -87,6 +102,11 @@ public final class HostedTier {
         @Override
         public long requestedStart() {
             return partition.reader().requestedStart();
+        }
+
+        @Override
+        public ReaderHold hold(long expiredEnd) {
+            return holds.inTier(id(), partition.config(), expiredEnd);
         }
 
         @Override

@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.tier;
 
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogDamage;
+import io.thalweg.broker.log.ReaderHold;
 import io.thalweg.metadata.model.PartitionId;
 
 /** A partition whose established leader is this broker, as of one moment. */
@@ -22,6 +23,9 @@ public interface LedPartition {
 
     /** The uploaded records below this offset should be released, so that a follower need not copy them. */
     long requestedStart();
+
+    /** What the readers keep from the tier's retention, which would otherwise delete these uploaded records. */
+    ReaderHold hold(long expiredEnd);
 
     /** Deletes the local batches below a batch boundary, on all replicas. Has no effect in a later epoch. */
     void release(long offset);

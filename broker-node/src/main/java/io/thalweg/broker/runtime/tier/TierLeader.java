@@ -220,6 +220,7 @@ final class TierLeader {
             RetentionLimits limits =
                     time.limits(topic.config().retentionMillis(), topic.config().retentionBytes());
             var rule = new TierExpiry(root, logStart, limits, backlog.bytes(), unfinished);
+            rule = rule.heldBy(led.hold(rule.expiredEnd()));
             merges.setHeld(rule.isHeldByJobs());
             DueJob expiry = dueExpiry(keys, partition, rule, now);
             if (expiry == null && merges.isDue(rule, now)) {

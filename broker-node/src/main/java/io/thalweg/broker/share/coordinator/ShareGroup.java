@@ -32,6 +32,9 @@ final class ShareGroup {
     /** When the group last had members, state or settings, or was created. */
     long usedMillis;
 
+    /** For how long the group has had no members and no progress. It is not stored, so each term counts from 0. */
+    long idleMillis;
+
     /** The topics whose added partitions start only at their take-over, because memory is short. */
     Set<TopicId> deferredTopics = Set.of();
 

@@ -51,6 +51,7 @@ public final class ShareShard {
     private final ListeningClock clock;
 
     private Set<TopicId> deletedTopics = Set.of();
+    private long lastTickMillis;
 
     /**
      * @param isConsumerGroup whether a consumer group has this name
@@ -219,6 +220,7 @@ public final class ShareShard {
                         .filter(partition -> known == null || !known.states.containsKey(partition))
                         .count());
         ShareGroup group = known == null ? add(id, Map.of(), nowMillis) : known;
+        group.idleMillis = 0;
         long epoch = table.nextEpoch();
         offsets.forEach((partition, offset) -> {
             table.restart(group, partition, epoch, offset);
@@ -279,6 +281,14 @@ public final class ShareShard {
 
     // ---- upkeep
 
+    /** The groups that have had no members and no progress for this long. */
+    public Set<GroupId> idleFor(long millis) {
+        return table.groups().stream()
+                .filter(group -> group.idleMillis >= millis)
+                .map(group -> group.id)
+                .collect(Collectors.toSet());
+    }
+
     /** The topics in which any group has a state. */
     public Set<TopicId> topics() {
         Set<TopicId> topics = new HashSet<>();
@@ -336,8 +346,11 @@ public final class ShareShard {
     /** Ends sessions, and removes groups that hold nothing. Call about once per second. */
     public ShareDecision<Boolean> onTick(long nowMillis) {
         long now = clock.at(nowMillis);
+        long sinceLastTick = now - lastTickMillis;
+        lastTickMillis = now;
         for (ShareGroup group : table.groups()) {
             members.expire(group, now);
+            group.idleMillis = group.members.isEmpty() ? group.idleMillis + sinceLastTick : 0;
             if (!group.isUnused() || !group.storedSettings().isEmpty()) {
                 group.usedMillis = now;
             } else if (now - group.usedMillis >= UNUSED_MILLIS) {

@@ -101,6 +101,7 @@ final class StateProtocol {
             return FENCED;
         }
         if (state.head.isChangedBy(write)) {
+            group.idleMillis = 0;
             if (!atomic) {
                 table.markIncomplete(state);
             }

@@ -124,7 +124,7 @@ final class ClassicPositionsTest {
         coordinator.failOver();
         var expiry = new GroupExpiry(coordinator.shard().shard());
         for (int second = 0; second <= seconds; second++) {
-            coordinator.keep(expiry.onTick(second * 1_000L, 60_000, 0));
+            coordinator.keep(expiry.onTick(second * 1_000L, 60_000, GroupExpiry.NEVER, 0));
         }
         coordinator.failOver();
         coordinator.keep(coordinator.shard().shard().onCatalog(List.of(Coordinator.ORDERS, Coordinator.BILLS)));

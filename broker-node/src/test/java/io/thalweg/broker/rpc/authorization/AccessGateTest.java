@@ -285,6 +285,23 @@ final class AccessGateTest {
     }
 
     @Test
+    void shouldHideOtherGroupsInTheWarningsOfRetention() {
+        allow(Right.cluster(Operation.DESCRIBE));
+        allow(Right.group(Operation.READ, "$mine"));
+        var cluster = DescribeClusterResponse.newBuilder()
+                .addWarnings("group \"a\" holds secret\" holds expired records in partition secret-0: act")
+                .addWarnings("group \"$mine\" has lost 3 unread records");
+
+        var described = call(
+                "alice",
+                AdminServiceGrpc.getDescribeClusterMethod(),
+                DescribeClusterRequest.getDefaultInstance(),
+                cluster.build());
+
+        assertThat(described.answers.toString()).contains("$mine", "(hidden)").doesNotContain("secret");
+    }
+
+    @Test
     void shouldHideOtherTopicsInTheWarningsOfTiering() {
         allow(Right.cluster(Operation.DESCRIBE));
         allow(Right.topic(Operation.READ, "mine"));

@@ -19,6 +19,8 @@ import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.GroupLag;
 import io.thalweg.proto.v1.GroupOffsets;
 import io.thalweg.proto.v1.ReportGroupsResponse;
+import io.thalweg.proto.v1.ReportReadersRequest;
+import io.thalweg.proto.v1.ReportReadersResponse;
 import java.util.ArrayList;
 import java.util.Collections;
 import java.util.List;
@@ -170,6 +172,11 @@ final class LagCensusTest {
             var report = ReportGroupsResponse.newBuilder().addShards(broker - 1).setMore(left.size() > groupsPerReport);
             left.stream().limit(groupsPerReport).forEach(name -> report.addGroups(offsets.setGroup(name)));
             return answer(report.build());
+        }
+
+        @Override
+        public CompletableFuture<ReportReadersResponse> readers(ReportReadersRequest request) {
+            throw new AssertionError("only retention asks");
         }
 
         @Override

@@ -18,6 +18,8 @@ import io.thalweg.proto.v1.DescribeStatisticsRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageRequest;
 import io.thalweg.proto.v1.DescribeTopicUsageResponse;
 import io.thalweg.proto.v1.ReportGroupsResponse;
+import io.thalweg.proto.v1.ReportReadersRequest;
+import io.thalweg.proto.v1.ReportReadersResponse;
 import io.thalweg.proto.v1.TopicUsage;
 import java.io.IOException;
 import java.time.Duration;
@@ -171,6 +173,11 @@ final class TopicUsageTest {
         @Override
         public CompletableFuture<ReportGroupsResponse> groups(DescribeLagRequest request) {
             throw new AssertionError("not needed for usage");
+        }
+
+        @Override
+        public CompletableFuture<ReportReadersResponse> readers(ReportReadersRequest request) {
+            throw new AssertionError("only retention asks");
         }
 
         @Override

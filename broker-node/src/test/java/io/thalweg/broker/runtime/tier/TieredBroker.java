@@ -6,10 +6,12 @@ import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.LogStore;
+import io.thalweg.broker.log.ReaderHold;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.log.testing.TestLog;
 import io.thalweg.broker.record.LogId;
 import io.thalweg.broker.runtime.link.MetadataLink;
+import io.thalweg.broker.runtime.retention.ReaderHolds;
 import io.thalweg.broker.runtime.testing.DirectMetadata;
 import io.thalweg.broker.tier.MemoryTierStore;
 import io.thalweg.broker.tier.SegmentSizes;
@@ -66,6 +68,7 @@ final class TieredBroker {
     final DirectMetadata metadata;
     final List<PartitionUid> abandoned = new ArrayList<>();
     final List<Led> partitions = new ArrayList<>();
+    final ReaderHolds holds = new ReaderHolds();
     final TierPass pass;
     final TierSettings settings;
     MetadataLink link;
@@ -294,6 +297,12 @@ final class TieredBroker {
         @Override
         public boolean diskPressure() {
             return pressure;
+        }
+
+        @Override
+        public ReaderHold hold(long expiredEnd) {
+            return holds.inTier(
+                    id, requireNonNull(metadata.image().topic(id.topic())).config(), expiredEnd);
         }
 
         @Override

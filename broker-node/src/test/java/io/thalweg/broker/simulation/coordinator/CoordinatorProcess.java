@@ -114,6 +114,9 @@ public final class CoordinatorProcess {
         quiet = false;
         replicating = false;
         groups.retainOffsets(cluster.offsetsRetention.get().orElse(null));
+        if (cluster.retentionHold != null) {
+            groups.holdRecords(cluster.retentionHold);
+        }
         applier.onLeading(epoch);
         tickLater(epoch);
     }

@@ -39,6 +39,9 @@ public final class SimCluster {
     /** The {@code offsets.retention} of a broker, asked whenever one is elected. */
     public Supplier<Optional<Duration>> offsetsRetention = Optional::empty;
 
+    /** The {@code retention.hold} of all brokers; null for no limit. */
+    public @Nullable Duration retentionHold;
+
     final Set<Enum<?>> reached = new HashSet<>();
 
     private final Set<OpenRequest> requests = new LinkedHashSet<>();

@@ -65,7 +65,7 @@ public final class SimTopics {
         }
     }
 
-    SimTopics(SimClock clock, LongSupplier delay) {
+    public SimTopics(SimClock clock, LongSupplier delay) {
         this.clock = clock;
         this.delay = delay;
         image = WITHOUT_TOPICS;

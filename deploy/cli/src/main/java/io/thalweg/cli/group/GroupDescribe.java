@@ -17,6 +17,7 @@ import io.thalweg.client.api.admin.group.MemberStall;
 import java.util.List;
 import java.util.Locale;
 import java.util.Map;
+import java.util.TreeMap;
 import java.util.TreeSet;
 import java.util.concurrent.Callable;
 import org.jspecify.annotations.Nullable;
@@ -54,7 +55,7 @@ final class GroupDescribe implements Callable<Integer> {
                     ? Map.of()
                     : cluster.await(client.admin().backlog(positions));
             List<GroupLag> lags = GroupLag.of(group, topics, listed);
-            output.print(terminal, () -> json(status, lags), () -> text(status, lags));
+            output.print(terminal, () -> json(status, lags), () -> text(status, lags) + deleted(group, listed));
         }
         return 0;
     }
@@ -139,6 +140,19 @@ final class GroupDescribe implements Callable<Integer> {
                 text.append(advice(group.group(), member, stall));
             }
         }
+        return text.toString();
+    }
+
+    /** The lag omits these records. */
+    private static String deleted(GroupDescription group, Map<TopicPartition, Backlog> listed) {
+        var text = new StringBuilder();
+        new TreeMap<>(group.committed()).forEach((partition, committed) -> {
+            Backlog backlog = listed.get(partition);
+            if (backlog != null && committed.offset() < backlog.listed().logStart()) {
+                text.append("offsets %d to %d of %s expired or were trimmed before the group read them\n"
+                        .formatted(committed.offset(), backlog.listed().logStart() - 1, partition));
+            }
+        });
         return text.toString();
     }
 

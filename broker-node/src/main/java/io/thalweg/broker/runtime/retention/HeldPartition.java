@@ -1,0 +1,90 @@
+package io.thalweg.broker.runtime.retention;
+
+import io.thalweg.broker.runtime.retention.ReaderReport.Floors;
+import io.thalweg.broker.runtime.retention.ReaderReport.Marks;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionId;
+import java.util.List;
+import java.util.Objects;
+import java.util.concurrent.CompletableFuture;
+import java.util.concurrent.Future;
+import org.jspecify.annotations.Nullable;
+
+/** What {@link ReaderHolds} remembers of a led partition. Only the volatile fields are for other threads. */
+final class HeldPartition {
+
+    final PartitionId id;
+    String name = "";
+    List<BrokerId> replicas = List.of();
+
+    /** Null if a coordinator has not responded. */
+    volatile @Nullable Floors floors;
+
+    volatile long maxBytes = Long.MAX_VALUE;
+
+    /** The log start that the last pass has allowed. */
+    volatile long keptFrom = Long.MAX_VALUE;
+
+    long logStart;
+    long trimmedTo;
+
+    /** The end and the size of the expired records that the last pass has kept on disk. */
+    long heldEnd;
+
+    long heldBytes;
+
+    /** The end of the expired segment that the tier keeps, or 0. */
+    long heldInTier;
+
+    private long committed = ReaderReport.NO_READER;
+    private @Nullable CompletableFuture<Long> letters;
+    private long letteredTo;
+
+    HeldPartition(PartitionId id) {
+        this.id = id;
+    }
+
+    Floors floors() {
+        return Objects.requireNonNullElse(floors, Floors.UNKNOWN);
+    }
+
+    /** Returns how many offsets that a group had not read have expired since the last call. */
+    long advance(long start, long deliberateTrim) {
+        long lost = Math.max(0, start - Math.max(committed, Math.max(logStart, deliberateTrim)));
+        logStart = start;
+        trimmedTo = deliberateTrim;
+        return lost;
+    }
+
+    /** If the coordinators are silent, their last report still tells what a deletion costs. */
+    void report(@Nullable Floors reported) {
+        floors = reported;
+        committed = reported == null ? committed : reported.committed();
+    }
+
+    Marks marks() {
+        return new Marks(id, trimmedTo < logStart ? logStart : 0, Math.max(heldEnd, heldInTier));
+    }
+
+    /** Returns the offset below which the queues need no job, and has them give up those below {@code end}. */
+    long releasedByQueues(long end, ReaderHolds.JobEviction eviction) {
+        long unfinished = floors().unfinished();
+        if (end <= unfinished) {
+            letters = null;
+            letteredTo = 0;
+            return unfinished;
+        }
+        CompletableFuture<Long> running = letters;
+        if (running == null || isOver(running)) {
+            running = eviction.evict(id, end);
+            letters = isOver(running) ? null : running;
+        }
+        return Math.max(unfinished, letteredTo);
+    }
+
+    private boolean isOver(CompletableFuture<Long> running) {
+        Future.State state = running.state();
+        letteredTo = state == Future.State.SUCCESS ? running.resultNow() : letteredTo;
+        return state != Future.State.RUNNING;
+    }
+}
