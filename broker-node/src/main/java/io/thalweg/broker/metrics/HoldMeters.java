@@ -13,7 +13,8 @@ public final class HoldMeters {
         Gauge.builder("thalweg.retention.held.bytes", heldBytes::getAsLong)
                 .description("Expired bytes that the partitions led by this broker keep on disk for groups and queues")
                 .register(metrics.meters());
-        FunctionCounter.builder("thalweg.retention.unread.records", lostRecords, LongSupplier::getAsLong)
+        // Micrometer refers to the observed object only weakly.
+FunctionCounter.builder("thalweg.retention.unread.records", metrics, _ -> (double) lostRecords.getAsLong())
                 .description("Records that retention has deleted before a group in use had read them")
                 .register(metrics.meters());
     }
