@@ -14,7 +14,7 @@ public final class HoldMeters {
                 .description("Expired bytes that the partitions led by this broker keep on disk for groups and queues")
                 .register(metrics.meters());
         // Micrometer refers to the observed object only weakly.
-FunctionCounter.builder("thalweg.retention.unread.records", metrics, _ -> (double) lostRecords.getAsLong())
+        FunctionCounter.builder("thalweg.retention.unread.records", metrics, _ -> (double) lostRecords.getAsLong())
                 .description("Records that retention has deleted before a group in use had read them")
                 .register(metrics.meters());
     }

@@ -37,8 +37,7 @@ final class Drivers implements Iterable<Shard> {
         var topics = new TransactionalTopics(term, context.storesTopics);
         transactions.shard().storeWithCommits(topics::onCommit);
         cuts = new CutMarks(term, transactions.shard(), consumers.shard(), topics);
-        expiry =
-                new ExpiryDriver(term, consumers.shard(), retention, () -> context.recoveryEpoch(term.partition()));
+        expiry = new ExpiryDriver(term, consumers.shard(), retention, () -> context.recoveryEpoch(term.partition()));
         // The first owner of a row restores it, and the groups claim every kind that they do not know.
         all = List.of(new CallDriver(calls), topics, groups, transactions, shares, cuts, expiry);
     }
