@@ -128,7 +128,7 @@ final class OffsetFetch {
                 wanted.add(partition);
             }
         }
-        return wanted;
+        return Set.copyOf(wanted);
     }
 
     private static Set<PartitionId> partitions(StableOffsets stored) {
