@@ -123,7 +123,7 @@ public record TierExpiry(
         }
         if (Holes.isHole(segment)) {
             // Fails with the damage. The same root would otherwise be committed in every pass.
-            var unused = parts.index(kept);
+            var _ = parts.index(kept);
         }
         return Holes.after(segment);
     }
