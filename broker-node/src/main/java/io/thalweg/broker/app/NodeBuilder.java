@@ -431,6 +431,7 @@ final class NodeBuilder {
                 onFatal);
         queues.start(timer, metrics);
         runtime.retainJobsOf(queues.jobs()::of, settings.node().eraseAfter());
+        runtime.holds().beforeYield(queues::rescue);
         NodeQueueAdmin.addMeters(sources, queues, statistics.seriesLimit(), metrics);
         NodeQueueAdmin.startUpkeep(sources, queues, timer);
         return assembly.add("queues", queues, queues::close);

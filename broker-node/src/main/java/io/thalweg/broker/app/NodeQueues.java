@@ -33,6 +33,7 @@ import io.thalweg.broker.runtime.share.ShareLeaders;
 import io.thalweg.broker.share.SavedState;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.PartitionId;
 import java.nio.file.Path;
 import java.time.Duration;
 import java.util.List;
@@ -126,6 +127,11 @@ final class NodeQueues implements AutoCloseable {
 
     JobCensus jobs() {
         return jobs;
+    }
+
+    /** As {@link JobCensus#rescue}, for a partition that this broker leads. */
+    CompletableFuture<Long> rescue(PartitionId partition, long endOffset) {
+        return jobs.rescue(partition, endOffset, shares::rescue);
     }
 
     private CompletableFuture<SavedState> storedState(ShareKey key) {

@@ -12,6 +12,8 @@ import org.jspecify.annotations.Nullable;
 
 /** What {@link ReaderHolds} remembers of a led partition. Only the volatile fields are for other threads. */
 final class HeldPartition {
+    /** A hard limit gives queues at least this long to write dead letters, and at most about twice as long. */
+    static final long GRACE_MILLIS = 60_000;
 
     final PartitionId id;
     String name = "";
@@ -39,6 +41,9 @@ final class HeldPartition {
     private long committed = ReaderReport.NO_READER;
     private @Nullable CompletableFuture<Long> letters;
     private long letteredTo;
+    private long graceEnd;
+    private long graceSinceMillis;
+    private long overdueEnd;
 
     HeldPartition(PartitionId id) {
         this.id = id;
@@ -80,6 +85,16 @@ final class HeldPartition {
             letters = isOver(running) ? null : running;
         }
         return Math.max(unfinished, letteredTo);
+    }
+
+    /** Notes that retention waits for the jobs below {@code end}, and returns the offset whose grace period is over. */
+    long overdue(long end, long nowMillis) {
+        if (Math.abs(nowMillis - graceSinceMillis) >= GRACE_MILLIS) {
+            overdueEnd = graceEnd;
+            graceEnd = end;
+            graceSinceMillis = nowMillis;
+        }
+        return overdueEnd;
     }
 
     private boolean isOver(CompletableFuture<Long> running) {

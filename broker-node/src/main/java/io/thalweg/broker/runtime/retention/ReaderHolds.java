@@ -57,6 +57,7 @@ public final class ReaderHolds {
     private volatile Map<PartitionId, HeldPartition> partitions = Map.of();
     private volatile List<String> warnings = List.of();
     private volatile long heldBytes;
+    private volatile long passMillis;
     private volatile CompletableFuture<ReaderReport> pending = CompletableFuture.completedFuture(ReaderReport.UNKNOWN);
 
     /**
@@ -116,6 +117,7 @@ public final class ReaderHolds {
 
     /** Takes the result of {@link #ask}. The budget goes by the sizes that the last pass has found. */
     public void accept(ReaderReport report, long nowMillis) {
+        passMillis = nowMillis;
         Map<BrokerId, List<Long>> sizes = new HashMap<>();
         for (HeldPartition partition : partitions.values()) {
             partition.report(report.floors().get(partition.id));
@@ -163,24 +165,25 @@ public final class ReaderHolds {
         return allowed;
     }
 
-    /** Delays the deletion of unfinished jobs until they are dead letters, unless a disk has no room left. */
+    /**
+     * Delays the deletion of unfinished jobs until they are dead letters, unless a disk has no room left. A hard limit
+     * waits only {@linkplain HeldPartition#overdue briefly}, and not for a silent coordinator.
+     */
     public RetentionWish afterQueues(PartitionId id, TopicConfig config, ScheduledBatches batches, RetentionWish wish) {
         HeldPartition partition = of(id);
-        if (!waits
-                || wish.logStart()
-                        <= Math.max(
-                                partition.floors().unfinished(), wish.basis().logStart())) {
+        long end = wish.logStart();
+        if (end <= Math.max(partition.floors().unfinished(), wish.basis().logStart())) {
             partition.releasedByQueues(0, eviction);
             return wish;
         }
-        RetentionWish hard = wish.keeping(batches.log(), hard(config, batches).logStart());
-        if (hard.logStart() == wish.logStart()) {
+        long hardEnd = waits ? hard(config, batches).logStart() : end;
+        if (partition.floors != null) {
+            hardEnd = Math.min(hardEnd, partition.overdue(end, passMillis));
+        } else if (hardEnd >= end) {
             return wish;
         }
-        long released = partition.releasedByQueues(wish.logStart(), eviction);
-        return partition.maxBytes == 0
-                ? wish
-                : wish.keeping(batches.log(), released).max(hard);
+        long released = partition.releasedByQueues(end, eviction);
+        return partition.maxBytes == 0 ? wish : wish.keeping(batches.log(), Math.max(released, hardEnd));
     }
 
     private static RetentionWish hard(TopicConfig config, ScheduledBatches batches) {
@@ -195,10 +198,14 @@ public final class ReaderHolds {
      */
     public ReaderHold inTier(PartitionId id, TopicConfig config, long expiredEnd) {
         ReaderHold inherited = inheritedLimits(config);
-        if (!waits || !(inherited.ofAge() || inherited.ofSize())) {
-            return ReaderHold.NONE;
-        }
         HeldPartition partition = of(id);
+        if (!waits || !(inherited.ofAge() || inherited.ofSize())) {
+            if (partition.floors == null || expiredEnd == 0) {
+                return ReaderHold.NONE;
+            }
+            long released = partition.releasedByQueues(expiredEnd, eviction);
+            return new ReaderHold(Math.max(released, partition.overdue(expiredEnd, passMillis)), true, true);
+        }
         Floors floors = partition.floors();
         boolean held = expiredEnd > floors.needed();
         partition.heldInTier = held ? expiredEnd : 0;

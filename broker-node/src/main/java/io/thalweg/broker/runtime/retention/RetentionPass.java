@@ -102,11 +102,22 @@ public final class RetentionPass {
                 led.add(new ReaderHolds.Led(
                         partition,
                         each.name().text(),
-                        positions.logStart(),
+                        firstComplete(each, positions.logStart()),
                         each.shortener().deliberateTrim()));
             }
         }
         holds.accept(holds.ask(led, time.earliestMillis()).join(), time.earliestMillis());
+    }
+
+    /** The log start, or the end of the gap after a scheduled job, which Kafka's consumers skip without an error. */
+    private static long firstComplete(HostedPartition partition, long logStart) {
+        try {
+            boolean compacts = partition.config().cleanupPolicy().compacts();
+            return compacts ? logStart : Math.max(logStart, partition.reader().expiredEnd(logStart));
+        } catch (LogDamage damage) {
+            partition.loop().post(turn -> partition.onDamage(turn, damage));
+            return logStart;
+        }
     }
 
     /** @return whether records stay only because the clock is in doubt */

@@ -15,12 +15,15 @@ import java.util.Map;
 import java.util.function.UnaryOperator;
 import java.util.stream.IntStream;
 import org.apache.kafka.clients.admin.Admin;
+import org.apache.kafka.clients.admin.AlterConfigOp;
+import org.apache.kafka.clients.admin.ConfigEntry;
 import org.apache.kafka.clients.admin.OffsetSpec;
 import org.apache.kafka.clients.consumer.ConsumerRecord;
 import org.apache.kafka.clients.consumer.OffsetAndMetadata;
 import org.apache.kafka.clients.consumer.OffsetOutOfRangeException;
 import org.apache.kafka.clients.producer.ProducerRecord;
 import org.apache.kafka.common.TopicPartition;
+import org.apache.kafka.common.config.ConfigResource;
 import org.apache.kafka.common.message.OffsetFetchRequestData;
 import org.apache.kafka.common.message.OffsetFetchRequestData.OffsetFetchRequestTopic;
 import org.apache.kafka.common.message.OffsetFetchResponseData;
@@ -59,8 +62,34 @@ final class KafkaRetentionIT {
             alter(cluster, request -> request.putConfig("retention.ms", "1d"));
             produce(cluster, 5);
             assertContinuesAtTheLogStart(cluster);
+            assertExpiringJobsBecomeDeadLetters(cluster, admin);
         } finally {
             System.clearProperty(PASS_PROPERTY);
+        }
+    }
+
+    private static void assertExpiringJobsBecomeDeadLetters(KafkaCluster cluster, Admin admin) throws Exception {
+        var jobs = new TopicPartition("jobs", 0);
+        var letters = new TopicPartition("jobs.dead", 0);
+        cluster.createTopic(jobs.topic(), 1, Map.of("retention.ms", "1"));
+        cluster.createTopic(letters.topic(), 1, Map.of("errors.deadletterqueue.group.enable", "true"));
+        var topic = new ConfigEntry("errors.deadletterqueue.topic.name", letters.topic());
+        admin.incrementalAlterConfigs(Map.of(
+                        new ConfigResource(ConfigResource.Type.GROUP, "mail"),
+                        List.of(new AlterConfigOp(topic, AlterConfigOp.OpType.SET))))
+                .all()
+                .get();
+        admin.alterShareGroupOffsets("mail", Map.of(jobs, 0L)).all().get();
+
+        try (var producer = cluster.producer();
+                var consumer = cluster.consumer()) {
+            for (int index = 0; index < 20; index++) {
+                var _ = producer.send(new ProducerRecord<>(jobs.topic(), "job " + index));
+            }
+            soon(() -> assertThat(consumer.beginningOffsets(List.of(jobs))).containsEntry(jobs, 20L));
+
+            assertThat(consumer.endOffsets(List.of(letters))).containsEntry(letters, 20L);
+            assertThat(consumer.beginningOffsets(List.of(letters))).containsEntry(letters, 0L);
         }
     }
 

@@ -51,6 +51,7 @@ final class ReaderHoldsTest {
     private TopicConfig config = TopicConfig.DEFAULT;
     private Map<BrokerId, Long> free = Map.of();
     private long batchBytes;
+    private long nowMillis = NOW;
 
     @BeforeEach
     void fill() {
@@ -122,10 +123,21 @@ final class ReaderHoldsTest {
         assertThat(pass(abandoned)).isEqualTo(100);
     }
 
+    @Test
+    void shouldLetAHardLimitWaitOnlyBrieflyForDeadLetters() {
+        config = TopicConfig.parse(Map.of("retention.ms", "1d")).fold(valid -> valid, _ -> config);
+        holds.beforeYield((_, _) -> CompletableFuture.completedFuture(50L));
+        var behind = new Floors(20, NONE, 20);
+        assertThat(pass(behind)).isEqualTo(50);
+
+        nowMillis += HeldPartition.GRACE_MILLIS;
+        assertThat(pass(behind)).isEqualTo(100);
+    }
+
     private long pass(Floors floors) {
-        var _ = holds.ask(List.of(log.led()), NOW);
-        holds.accept(new ReaderReport(Map.of(ID, floors), List.of(), free), NOW);
-        log.expire(holds, config, NOW);
+        var _ = holds.ask(List.of(log.led()), nowMillis);
+        holds.accept(new ReaderReport(Map.of(ID, floors), List.of(), free), nowMillis);
+        log.expire(holds, config, nowMillis);
         return log.start;
     }
 }

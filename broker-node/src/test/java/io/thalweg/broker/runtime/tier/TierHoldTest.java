@@ -69,6 +69,21 @@ final class TierHoldTest {
         assertThat(log.partition().trimmedTo()).isEqualTo(50);
     }
 
+    @Test
+    void shouldLetTheTopicsOwnLimitWaitForDeadLetters() {
+        var letters = new CompletableFuture<Long>();
+        broker.holds.beforeYield((_, end) -> letters.thenApply(_ -> end));
+        report(new Floors(15, NONE, 15));
+
+        broker.alter(Map.of("retention.ms", "1h"));
+        report(new Floors(15, NONE, 15));
+        assertThat(log.partition().trimmedTo()).isEqualTo(10);
+
+        letters.complete(0L);
+        broker.run(20);
+        assertThat(log.partition().trimmedTo()).isEqualTo(50);
+    }
+
     private void report(Floors floors) {
         var led = new ReaderHolds.Led(
                 log.partition(),
