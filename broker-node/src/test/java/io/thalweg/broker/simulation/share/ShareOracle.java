@@ -79,7 +79,7 @@ final class ShareOracle {
         }
 
         History of(long offset) {
-            return records.computeIfAbsent(offset, unused -> new History());
+            return records.computeIfAbsent(offset, _ -> new History());
         }
     }
 
@@ -109,7 +109,7 @@ final class ShareOracle {
     }
 
     private Epoch epoch(long stateEpoch) {
-        return epochs.computeIfAbsent(stateEpoch, unused -> new Epoch(DeadLetterIds.of(key, stateEpoch)));
+        return epochs.computeIfAbsent(stateEpoch, _ -> new Epoch(DeadLetterIds.of(key, stateEpoch)));
     }
 
     private History history(Receipt receipt) {
