@@ -35,7 +35,6 @@ import io.thalweg.broker.rpc.produce.AppendBudget;
 import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.rpc.produce.RewriteQueues;
 import io.thalweg.broker.runtime.BrokerRuntime;
-import io.thalweg.broker.runtime.RuntimeCallbacks;
 import io.thalweg.broker.runtime.RuntimePorts;
 import io.thalweg.broker.runtime.RuntimeSettings;
 import io.thalweg.broker.runtime.loop.LoopClock;
@@ -152,7 +151,7 @@ final class NodeBuilder {
         ProducerIds producerIds = new ProducerIds(self, membership.proposer());
         NodeTransactions transactions = startTransactions(membership, groups, peerChannels, producerIds, timer);
         NodeTiering tiering = new NodeTiering(settings.node(), view, membership.proposer(), threads);
-        BrokerRuntime runtime = startRuntime(membership, peers, events, groups, transactions);
+        BrokerRuntime runtime = startRuntime(membership, peers, events, groups, transactions, timer);
         tiering.start(runtime);
         AppendBudget appends = startAppendBudget(timer);
 
@@ -294,7 +293,8 @@ final class NodeBuilder {
             PeerStreams peers,
             SessionEvents events,
             NodeGroups groups,
-            NodeTransactions transactions) {
+            NodeTransactions transactions,
+            ScheduledExecutorService timer) {
         DiskWatch disk = new DiskWatch(new FreeSpace(settings.node().dataDirectory()));
         threads.timer("disk-space")
                 .scheduleWithFixedDelay(disk::look, DISK_LOOK_MILLIS, DISK_LOOK_MILLIS, TimeUnit.MILLISECONDS);
@@ -312,7 +312,7 @@ final class NodeBuilder {
         RuntimeSettings data = NodeStorage.paced(RuntimeSettings.usual(self, incarnation, processors(), heapBytes()))
                 .withBulkBytesPerSecond(bulkBytesPerSecond())
                 .withCleanerBytesPerSecond(cleanerBytesPerSecond(settings));
-        var callbacks = new RuntimeCallbacks(events::onApplied, events::lease, events::metadataLeader, onFatal);
+        var callbacks = events.runtimeCallbacks(clock, timer);
         BrokerRuntime runtime = BrokerRuntime.start(data, ports, callbacks, storage.recovered());
         MemoryMeters.register(metrics, "producers", runtime::producerBytes, data.producerBytes());
         MemoryMeters.register(metrics, "tails", runtime::tailBytes, data.tailBytesTotal());

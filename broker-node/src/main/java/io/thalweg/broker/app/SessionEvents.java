@@ -2,17 +2,20 @@ package io.thalweg.broker.app;
 
 import io.thalweg.broker.membership.MembershipListener;
 import io.thalweg.broker.membership.MetadataSession;
+import io.thalweg.broker.membership.ProcessClock;
 import io.thalweg.broker.membership.VoterRefusal;
 import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.produce.ProducerIds;
 import io.thalweg.broker.runtime.BrokerRuntime;
+import io.thalweg.broker.runtime.RuntimeCallbacks;
 import io.thalweg.metadata.app.MetadataNode;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.BrokerEpoch;
 import io.thalweg.metadata.model.VoterSet;
 import io.thalweg.proto.v1.ErrorReason;
+import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.function.Consumer;
 import java.util.function.LongSupplier;
@@ -168,6 +171,13 @@ final class SessionEvents implements MembershipListener {
     /** The voter set that the session last delivered. */
     VoterSet voters() {
         return knownVoters;
+    }
+
+    /** What the data plane asks of the session. The timer watches the age of the lease. */
+    RuntimeCallbacks runtimeCallbacks(ProcessClock clock, ScheduledExecutorService timer) {
+        var stale = new StaleAccess(this::lease, () -> view.image().access().mode(), clock.nanos());
+        stale.start(timer);
+        return new RuntimeCallbacks(this::onApplied, this::lease, stale::suspendsReads, this::metadataLeader, onFatal);
     }
 
     long appliedIndex() {

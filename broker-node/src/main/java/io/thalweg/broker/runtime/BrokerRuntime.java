@@ -157,7 +157,13 @@ public final class BrokerRuntime implements AutoCloseable {
                 callbacks.appliedImageIndex());
         CleaningRequests cleanings = new CleaningRequests(() -> wakeCleaner(onFatal));
         access = new RuntimeAccess(
-                hosting.partitions(), watchers, ports.disk(), cleanings::request, leaseWaiters(callbacks), watch());
+                hosting.partitions(),
+                watchers,
+                ports.disk(),
+                cleanings::request,
+                leaseWaiters(callbacks),
+                watch(),
+                callbacks.readsSuspended());
         cleaner = new Cleaner(
                 hosting.partitions(),
                 settings.cleaner(),

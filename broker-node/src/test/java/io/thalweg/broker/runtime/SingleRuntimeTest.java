@@ -11,6 +11,7 @@ import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.Appended;
+import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.runtime.access.CommittedBatches;
 import io.thalweg.broker.runtime.access.Outcome;
@@ -163,6 +164,23 @@ final class SingleRuntimeTest {
             assertThat(appends.stream().map(result -> join(result).baseOffset()))
                     .isSorted();
             assertThat(committed(broker.access(), PARTITION, 0)).hasSize(5);
+        }
+    }
+
+    @Test
+    void shouldServeNoRecordsWhileItsAclsMayBeOutdated() {
+        try (LocalBroker broker = LocalBroker.start(1, new MemoryLogStore(), BrokerEpoch.NONE, metadata)) {
+            createTopic("orders", false);
+            awaitLeading(broker);
+            broker.suspendReads(true);
+            join(append(broker.access(), PARTITION, Acks.ALL, "secret"));
+
+            assertThat(broker.access()
+                            .read(PARTITION, 0, OptionalLong.empty(), 1_000, ByteBuffer::allocate, ReadMode.COMMITTED))
+                    .isEqualTo(new Outcome.Refused<>(new Refusal.ByReplica(new Rejection.LeaseExpired())));
+
+            broker.suspendReads(false);
+            assertThat(committed(broker.access(), PARTITION, 0)).hasSize(1);
         }
     }
 

@@ -38,6 +38,7 @@ import java.util.List;
 import java.util.OptionalLong;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.CompletionStage;
+import java.util.function.BooleanSupplier;
 import java.util.function.IntFunction;
 import org.jspecify.annotations.Nullable;
 
@@ -49,6 +50,7 @@ public final class RuntimeAccess implements PartitionAccess {
     private final CleaningRequester cleanings;
     private final LeaseWaiters lease;
     private final CopyWatch copies;
+    private final BooleanSupplier readsSuspended;
     private volatile boolean closed;
 
     /** Passes {@link #requestCleaning} on to the cleaner. */
@@ -63,7 +65,9 @@ public final class RuntimeAccess implements PartitionAccess {
             DiskSpace disk,
             CleaningRequester cleanings,
             LeaseWaiters lease,
-            CopyWatch copies) {
+            CopyWatch copies,
+            BooleanSupplier readsSuspended) {
+        this.readsSuspended = readsSuspended;
         this.copies = copies;
         this.lease = lease;
         this.cleanings = cleanings;
@@ -119,6 +123,9 @@ public final class RuntimeAccess implements PartitionAccess {
         if (found == null) {
             return new Outcome.Refused<>(notHosted(partition));
         }
+        if (readsSuspended.getAsBoolean()) {
+            return new Outcome.Refused<>(new Refusal.ByReplica(new Rejection.LeaseExpired()));
+        }
         PartitionReader reader = found.reader();
         boolean asFollower = mode.allowsFollower() && !reader.isLeading();
         if (asFollower && !admitsAsFollower(found)) {
@@ -140,7 +147,9 @@ public final class RuntimeAccess implements PartitionAccess {
     public @Nullable CommittedFiles openFiles(
             PartitionId partition, long offset, OptionalLong positionEpoch, int maxBytes, ReadMode mode) {
         HostedPartition found = hosted.forReader(partition);
-        if (found == null || (mode.allowsFollower() && !found.reader().isLeading() && !admitsAsFollower(found))) {
+        if (found == null
+                || readsSuspended.getAsBoolean()
+                || (mode.allowsFollower() && !found.reader().isLeading() && !admitsAsFollower(found))) {
             return null;
         }
         try {

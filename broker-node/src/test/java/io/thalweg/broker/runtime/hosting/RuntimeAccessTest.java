@@ -27,7 +27,8 @@ final class RuntimeAccessTest {
             DiskSpace.UNLIMITED,
             (partition, logEnd) -> false,
             new LeaseWaiters(() -> LeaseState.HELD, task -> {}),
-            new CopyWatch(List::of, RuntimeListener.NONE, () -> 0));
+            new CopyWatch(List::of, RuntimeListener.NONE, () -> 0),
+            () -> false);
 
     @Test
     void shouldNotBeReadyBeforeTheFirstImage() {

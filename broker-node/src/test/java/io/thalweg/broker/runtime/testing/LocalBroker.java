@@ -63,6 +63,7 @@ public final class LocalBroker implements AutoCloseable {
     private final int port;
     private final FillingDisk disk = new FillingDisk();
     private volatile LeaseState lease = LeaseState.HELD;
+    private volatile boolean readsSuspended;
     private final AtomicLong skippedNanos = new AtomicLong();
     private final AtomicLong appliedImage = new AtomicLong();
     private final AtomicReference<@Nullable Throwable> fatal = new AtomicReference<>();
@@ -106,7 +107,7 @@ public final class LocalBroker implements AutoCloseable {
                         new LoopClock(beginning.wallMillis(), () -> System.nanoTime() + skippedNanos.get()),
                         appliers,
                         (enlistment, responses) -> coordinators.enlist(enlistment, responses)),
-                new RuntimeCallbacks(appliedImage::set, () -> lease, () -> 0, fatal::set),
+                new RuntimeCallbacks(appliedImage::set, () -> lease, () -> readsSuspended, () -> 0, fatal::set),
                 store.recover());
         TreeMap<String, Endpoint> listeners = new TreeMap<>();
         listeners.put(PeerSettings.LISTENER, new Endpoint("127.0.0.1", port));
@@ -273,6 +274,10 @@ public final class LocalBroker implements AutoCloseable {
     /** Says whether the broker's lease holds from now on; it does at first. */
     public void leased(boolean held) {
         lease(held ? LeaseState.HELD : LeaseState.NONE);
+    }
+
+    public void suspendReads(boolean suspended) {
+        readsSuspended = suspended;
     }
 
     public void lease(LeaseState state) {
