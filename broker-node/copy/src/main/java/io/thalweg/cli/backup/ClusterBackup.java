@@ -111,11 +111,7 @@ public final class ClusterBackup {
         if (previous != null) {
             noteOmissions(previous, included, withAccess);
         }
-        // A concurrent pruning spares only the files of the newest backup.
-        List<Manifest.SchemaFile> reusable =
-                previous != null && !full && previous.id().equals(Collections.max(before))
-                        ? previous.schemas()
-                        : List.of();
+        List<Manifest.SchemaFile> reusable = full ? List.of() : reusableSchemas(previous, before);
         var defaults = new TopicDefaults(TargetDefaults.read(admin).stored());
         Backups.Inventory inventory = backups.inventory();
         var bytes = new AtomicLong();
@@ -152,6 +148,11 @@ public final class ClusterBackup {
             cluster.requireComplete(id);
         }
         return requireNonNull(made.get());
+    }
+
+    /** A concurrent pruning spares only the files of the newest backup. */
+    private static List<Manifest.SchemaFile> reusableSchemas(@Nullable Manifest last, List<String> ids) {
+        return last != null && last.id().equals(Collections.max(ids)) ? last.schemas() : List.of();
     }
 
     private List<Manifest.SchemaFile> copySchemas(String id, List<Manifest.SchemaFile> earlier) {
