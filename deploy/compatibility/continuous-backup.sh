@@ -30,6 +30,8 @@ check_cuts_after_rollback() {
 # Runs on another cluster, of this build.
 check_restored_cuts() {
   cp -R "$work/stored-bucket" "$work/bucket-of-both"
+  # A renamed copy needs the deny ACL of accounts.
+  quietly new acl deny ann --operation read --topic cut- --prefix
   check_cut_restore new old before
   check_cut_restore new both last-cut
   passed "this build restores cuts of the release, from before the upgrade and after the rollback"
