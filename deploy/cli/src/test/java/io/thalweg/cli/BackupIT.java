@@ -315,6 +315,7 @@ final class BackupIT {
         fresh.run("backup restore --topic table", other).ended(3, "such as table;", "--id");
         CommandRun.of("backup", "prune", other.toString(), "--keep", "2")
                 .ended(0, "keeps the last copy", "such as table, temporary");
+        fresh.run("backup restore --prefix last- --id " + first, other).ended(3, "pruning has reduced", "--topic");
         fresh.run("backup restore --topic table --prefix last- --id " + first, other)
                 .ended(0);
         CommandRun.of("backup", "prune", other.toString(), "--keep", "2", "--forget-topic", "table,temporary")

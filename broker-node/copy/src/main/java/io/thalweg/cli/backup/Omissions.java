@@ -87,7 +87,7 @@ public final class Omissions {
                     + manifest.topics().size()
                     + " topics until " + copy.until().truncatedTo(ChronoUnit.SECONDS) + ", such as "
                     + names(new TreeSet<>(manifest.topicNames()))
-                    + "; restore them with --id, or remove them with --forget-topic");
+                    + "; restore them with --id and --topic, or remove them with --forget-topic");
         }
         if (!pruning.forgotten().isEmpty()) {
             notes.add("this removes the last copy of " + pruning.forgotten().size() + " topics, such as "

@@ -316,6 +316,11 @@ final class BackupRestore implements Callable<Integer> {
     /** Restoring no topic must not look like a success, unless the backup consists of users, ACLs or schemas only. */
     private void requireContent(RestoreSource source, Manifest selected, @Nullable ExportedAccess access) {
         Manifest whole = source.manifest();
+        if (whole.reducedAt() != null && topics.named().isEmpty()) {
+            throw nothingSelected(
+                    "pruning has reduced backup " + whole.id() + " to the topics that no later backup contains",
+                    "select them with --topic, such as --topic '*', or restore a complete backup from `thalweg backup list`");
+        }
         if (!selected.topics().isEmpty()) {
             return;
         }
