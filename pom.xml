@@ -61,11 +61,12 @@
         this-escape reports each constructor that passes `this` to a part of the object
     -->
     <thalweg.lint>-Xlint:all,-processing,-serial,-classfile,-this-escape</thalweg.lint>
+    <thalweg.lint.fatal>true</thalweg.lint.fatal>
     <thalweg.doclint>none</thalweg.doclint>
     <thalweg.flatten>resolveCiFriendliesOnly</thalweg.flatten>
     <!-- A regular expression for the paths that Error Prone leaves out. -->
     <thalweg.errorprone.excluded>none</thalweg.errorprone.excluded>
-    <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:${thalweg.errorprone.excluded} ${thalweg.errorprone.choice} ${thalweg.nullaway}</thalweg.errorprone.checks>
+    <thalweg.errorprone.checks>-XepDisableWarningsInGeneratedCode -XepExcludedPaths:${thalweg.errorprone.excluded} ${thalweg.errorprone.choice} ${thalweg.errorprone.recent} ${thalweg.nullaway}</thalweg.errorprone.checks>
     <!--
       Every Error Prone warning is an error as well, but for:
         StringSplitter           its fix needs Guava
@@ -75,6 +76,8 @@
         AddressSelection         a host name that means several addresses is for the resolver of gRPC to handle
     -->
     <thalweg.errorprone.choice>-Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:AddressSelection:OFF</thalweg.errorprone.choice>
+    <!-- Checks that are newer than much of the code. The gate applies them to the changed lines. -->
+    <thalweg.errorprone.recent>-Xep:UnnamedVariable:OFF</thalweg.errorprone.recent>
     <thalweg.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.thalweg -XepOpt:NullAway:UnannotatedSubPackages=io.thalweg.proto -XepOpt:NullAway:HandleTestAssertionLibraries=true</thalweg.nullaway>
 
     <!-- Options of the virtual machine that runs the tests. Most end before the optimizing compiler would pay. -->
@@ -1065,7 +1068,7 @@
               <groupId>org.apache.maven.plugins</groupId>
               <artifactId>maven-compiler-plugin</artifactId>
               <configuration>
-                <failOnWarning>true</failOnWarning>
+                <failOnWarning>${thalweg.lint.fatal}</failOnWarning>
                 <compilerArgs combine.children="append">
                   <arg>${thalweg.lint}</arg>
                   <arg>-XDcompilePolicy=simple</arg>

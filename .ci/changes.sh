@@ -47,3 +47,23 @@ dependent_sources() {
   classes=$(changed_files '*/src/main/*.java' | sed 's|.*/||; s|\.java$||')
   [ -z "$classes" ] || git grep -lwF --untracked -f - -- '*/src/main/*.java' <<<"$classes" || true
 }
+
+# Prints FILE:LINE for each new or changed line of Java.
+changed_lines() {
+  git diff -U0 --find-renames --no-prefix "$base" -- '*.java' | awk '
+    /^\+\+\+ / { file = $2 }
+    /^@@ / { count = split(substr($3, 2), at, ",") > 1 ? at[2] : 1; while (count--) print file ":" at[1] + count }'
+  git ls-files -z --others --exclude-standard -- '*.java' | xargs -0r awk '{ print FILENAME ":" FNR }'
+}
+
+# Fails for each warning of the compiler, except those that the pom's recent checks report for unchanged lines.
+reject_warnings() { # MAVEN_OUTPUT
+  awk -v root="$(pwd -P)/" -v recent="$(grep '<thalweg.errorprone.recent>' pom.xml)" '
+    FILENAME != ARGV[2] { changed[root $0]; next }
+    sub(/^\[WARNING\] /, "") && match($0, /\.java:\[[0-9]+/) {
+      place = substr($0, 1, RSTART + 5) substr($0, RSTART + 7, RLENGTH - 7)
+      check = match($0, /\] \[[A-Za-z]+\]/) ? substr($0, RSTART + 3, RLENGTH - 4) : ""
+      if (place in changed || !index(recent, "-Xep:" check ":")) { print "lint: " $0; found = 1 }
+    }
+    END { exit found }' <(changed_lines) "$1"
+}
