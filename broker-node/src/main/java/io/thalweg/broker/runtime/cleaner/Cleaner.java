@@ -284,7 +284,11 @@ public final class Cleaner {
                 settings,
                 time.earliestMillis(),
                 time.latestAppendMillis(),
-                jobs.holds().tombstonesFrom(partition.name().id(), partition.config()));
+                jobs.holds()
+                        .tombstonesFrom(
+                                partition.name().id(),
+                                partition.config(),
+                                partition.reader().sizeBytes()));
     }
 
     private boolean isDiskTight(HostedPartition hostedPartition) {

@@ -24,7 +24,7 @@ final class HeldPartition {
 
     volatile long maxBytes = Long.MAX_VALUE;
 
-    /** The log start that the last pass has allowed. */
+    /** The highest log start that the readers allow, as of the last pass. */
     volatile long keptFrom = Long.MAX_VALUE;
 
     long logStart;

@@ -49,6 +49,9 @@ public final class ReaderHolds {
 
     private static final Logger LOG = LoggerFactory.getLogger(ReaderHolds.class);
 
+    /** A log with held tombstones may take half of the free space, because it can double before it is cleaned. */
+    private static final int BUDGET_PER_COPIED_BYTE = 4;
+
     private final HoldWarnings findings = new HoldWarnings();
     private final AtomicLong lostRecords = new AtomicLong();
     private volatile ReaderReport.@Nullable Source source;
@@ -144,9 +147,10 @@ public final class ReaderHolds {
         LogicalLog log = batches.log();
         RetentionWish expired = batches.expired();
         HeldPartition partition = of(id);
-        partition.keptFrom = Long.MAX_VALUE;
         RetentionWish allowed = waits ? expired.keeping(log, partition.floors().needed()) : expired;
         if (allowed.logStart() == expired.logStart()) {
+            // More records may have expired when a cleaning begins.
+            partition.keptFrom = waits ? Math.max(partition.floors().needed(), expired.logStart()) : Long.MAX_VALUE;
             return expired;
         }
         allowed = allowed.max(hard(config, batches));
@@ -215,15 +219,18 @@ public final class ReaderHolds {
         return new ReaderHold(Math.min(floors.needed(), released), inherited.ofAge(), inherited.ofSize());
     }
 
-    /** The offset from which a cleaning keeps tombstones, however old they are. Thread-safe. */
-    public long tombstonesFrom(PartitionId id, TopicConfig config) {
+    /**
+     * The offset from which a cleaning keeps tombstones, however old they are. Only a copy of the log removes them, so
+     * the hold ends while the disks still have room for one. Thread-safe.
+     */
+    public long tombstonesFrom(PartitionId id, TopicConfig config, long logBytes) {
         HeldPartition partition = of(id);
-        return waits && InheritedLimits.ofTombstones(config) && partition.maxBytes > 0
+        return waits && InheritedLimits.ofTombstones(config) && logBytes < partition.maxBytes / BUDGET_PER_COPIED_BYTE
                 ? partition.floors().needed()
                 : Long.MAX_VALUE;
     }
 
-    /** The offset from which the last pass has kept expired records for readers. Thread-safe. */
+    /** The offset from which readers hold expired records, as of the last pass. Thread-safe. */
     long keptFrom(PartitionId id) {
         return of(id).keptFrom;
     }

@@ -86,7 +86,7 @@ final class ReaderHoldsTest {
         holds.connect(_ -> new CompletableFuture<>(), false);
 
         assertThat(pass(new Floors(15, 15, 15))).isEqualTo(100);
-        assertThat(holds.tombstonesFrom(ID, config)).isEqualTo(NONE);
+        assertThat(holds.tombstonesFrom(ID, config, 0)).isEqualTo(NONE);
     }
 
     @Test
@@ -94,11 +94,31 @@ final class ReaderHoldsTest {
         free = Map.of(LEADER, Long.MAX_VALUE, FOLLOWER, HoldBudget.RESERVE_BYTES + 2 * batchBytes);
         assertThat(pass(new Floors(0, 0, NONE))).isEqualTo(60);
         assertThat(pass(new Floors(0, 0, NONE))).isEqualTo(60);
-        assertThat(holds.tombstonesFrom(ID, config)).isZero();
+        assertThat(holds.tombstonesFrom(ID, config, 0)).isZero();
 
         free = Map.of(FOLLOWER, HoldBudget.RESERVE_BYTES);
         assertThat(pass(new Floors(0, 0, NONE))).isEqualTo(100);
-        assertThat(holds.tombstonesFrom(ID, config)).isEqualTo(NONE);
+        assertThat(holds.tombstonesFrom(ID, config, 0)).isEqualTo(NONE);
+    }
+
+    @Test
+    void shouldReleaseTombstonesWhileACleaningStillHasRoom() {
+        free = Map.of(LEADER, HoldBudget.RESERVE_BYTES + (10L << 30));
+        pass(new Floors(5, 5, NONE));
+
+        assertThat(holds.tombstonesFrom(ID, config, 4L << 30)).isEqualTo(5);
+        assertThat(holds.tombstonesFrom(ID, config, 6L << 30)).isEqualTo(NONE);
+    }
+
+    @Test
+    void shouldHoldTheRecordsThatExpireBetweenAPassAndACleaning() {
+        log.append(10, NOW);
+
+        assertThat(pass(new Floors(100, 100, NONE))).isEqualTo(100);
+        assertThat(holds.keptFrom(ID)).isEqualTo(100);
+
+        pass(Floors.NONE);
+        assertThat(holds.keptFrom(ID)).isEqualTo(NONE);
     }
 
     @Test
