@@ -10,14 +10,22 @@ import java.util.List;
  * @param cleanedTo below it each key has one record; from it on the records were copied as they were
  * @param cleanedMillis when the cleaning ended
  * @param parts in offset order
+ * @param expiredEnd the offset after the last record that a {@link JobCleaning} has removed, 0 if there is none, or
+ *     {@link #UNKNOWN}. It is an optional last field, which 0.6.0 neither writes nor reads
  */
-record Directory(long cleanedTo, long cleanedMillis, TombstoneAges tombstones, List<Part> parts) {
+record Directory(long cleanedTo, long cleanedMillis, TombstoneAges tombstones, List<Part> parts, long expiredEnd) {
+
+    static final long UNKNOWN = -1;
 
     /** That of a log without a clean section. */
     static final Directory EMPTY = new Directory(0, 0, TombstoneAges.NONE, List.of());
 
     Directory {
         parts = List.copyOf(parts);
+    }
+
+    Directory(long cleanedTo, long cleanedMillis, TombstoneAges tombstones, List<Part> parts) {
+        this(cleanedTo, cleanedMillis, tombstones, parts, UNKNOWN);
     }
 
     /** The parts that reach above an offset. */
@@ -41,7 +49,10 @@ record Directory(long cleanedTo, long cleanedMillis, TombstoneAges tombstones, L
     }
 
     int encodedBytes() {
-        return 2 * Long.BYTES + tombstones.bytes() + Integer.BYTES + parts.size() * Part.BYTES;
+        return (expiredEnd == UNKNOWN ? 2 : 3) * Long.BYTES
+                + tombstones.bytes()
+                + Integer.BYTES
+                + parts.size() * Part.BYTES;
     }
 
     void write(ByteBuffer target) {
@@ -49,6 +60,9 @@ record Directory(long cleanedTo, long cleanedMillis, TombstoneAges tombstones, L
         tombstones.write(target);
         target.putInt(parts.size());
         parts.forEach(part -> part.write(target));
+        if (expiredEnd != UNKNOWN) {
+            target.putLong(expiredEnd);
+        }
     }
 
     static Directory read(ByteBuffer source) {
@@ -59,6 +73,7 @@ record Directory(long cleanedTo, long cleanedMillis, TombstoneAges tombstones, L
         for (int left = source.getInt(); left > 0; left--) {
             parts.add(Part.read(source));
         }
-        return new Directory(cleanedTo, cleanedMillis, tombstones, parts);
+        long expiredEnd = source.hasRemaining() ? source.getLong() : UNKNOWN;
+        return new Directory(cleanedTo, cleanedMillis, tombstones, parts, expiredEnd);
     }
 }

@@ -28,6 +28,7 @@ public final class JobCleaning {
     private final long cut;
     private final long[] awaitedBatches;
     private boolean followsScheduled;
+    private long expiredEnd;
 
     /** @param erases whether to pass the earlier copies too, which means copying the unexpired records before them */
     public JobCleaning(
@@ -39,6 +40,7 @@ public final class JobCleaning {
         this.scan = new LogScan(leader, batches.log());
         this.cut = erases ? batches.erasureCut() : batches.cut();
         this.awaitedBatches = batches.awaitedBatches(jobs);
+        this.expiredEnd = batches.log().expiredEnd(batches.log().layout().logStart());
     }
 
     /** Only if {@link ScheduledBatches#isCleaningDue} or {@link ScheduledBatches#isErasureDue}. */
@@ -60,7 +62,8 @@ public final class JobCleaning {
         for (long offset : leader.committedParts()) {
             parts.add(written.get(parts.size()).at(offset));
         }
-        var directory = new Directory(before.cleanedTo(), leader.latestMillis(), before.tombstones(), parts);
+        var directory =
+                new Directory(before.cleanedTo(), leader.latestMillis(), before.tombstones(), parts, expiredEnd);
         leader.close(log.layout().cleanSection(), start -> CleanSection.closing(seed, start, cut, directory));
     }
 
@@ -83,6 +86,7 @@ public final class JobCleaning {
                 (scheduled && !followsScheduled) || Arrays.binarySearch(awaitedBatches, batch.baseOffset()) >= 0;
         followsScheduled |= scheduled;
         if (!awaited && !last && !isNeeded(scheduled, batch.baseOffset(), batch.nextOffset())) {
+            expiredEnd = Math.max(expiredEnd, batch.nextOffset());
             return;
         }
         if (!BatchFilter.isReadable(batch)) {
@@ -97,6 +101,7 @@ public final class JobCleaning {
                         || (last && index == batch.recordCount() - 1)
                         || isNeeded(scheduled, walk.offset(), walk.offset() + 1);
                 survivors.set(index, stays && walk.offset() >= scan.logStart());
+                expiredEnd = stays ? expiredEnd : Math.max(expiredEnd, walk.offset() + 1);
             }
         }
         if (survivors.cardinality() == batch.recordCount()) {

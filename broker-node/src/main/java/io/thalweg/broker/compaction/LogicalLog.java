@@ -111,9 +111,14 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
      */
     public long expiredEnd(long offset) {
         CleanSection section = layout.cleanSection();
-        return section != null && offset < section.recordsEnd() && directory().cleanedTo() <= layout.logStart()
-                ? section.recordsEnd()
-                : 0;
+        if (section == null || offset >= section.recordsEnd()) {
+            return 0;
+        }
+        Directory directory = directory();
+        if (directory.expiredEnd() == Directory.UNKNOWN) {
+            return directory.cleanedTo() <= layout.logStart() ? section.recordsEnd() : 0;
+        }
+        return offset < directory.expiredEnd() ? directory.expiredEnd() : 0;
     }
 
     /** Records of the clean section from an offset on. Of a batch that the offset is inside, at most one an offset. */

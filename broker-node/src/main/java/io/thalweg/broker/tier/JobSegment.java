@@ -39,10 +39,16 @@ public final class JobSegment {
     private long startOffset = -1;
     private long keptBytes;
     private long maxCreateMillis = Long.MIN_VALUE;
+    private @Nullable Range range;
     private volatile Predicate<RecordBatch> abortedInLastRead = batch -> false;
 
     /** One kept block, or removed records that end in this segment. */
     private record Piece(TierSegment segment, @Nullable StoredBatches kept) {}
+
+    /**
+     * The segments to replace. They end with a removed block, because every reader below their end is told of a loss.
+     */
+    private record Range(TierSegment last, long keptBytes, long maxCreateMillis) {}
 
     public JobSegment(TierExpiry expiry, TierParts parts, BatchSeed seed) {
         this.expiry = expiry;
@@ -64,20 +70,23 @@ public final class JobSegment {
                                 && !Holes.isHole(segment)
                                 && expiry.isPastLimits(segment)
                                 && add(segment));
-        if (pieces.isEmpty()) {
+        Range replaced = range;
+        if (replaced == null) {
             return null;
         }
-        TierSegment last = pieces.lastEntry().getValue().segment();
+        TierSegment last = replaced.last();
+        // The last gap may have grown into a later segment.
+        pieces.put(last.nextOffset(), new Piece(last, null));
         long bytes =
                 last.totals().bytesEnd() - Objects.requireNonNull(root.first()).bytesBefore();
-        if (bytes - keptBytes < Math.max(minBytes, keptBytes)) {
+        if (bytes - replaced.keptBytes() < Math.max(minBytes, replaced.keptBytes())) {
             return null;
         }
         SegmentProducers producers = SegmentProducers.startingAt(last.nextOffset());
         var scan = new SegmentScan(
                 (from, end, maxBytes, memory) -> read(from), batch -> abortedInLastRead.test(batch), producers);
         scan.read(startOffset, last.nextOffset(), 0, Integer.MAX_VALUE);
-        scan.follow(maxCreateMillis);
+        scan.follow(replaced.maxCreateMillis());
         // The kept batches have outdated sequences.
         producers.table().expire(Long.MAX_VALUE);
         return scan.finish(
@@ -123,6 +132,9 @@ public final class JobSegment {
             pieces.pollLastEntry();
         }
         pieces.put(endOffset, new Piece(segment, null));
+        if (endOffset == segment.nextOffset()) {
+            range = new Range(segment, keptBytes, maxCreateMillis);
+        }
     }
 
     private LogSlice read(long offset) {

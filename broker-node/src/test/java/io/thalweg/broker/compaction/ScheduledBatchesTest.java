@@ -68,8 +68,32 @@ final class ScheduledBatchesTest {
         partition.clean(expiredFor(1), jobs(3L));
 
         assertThat(offsetsFrom(4)).containsExactly(6L);
-        assertThat(partition.log().expiredEnd(4)).isEqualTo(7);
+        assertThat(partition.log().expiredEnd(4)).isEqualTo(6);
+        assertThat(partition.log().expiredEnd(6)).isZero();
+    }
+
+    @Test
+    void shouldNotTakeTheRecordsThatAnErasureCopiesForExpired() {
+        appendDueIn(0);
+        partition.clean(expiringBelow(6), jobs(3L));
+        partition.release();
+        long last = appendDueIn(0);
+        partition.trim(4);
+
+        partition.erase(expiringBelow(5), jobs());
+        partition.release();
+
+        assertThat(partition.log().layout().isInCleanSection(7)).isTrue();
+        assertThat(offsetsFrom(0)).containsExactly(5L, 6L, 7L, last);
+        assertThat(partition.log().expiredEnd(4)).as("offset 4 has expired").isEqualTo(5);
+        assertThat(partition.log().expiredEnd(5)).isZero();
         assertThat(partition.log().expiredEnd(7)).isZero();
+    }
+
+    /** All records are too old, but a group holds those from this offset on. */
+    private ScheduledBatches expiringBelow(long offset) {
+        ScheduledBatches all = expiredFor(1);
+        return new ScheduledBatches(all.log(), all.limits(), all.expired().keeping(all.log(), offset));
     }
 
     @Test
@@ -219,6 +243,7 @@ final class ScheduledBatchesTest {
             open.removeIf(job -> (job > 3 || erases) && random.nextInt(20) == 0);
             open.add(offset);
             partition.retain(expiring(limits).keep(jobs));
+            List<Long> before = offsetsFrom(0);
             List<Long> unexpired = offsetsFrom(expiring(limits).expired().logStart());
             try {
                 if (erases && isErasureDue(limits, 0)) {
@@ -231,6 +256,13 @@ final class ScheduledBatchesTest {
             }
             partition.release();
 
+            var removed = new TreeSet<>(before);
+            offsetsFrom(0).forEach(removed::remove);
+            if (!removed.isEmpty() && removed.last() >= partition.log().layout().logStart()) {
+                assertThat(partition.log().expiredEnd(removed.last())).isGreaterThan(removed.last());
+            }
+            unexpired.forEach(
+                    each -> assertThat(partition.log().expiredEnd(each)).isZero());
             assertThat(partition.readAll())
                     .map(ModelPartition.Read::offset)
                     .containsAll(open)

@@ -7,6 +7,7 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
 import io.thalweg.broker.tier.CatalogHistory;
 import io.thalweg.broker.tier.MemoryTierStore;
+import io.thalweg.broker.tier.TierExpiry;
 import io.thalweg.broker.tier.TierReplay;
 import java.time.Duration;
 import java.util.ArrayList;
@@ -139,6 +140,24 @@ final class TieredJobsTest {
         open.clear();
         settle(5, Duration.ofMinutes(1));
         assertThat(readable()).doesNotContain(3L);
+    }
+
+    @Test
+    void shouldNotReportALossToAReaderAfterTheLastRemovedRecord() {
+        startQueue();
+        open.addAll(List.of(3L, 89L));
+        appendWithJob(89);
+        cluster.log.appendJob(Duration.ofDays(30).toMillis());
+        cluster.log.append(10);
+        cluster.broker.alter(Map.of("retention.bytes", "1"));
+
+        settle(5, Duration.ofMinutes(1));
+
+        long end = TierExpiry.mergedEnd(cluster.log.root());
+        assertThat(readable())
+                .containsAll(open)
+                .containsAll(LongStream.range(end, 100).boxed().toList())
+                .doesNotContain(end - 1);
     }
 
     private void startQueue() {
