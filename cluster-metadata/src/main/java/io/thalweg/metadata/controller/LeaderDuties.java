@@ -9,6 +9,7 @@ import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.BrokerState;
 import io.thalweg.metadata.model.Tombstone;
 import java.util.ArrayList;
+import java.util.Comparator;
 import java.util.HashSet;
 import java.util.List;
 import java.util.Set;
@@ -26,6 +27,12 @@ public final class LeaderDuties {
 
     /** Log entries between two digests. */
     static final long DIGEST_GAP = 4_096;
+
+    /**
+     * A tombstone stays until the topics deleted after it had this many partitions. Its name keeps Kafka's clients from
+     * recreating the topic automatically.
+     */
+    static final int REMEMBERED_PARTITIONS = 10_000;
 
     private final long sessionMillis;
     private final long searchMillis;
@@ -110,13 +117,13 @@ public final class LeaderDuties {
         List<Broker> timedOut = fence(image, nowMillis, due);
         demotions.due(image, timedOut, starved, nowMillis, due);
         activate(image, nowMillis, due);
-        forget(image, due);
         if (confirmed != null && confirmed.imageIndex() - lastDigestIndex >= DIGEST_GAP) {
             lastDigestIndex = confirmed.imageIndex();
             due.add(confirmed);
         }
         if (nowMillis >= nextTickMillis) {
             nextTickMillis = nowMillis + tickMillis;
+            forget(image, due);
             due.add(new Command.Tick(wallMillis, positions(), extendedLeases(image, nowMillis)));
         }
         return due;
@@ -211,12 +218,17 @@ public final class LeaderDuties {
     }
 
     private void forget(ClusterImage image, List<Command> due) {
-        for (Tombstone tombstone : image.tombstones()) {
-            boolean confirmed = tombstone.unconfirmed().stream()
-                    .allMatch(broker -> confirmed(image.broker(broker), tombstone.deletedIndex()));
-            if (confirmed) {
+        List<Tombstone> newestFirst = image.tombstones().stream()
+                .sorted(Comparator.comparingLong(Tombstone::deletedIndex).reversed())
+                .toList();
+        long newerPartitions = 0;
+        for (Tombstone tombstone : newestFirst) {
+            if (newerPartitions >= REMEMBERED_PARTITIONS
+                    && tombstone.unconfirmed().stream()
+                            .allMatch(broker -> confirmed(image.broker(broker), tombstone.deletedIndex()))) {
                 due.add(new Command.ForgetTopic(tombstone.topic()));
             }
+            newerPartitions += tombstone.partitions().size();
         }
     }
 

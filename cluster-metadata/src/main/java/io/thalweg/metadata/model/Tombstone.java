@@ -6,7 +6,7 @@ import java.util.List;
  * A deleted topic: the positive evidence without which no broker deletes data.
  *
  * @param deletedIndex log index of the deletion
- * @param unconfirmed brokers that had a replica; the tombstone is forgotten once each has acted on {@code deletedIndex}
+ * @param unconfirmed brokers that had a replica; each must act on {@code deletedIndex} before the tombstone can go
  */
 public record Tombstone(
         TopicId topic, String name, long deletedIndex, List<PartitionUid> partitions, List<BrokerId> unconfirmed) {

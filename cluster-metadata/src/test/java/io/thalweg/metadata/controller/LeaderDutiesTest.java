@@ -10,8 +10,11 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.StorageSequences;
 import io.thalweg.metadata.model.TopicId;
+import java.util.Collections;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
+import java.util.UUID;
 import org.junit.jupiter.api.Test;
 
 final class LeaderDutiesTest {
@@ -131,18 +134,33 @@ final class LeaderDutiesTest {
     }
 
     @Test
-    void shouldForgetATopicWhenItsBrokersHaveActedOnTheDeletion() {
+    void shouldForgetATopicWhenManyFollowAndItsBrokersHaveActedOnTheDeletion() {
         BrokerIdentity broker = cluster.activated(1);
         TopicId topic = cluster.topic("orders", broker);
         cluster.apply(new Command.DeleteTopic(topic));
         LeaderDuties duties = leader();
         duties.opened(broker, 0);
+        duties.sessions().heartbeat(broker, cluster.image.index(), NOTHING, 1);
+        assertThat(forgotten(duties, 1)).as("its name is remembered").isEmpty();
 
-        duties.sessions().heartbeat(broker, cluster.image.index() - 1, NOTHING, 1);
-        assertThat(due(duties, 1)).isEmpty();
+        long deletedIndex = cluster.image.index();
+        var large = new TopicId(new UUID(4, 4));
+        var replicas = Collections.nCopies(LeaderDuties.REMEMBERED_PARTITIONS, List.of(broker.id()));
+        cluster.apply(new Command.CreateTopic(large, "large", false, Map.of("min.insync.replicas", "1"), replicas));
+        cluster.apply(new Command.DeleteTopic(large));
+        duties = leader();
+        duties.opened(broker, 0);
+        duties.sessions().heartbeat(broker, deletedIndex - 1, NOTHING, 1);
+        assertThat(forgotten(duties, 1)).isEmpty();
         duties.sessions().heartbeat(broker, cluster.image.index(), NOTHING, 2);
 
-        assertThat(due(duties, 2)).containsExactly(new Command.ForgetTopic(topic));
+        assertThat(forgotten(duties, 2)).containsExactly(new Command.ForgetTopic(topic));
+    }
+
+    private List<Command> forgotten(LeaderDuties duties, int tick) {
+        return duties.due(cluster.image, tick * SESSION / 5, 0).stream()
+                .filter(Command.ForgetTopic.class::isInstance)
+                .toList();
     }
 
     @Test

@@ -13,6 +13,7 @@ import io.thalweg.proto.v1.CreateTopicRequest;
 import io.thalweg.proto.v1.ErrorReason;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -34,13 +35,11 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
 
     private final KafkaParts parts;
     private final NewTopics newTopics;
-    private final RecentDeletions deletions;
+    private final RecentDeletions deletions = new RecentDeletions();
 
     MetadataApi(KafkaParts parts, NewTopics newTopics) {
         this.parts = parts;
         this.newTopics = newTopics;
-        this.deletions = new RecentDeletions(parts.view().image(), parts.nanos());
-        parts.view().subscribe(deletions);
     }
 
     @Override
@@ -61,12 +60,16 @@ final class MetadataApi implements ApiTable.Handler<MetadataRequestData> {
                 .next()
                 .orTimeout(FRESH_IMAGE_MILLIS, TimeUnit.MILLISECONDS)
                 .handle((image, problem) -> null)
-                .thenCompose(fresh -> CompletableFuture.allOf(missing(request, call).stream()
-                        .filter(name -> newTopics.autoCreate() && request.allowAutoTopicCreation())
-                        .filter(deletions::allowsCreation)
+                .thenCompose(fresh -> CompletableFuture.allOf(creatable(request, call).stream()
                         .limit(MAX_CREATIONS)
                         .map(name -> create(name, call, whyMissing))
                         .toArray(CompletableFuture<?>[]::new)));
+    }
+
+    private Set<String> creatable(MetadataRequestData request, KafkaCall call) {
+        return newTopics.autoCreate() && request.allowAutoTopicCreation()
+                ? deletions.creatable(missing(request, call), parts.view().image())
+                : Set.of();
     }
 
     /** Names that could be topics, and that the caller may ask for. */

@@ -1,79 +1,36 @@
 package io.thalweg.broker.kafka.cluster;
 
-import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.metadata.image.ClusterImage;
-import io.thalweg.metadata.image.ImageChanges;
 import io.thalweg.metadata.model.Tombstone;
-import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
-import java.time.Duration;
-import java.util.LinkedHashMap;
-import java.util.SequencedMap;
-import java.util.function.LongSupplier;
+import java.util.LinkedHashSet;
+import java.util.List;
+import java.util.Set;
+import java.util.concurrent.ConcurrentHashMap;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
 /**
- * The names of the topics whose deletion this broker has seen. A client that still uses such a topic would recreate it
- * with the default partitions and settings. A name is forgotten when no client has asked for it for a day. Thread-safe.
+ * Excludes the topics that have a tombstone from automatic creation. A client that still uses such a topic would
+ * recreate it with the default partitions and settings. Thread-safe.
  */
-final class RecentDeletions implements ImageView.Listener {
+final class RecentDeletions {
     private static final Logger LOG = LoggerFactory.getLogger(RecentDeletions.class);
-    private static final Duration RETENTION = Duration.ofDays(1);
-    private static final int MAX_NAMES = 10_000;
 
-    private record Use(long nanos, boolean logged) {}
+    private final Set<TopicId> logged = ConcurrentHashMap.newKeySet();
 
-    private final SequencedMap<String, Use> names = new LinkedHashMap<>();
-    private final LongSupplier nanos;
-    private ClusterImage previous;
-
-    RecentDeletions(ClusterImage image, LongSupplier nanos) {
-        this.previous = image;
-        this.nanos = nanos;
-    }
-
-    @Override
-    public synchronized void onImage(ClusterImage image, ImageChanges changes) {
-        Iterable<TopicId> deleted = changes.everything()
-                ? previous.topics().stream()
-                        .map(Topic::id)
-                        .filter(id -> image.topic(id) == null)
-                        .toList()
-                : changes.deleted();
-        for (TopicId id : deleted) {
-            Topic topic = previous.topic(id);
-            Tombstone tombstone = image.tombstone(id);
-            if (topic != null) {
-                remember(topic.name(), false);
-            } else if (tombstone != null) {
-                remember(tombstone.name(), false);
+    /** Returns the names that were not deleted, of topics that this image or an earlier one lacks. */
+    Set<String> creatable(List<String> missing, ClusterImage image) {
+        Set<String> names = new LinkedHashSet<>(missing);
+        for (Tombstone tombstone : image.tombstones()) {
+            if (names.remove(tombstone.name()) && logged.add(tombstone.topic())) {
+                logged.removeIf(topic -> image.tombstone(topic) == null);
+                LOG.warn(
+                        "A Kafka client asks for the deleted topic {}, which is not recreated automatically. Stop the"
+                                + " client, or create the topic.",
+                        tombstone.name());
             }
         }
-        previous = image;
-    }
-
-    private void remember(String name, boolean logged) {
-        names.putLast(name, new Use(nanos.getAsLong(), logged));
-        if (names.size() > MAX_NAMES) {
-            names.pollFirstEntry();
-        }
-    }
-
-    /** Whether a missing topic may be created automatically. A refusal restarts the name's retention. */
-    synchronized boolean allowsCreation(String name) {
-        Use last = names.get(name);
-        if (last == null || nanos.getAsLong() - last.nanos() >= RETENTION.toNanos()) {
-            // The caller may have seen a deletion whose image has not reached this listener yet.
-            return previous.topic(name) == null;
-        }
-        if (!last.logged()) {
-            LOG.warn(
-                    "A Kafka client asks for the deleted topic {}, which is not recreated automatically. Stop the"
-                            + " client, or create the topic.",
-                    name);
-        }
-        remember(name, true);
-        return false;
+        return names;
     }
 }

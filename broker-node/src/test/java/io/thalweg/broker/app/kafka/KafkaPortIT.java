@@ -96,6 +96,9 @@ final class KafkaPortIT {
         await().until(() -> metadata("retired", false).errorCode() != 0);
 
         assertThat(metadata("retired", true).errorCode()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
+        cluster.brokers().stop(2);
+        cluster.brokers().startAgain(2);
+        assertThat(metadata("retired", true).errorCode()).isEqualTo(Errors.UNKNOWN_TOPIC_OR_PARTITION.code());
 
         cluster.createTopic("retired", 2, Map.of());
         assertThat(metadata("retired", true).partitions()).hasSize(2);
