@@ -83,23 +83,26 @@ interface DeadLetterCases {
             await().atMost(Duration.ofMinutes(1)).until(() -> shipped.contains("end[]") && audited.contains("end"));
             assertThat(shipped).containsExactly("c[shop=north]", "a[shop=north]", "d[shop=north]", "end[]");
             assertThat(audited).hasSize(5);
-            assertThat(run("consume parcels --until-end").lines()).hasSize(5);
-            assertThat(run("consume parcels --group export --until-end").lines())
-                    .hasSize(5);
-            try (var consumer = client.consumer(Serdes.string(), Serdes.string())
-                    .group("billing")
-                    .build()) {
-                List<Long> offsets = new ArrayList<>();
-                consumer.subscribe(List.of("parcels"));
-                while (offsets.size() < 5) {
-                    consumer.poll(Duration.ofSeconds(1)).forEach(record -> offsets.add(record.offset()));
-                }
-                assertThat(offsets).map(offset -> offset - offsets.getFirst()).containsExactly(0L, 1L, 2L, 3L, 7L);
-            }
+            assertOtherReadersSkipTheRedeliveries(client);
 
             run("group delete parcels.dead.resolved").ended(4, "would be redelivered again");
             run("group delete parcels.dead --prefix --yes").ended(0, "0 deleted");
             assertThat(waiting()).isEmpty();
+        }
+    }
+
+    private void assertOtherReadersSkipTheRedeliveries(ThalwegClient client) {
+        assertThat(run("consume parcels --until-end").lines()).hasSize(5);
+        assertThat(run("consume parcels --group export --until-end").lines()).hasSize(5);
+        try (var consumer = client.consumer(Serdes.string(), Serdes.string())
+                .group("billing")
+                .build()) {
+            List<Long> offsets = new ArrayList<>();
+            consumer.subscribe(List.of("parcels"));
+            while (offsets.size() < 5) {
+                consumer.poll(Duration.ofSeconds(1)).forEach(record -> offsets.add(record.offset()));
+            }
+            assertThat(offsets).map(offset -> offset - offsets.getFirst()).containsExactly(0L, 1L, 2L, 3L, 7L);
         }
     }
 

@@ -231,12 +231,17 @@ final class TierLeader {
             }
             due = expiry == null ? due : readingInherited(partition, expiry);
         }
-        if (due == null && gap) {
-            throw unexplainedGap(storedStart);
-        } else if (due == null) {
-            change.idle();
+        if (due == null) {
+            idle(gap, storedStart);
         }
         return due;
+    }
+
+    private void idle(boolean gap, long storedStart) {
+        if (gap) {
+            throw unexplainedGap(storedStart);
+        }
+        change.idle();
     }
 
     /**
