@@ -145,10 +145,12 @@ final class TieredJobsTest {
     @Test
     void shouldNotReportALossToAReaderAfterTheLastRemovedRecord() {
         startQueue();
-        open.addAll(List.of(3L, 79L));
+        open.addAll(List.of(3L, 79L, 89L));
         appendWithJob(79);
         cluster.log.appendJob(Duration.ofDays(30).toMillis());
-        cluster.log.append(20);
+        cluster.log.append(9);
+        cluster.log.appendJob(Duration.ofDays(30).toMillis());
+        cluster.log.append(10);
         cluster.broker.alter(Map.of("retention.bytes", "1"));
 
         settle(5, Duration.ofMinutes(1));
