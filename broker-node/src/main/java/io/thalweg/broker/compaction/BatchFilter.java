@@ -31,6 +31,8 @@ final class BatchFilter {
     private long usedAges;
     private long removedRecords;
     private int unreadableBatches;
+    private long heldEnd;
+    private long lostTombstones;
 
     /**
      * @param duplicates has processed all that was dirty below {@code cleanedTo}
@@ -87,6 +89,7 @@ final class BatchFilter {
     private boolean choose(RecordBatch batch, long firstPosition, long logStart) {
         survivors.clear();
         long usedBefore = usedAges;
+        long lostBefore = lostTombstones;
         try (RecordWalk walk = RecordWalk.of(batch)) {
             for (int index = 0; walk.next(); index++) {
                 if (walk.recordBytes() > MOST_RECORD_BYTES) {
@@ -98,6 +101,7 @@ final class BatchFilter {
             return true;
         } catch (MalformedBatchException e) {
             usedAges = usedBefore;
+            lostTombstones = lostBefore;
             return false;
         }
     }
@@ -115,9 +119,12 @@ final class BatchFilter {
         if (walk.hasValue() || unreadableBatches > 0) {
             return true;
         }
-        if (offset < rules.tombstonesFrom()
-                && ages.isExpired(offset, rules.nowMillis(), rules.config().deleteRetentionMillis())) {
-            return false;
+        if (ages.isExpired(offset, rules.nowMillis(), rules.config().deleteRetentionMillis())) {
+            if (offset < rules.tombstonesFrom()) {
+                lostTombstones += offset >= rules.unreadFrom() ? 1 : 0;
+                return false;
+            }
+            heldEnd = offset + 1;
         }
         usedAges |= 1L << ages.indexOf(offset);
         return true;
@@ -149,11 +156,7 @@ final class BatchFilter {
         return ages.next(usedAges, new TombstoneAges.Span(cleanedTo, cleanedMillis));
     }
 
-    long removedRecords() {
-        return removedRecords;
-    }
-
-    int unreadableBatches() {
-        return unreadableBatches;
+    Cleaning.Result result() {
+        return new Cleaning.Result(removedRecords, unreadableBatches, heldEnd, lostTombstones);
     }
 }

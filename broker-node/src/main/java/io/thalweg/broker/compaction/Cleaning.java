@@ -53,8 +53,13 @@ public final class Cleaning {
         void close(@Nullable CleanSection began, LongFunction<RecordBatch> closing);
     }
 
-    /** What a cleaning did. */
-    public record Result(long removedRecords, int unreadableBatches) {}
+    /**
+     * What a cleaning did.
+     *
+     * @param heldEnd the end of the expired tombstones that it kept for readers, or 0
+     * @param lostTombstones how many it removed that a group had not read
+     */
+    public record Result(long removedRecords, int unreadableBatches, long heldEnd, long lostTombstones) {}
 
     private final Leader leader;
     private final BatchSeed seed;
@@ -119,7 +124,7 @@ public final class Cleaning {
                 ? new Directory(before.cleanedTo(), before.cleanedMillis(), before.tombstones(), parts)
                 : new Directory(cleanedTo, now, filter.agesLeft(now), parts);
         leader.close(began.cleanSection(), start -> CleanSection.closing(seed, start, cut, directory));
-        return new Result(filter.removedRecords(), filter.unreadableBatches());
+        return filter.result();
     }
 
     /**

@@ -9,13 +9,19 @@ import io.thalweg.metadata.model.CompactionConfig;
  * @param latestMillis no batch can have been appended after it: one that says so was stamped by a wrong clock, and does
  *     not hold up compaction
  * @param tombstonesFrom the tombstones from this offset on stay, because a reader has not seen them
+ * @param unreadFrom the removal of a tombstone from this offset on is a loss for a group
  */
 public record CleaningRules(
-        CompactionConfig config, CleanerSettings settings, long nowMillis, long latestMillis, long tombstonesFrom) {
+        CompactionConfig config,
+        CleanerSettings settings,
+        long nowMillis,
+        long latestMillis,
+        long tombstonesFrom,
+        long unreadFrom) {
 
     /** For a log without readers. */
     public CleaningRules(CompactionConfig config, CleanerSettings settings, long nowMillis, long latestMillis) {
-        this(config, settings, nowMillis, latestMillis, Long.MAX_VALUE);
+        this(config, settings, nowMillis, latestMillis, Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
     /** For the target of a mirror: its cleaning must fit into the offsets that the source's cleaning took. */
@@ -26,7 +32,7 @@ public record CleaningRules(
                 2 * settings.partBytes(),
                 settings.leastDirtyBytes(),
                 settings.leastDirtyMillis());
-        return new CleaningRules(config, larger, nowMillis, latestMillis, tombstonesFrom);
+        return new CleaningRules(config, larger, nowMillis, latestMillis, tombstonesFrom, unreadFrom);
     }
 
     /** Whether a batch is too young to be compacted, or to take the place of older records. */

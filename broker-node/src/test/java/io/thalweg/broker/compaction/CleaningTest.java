@@ -125,6 +125,20 @@ final class CleaningTest {
     }
 
     @Test
+    void shouldReportTheHeldTombstonesAndTheUnreadOnesThatItRemoves() {
+        write("a=1", "b=1", "a", "b", "c=1");
+        partition.tombstonesFrom = 3;
+        partition.unreadFrom = 4;
+        assertThat(partition.clean().heldEnd()).isZero();
+
+        partition.nowMillis += 9 * DAY;
+        assertThat(partition.clean()).isEqualTo(new Cleaning.Result(0, 0, 5, 0));
+
+        partition.tombstonesFrom = Long.MAX_VALUE;
+        assertThat(partition.clean()).isEqualTo(new Cleaning.Result(2, 0, 0, 1));
+    }
+
+    @Test
     void shouldKeepTheExpiredRecordsOfAReaderInAndAfterTheCleanSection() {
         write("a=1", "b=1", "c=1");
         partition.clean();
@@ -165,7 +179,7 @@ final class CleaningTest {
         partition.nowMillis += 9 * DAY;
         Cleaning.Result second = partition.clean();
 
-        assertThat(second).isEqualTo(new Cleaning.Result(0, 1));
+        assertThat(second).isEqualTo(new Cleaning.Result(0, 1, 0, 0));
         assertThat(read()).containsExactly("1:a=1", "4:b", "5:c=1");
         assertThat(partition.log().read(2, 1, ByteBuffer::allocate).baseOffset())
                 .isEqualTo(2);

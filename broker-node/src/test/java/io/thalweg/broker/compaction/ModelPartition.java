@@ -33,6 +33,7 @@ final class ModelPartition {
     CleanerSettings settings = new CleanerSettings(1, 1 << 20, 1 << 10, 0, 0);
     long room = Long.MAX_VALUE;
     long tombstonesFrom = Long.MAX_VALUE;
+    long unreadFrom = Long.MAX_VALUE;
 
     /** What cleanings have read. */
     long readBytes;
@@ -129,7 +130,7 @@ final class ModelPartition {
     }
 
     CleaningRules rules() {
-        return new CleaningRules(config, settings, nowMillis, nowMillis + 3_600_000, tombstonesFrom);
+        return new CleaningRules(config, settings, nowMillis, nowMillis + 3_600_000, tombstonesFrom, unreadFrom);
     }
 
     Backlog.Finding look() {

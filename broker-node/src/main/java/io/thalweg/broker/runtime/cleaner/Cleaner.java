@@ -225,6 +225,7 @@ public final class Cleaner {
             Cleaning.Result result =
                     new Cleaning(leader, partition.name().seed(), rules, began).run(finding.copyBytes());
             state.backoffMillis = 0;
+            jobs.holds().cleaned(partition.name().id(), result);
             listener.cleaned(result.removedRecords(), result.unreadableBatches(), nanos.getAsLong() - began);
             warnOfUnreadable(partition, state, result.unreadableBatches());
         } catch (CleaningAborted aborted) {
@@ -288,7 +289,8 @@ public final class Cleaner {
                         .tombstonesFrom(
                                 partition.name().id(),
                                 partition.config(),
-                                partition.reader().sizeBytes()));
+                                partition.reader().sizeBytes()),
+                jobs.holds().unreadFrom(partition.name().id(), partition.config()));
     }
 
     private boolean isDiskTight(HostedPartition hostedPartition) {

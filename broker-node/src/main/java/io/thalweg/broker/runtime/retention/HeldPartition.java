@@ -8,9 +8,10 @@ import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Future;
+import java.util.concurrent.atomic.AtomicLong;
 import org.jspecify.annotations.Nullable;
 
-/** What {@link ReaderHolds} remembers of a led partition. Only the volatile fields are for other threads. */
+/** What {@link ReaderHolds} remembers of a led partition. Other threads use only volatile or atomic fields. */
 final class HeldPartition {
     /** A hard limit gives queues at least this long to write dead letters, and at most about twice as long. */
     static final long GRACE_MILLIS = 60_000;
@@ -38,7 +39,14 @@ final class HeldPartition {
     /** The end of the expired segment that the tier keeps, or 0. */
     long heldInTier;
 
-    private long committed = ReaderReport.NO_READER;
+    /** The end of the expired tombstones that the last cleaning has kept, or 0. */
+    volatile long tombstonesEnd;
+
+    /** The unread tombstones that cleanings have removed since the last pass. */
+    final AtomicLong lostTombstones = new AtomicLong();
+
+    volatile long committed = ReaderReport.NO_READER;
+
     private @Nullable CompletableFuture<Long> letters;
     private long letteredTo;
     private long graceEnd;
@@ -58,7 +66,7 @@ final class HeldPartition {
         long lost = Math.max(0, start - Math.max(committed, Math.max(logStart, deliberateTrim)));
         logStart = start;
         trimmedTo = deliberateTrim;
-        return lost;
+        return lost + lostTombstones.getAndSet(0);
     }
 
     /** If the coordinators are silent, their last report still tells what a deletion costs. */
@@ -68,7 +76,8 @@ final class HeldPartition {
     }
 
     Marks marks() {
-        return new Marks(id, trimmedTo < logStart ? logStart : 0, Math.max(heldEnd, heldInTier));
+        long end = Math.max(Math.max(heldEnd, heldInTier), tombstonesEnd > logStart ? tombstonesEnd : 0);
+        return new Marks(id, trimmedTo < logStart ? logStart : 0, end);
     }
 
     /** Returns the offset below which the queues need no job, and has them give up those below {@code end}. */

@@ -1,5 +1,6 @@
 package io.thalweg.broker.runtime.retention;
 
+import io.thalweg.broker.compaction.Cleaning;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.compaction.RetentionWish;
 import io.thalweg.broker.compaction.ScheduledBatches;
@@ -228,6 +229,21 @@ public final class ReaderHolds {
         return waits && InheritedLimits.ofTombstones(config) && logBytes < partition.maxBytes / BUDGET_PER_COPIED_BYTE
                 ? partition.floors().needed()
                 : Long.MAX_VALUE;
+    }
+
+    /**
+     * The offset from which a removed tombstone counts as lost. A topic's own delay does not count, because it can be
+     * shorter than the age of the last report. Thread-safe.
+     */
+    public long unreadFrom(PartitionId id, TopicConfig config) {
+        return InheritedLimits.ofTombstones(config) ? of(id).committed : ReaderReport.NO_READER;
+    }
+
+    /** Notes the held and the lost tombstones for the next pass. Thread-safe. */
+    public void cleaned(PartitionId id, Cleaning.Result result) {
+        HeldPartition partition = of(id);
+        partition.tombstonesEnd = result.heldEnd();
+        partition.lostTombstones.addAndGet(result.lostTombstones());
     }
 
     /** The offset from which readers hold expired records, as of the last pass. Thread-safe. */

@@ -2,6 +2,7 @@ package io.thalweg.broker.runtime.retention;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.compaction.Cleaning;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.runtime.retention.ReaderReport.Floors;
 import io.thalweg.metadata.model.BrokerId;
@@ -12,6 +13,7 @@ import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
@@ -108,6 +110,31 @@ final class ReaderHoldsTest {
 
         assertThat(holds.tombstonesFrom(ID, config, 4L << 30)).isEqualTo(5);
         assertThat(holds.tombstonesFrom(ID, config, 6L << 30)).isEqualTo(NONE);
+    }
+
+    @Test
+    void shouldAskWhoHoldsTombstonesAndCountTheReleasedOnes() {
+        config = TopicConfig.parse(Map.of("retention.ms", "30d")).fold(valid -> valid, _ -> config);
+        List<ReaderReport.Marks> asked = new ArrayList<>();
+        holds.connect(
+                marks -> {
+                    asked.addAll(marks);
+                    return new CompletableFuture<>();
+                },
+                true);
+        var behind = new Floors(5, 5, NONE);
+        pass(behind);
+        assertThat(holds.unreadFrom(ID, config)).isEqualTo(5);
+
+        holds.cleaned(ID, new Cleaning.Result(0, 0, 40, 0));
+        pass(behind);
+        holds.cleaned(ID, new Cleaning.Result(7, 0, 0, 3));
+        pass(behind);
+        pass(behind);
+
+        assertThat(asked).map(ReaderReport.Marks::heldEnd).containsExactly(0L, 40L, 0L, 0L);
+        assertThat(holds.lostRecords()).isEqualTo(3);
+        assertThat(holds.warnings()).singleElement().asString().contains("deleted 3 records", "orders-0");
     }
 
     @Test
