@@ -76,7 +76,9 @@ public final class LogShortener {
             answer.future.complete(new Outcome.Found<>(layout.logStart()));
         } else {
             // What retention has deleted is named too: the answer is a promise, and retention makes none.
-            long logStart = Math.max(target, layout.logStart());
+            // Metadata that cannot store the request would pass those records off as deleted on purpose.
+            boolean requestOnly = deliberate && !resources.trim().storesRequests();
+            long logStart = requestOnly ? target : Math.max(target, layout.logStart());
             // Retention trims a clean section in every pass, and such a log has gaps anyway.
             if (deliberate || layout.cleanSection() == null) {
                 propose(turn, now.leaderEpoch(), logStart, deliberate ? target : 0, answer);

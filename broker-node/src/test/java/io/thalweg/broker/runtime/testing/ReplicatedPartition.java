@@ -28,13 +28,19 @@ public final class ReplicatedPartition implements AutoCloseable {
 
     public static final PartitionId ID = new PartitionId(new TopicId(new UUID(7, 7)), 0);
 
-    private final DirectMetadata metadata = new DirectMetadata(new UUID(1, 2));
+    private final DirectMetadata metadata;
     private final Map<Integer, LogStore> stores = new HashMap<>();
     private final Map<Integer, LocalBroker> brokers = new HashMap<>();
     private final Map<Integer, BrokerEpoch> stopped = new HashMap<>();
 
     /** @param store gives the store of a broker, which stays the caller's to close */
     public ReplicatedPartition(Map<String, String> settings, IntFunction<LogStore> store) {
+        this(settings, store, new DirectMetadata(new UUID(1, 2)));
+    }
+
+    /** In a cluster that exists already. */
+    public ReplicatedPartition(Map<String, String> settings, IntFunction<LogStore> store, DirectMetadata metadata) {
+        this.metadata = metadata;
         for (int id = 1; id <= 3; id++) {
             stores.put(id, store.apply(id));
             brokers.put(id, LocalBroker.start(id, store(id), BrokerEpoch.NONE, metadata));
