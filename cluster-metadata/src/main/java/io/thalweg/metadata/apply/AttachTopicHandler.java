@@ -36,7 +36,8 @@ final class AttachTopicHandler {
         if (edit.counters().nextPartitionUid() > firstUid) {
             for (TierSource.Log log : change.source().logs()) {
                 Partition created = Objects.requireNonNull(edit.partition(new PartitionUid(firstUid + log.index())));
-                edit.put(created.tiered(change.source().inheritedRoot(log), log.logStart()));
+                edit.put(created.tiered(change.source().inheritedRoot(log), log.logStart())
+                        .trimmed(log.logStart(), log.requestedTrim()));
             }
         }
         return reply;

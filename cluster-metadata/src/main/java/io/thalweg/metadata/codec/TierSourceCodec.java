@@ -59,6 +59,7 @@ public final class TierSourceCodec {
                 .setPartitionUid(log.uid().value())
                 .setRoot(TierCodec.write(log.root()))
                 .setLogStart(log.logStart())
+                .setRequestedTrim(log.requestedTrim())
                 .build();
     }
 
@@ -80,7 +81,8 @@ public final class TierSourceCodec {
                                 log.getPartitionIndex(),
                                 new PartitionUid(log.getPartitionUid()),
                                 TierCodec.root(log.getRoot()),
-                                log.getLogStart()))
+                                log.getLogStart(),
+                                log.getRequestedTrim()))
                         .toList());
     }
 

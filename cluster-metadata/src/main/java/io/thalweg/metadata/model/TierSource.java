@@ -16,8 +16,12 @@ public record TierSource(TierLocation location, UUID tierId, List<Log> logs) {
     /** Leaves room for all later offsets and versions. */
     private static final long MAX_NUMBER = Long.MAX_VALUE / 2;
 
-    /** One partition of the source, with at least one offset that is not deleted. */
-    public record Log(int index, PartitionUid uid, TierRoot root, long logStart) {
+    /**
+     * One partition of the source, with at least one offset that is not deleted.
+     *
+     * @param requestedTrim the offset below which records were deleted on purpose
+     */
+    public record Log(int index, PartitionUid uid, TierRoot root, long logStart, long requestedTrim) {
         public Log {
             Require.atLeast(index, 0, "partition index");
             Require.that(
@@ -25,6 +29,12 @@ public record TierSource(TierLocation location, UUID tierId, List<Log> logs) {
                     "the log start must be in a segment");
             Require.that(
                     Math.max(root.version(), root.endOffset()) <= MAX_NUMBER, "the root's version or end is too high");
+            Require.that(0 <= requestedTrim && requestedTrim <= logStart, "the trim must not pass the log start");
+        }
+
+        /** A log without a deliberate trim. */
+        public Log(int index, PartitionUid uid, TierRoot root, long logStart) {
+            this(index, uid, root, logStart, 0);
         }
     }
 
@@ -42,8 +52,21 @@ public record TierSource(TierLocation location, UUID tierId, List<Log> logs) {
                 partitions.stream()
                         .filter(each -> !each.tier().isEmpty()
                                 && each.trimmedTo() < each.tier().endOffset())
-                        .map(each -> new Log(each.position(), each.uid(), each.tier(), each.trimmedTo()))
+                        .map(each -> new Log(
+                                each.position(), each.uid(), each.tier(), each.trimmedTo(), each.deliberateTrim()))
                         .toList());
+    }
+
+    /** The source without what a cluster at this feature level cannot store. */
+    public TierSource atLevel(int featureLevel) {
+        return featureLevel >= FeatureLevel.REQUESTED_TRIMS
+                ? this
+                : new TierSource(
+                        location,
+                        tierId,
+                        logs.stream()
+                                .map(log -> new Log(log.index(), log.uid(), log.root(), log.logStart()))
+                                .toList());
     }
 
     /** The first root of the partition that inherits a log. */

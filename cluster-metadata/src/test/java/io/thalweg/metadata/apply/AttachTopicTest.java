@@ -80,6 +80,22 @@ final class AttachTopicTest {
     }
 
     @Test
+    void shouldInheritADeliberateTrimOnlyAtALevelThatStoresIt() {
+        cluster.accept(TierFixture.ENABLE);
+        Partition trimmed =
+                cluster.createTopic("original", 1, 1).tiered(ROOT, 15).trimmed(12, 12);
+        TierSource source = TierSource.of(source(0).location(), new UUID(9, 9), List.of(trimmed));
+
+        cluster.accept(attach(source.atLevel(FeatureLevel.REQUESTED_TRIMS), "delete", 1));
+
+        assertThat(cluster.image().partition(new PartitionId(TOPIC, 0)))
+                .returns(15L, Partition::trimmedTo)
+                .returns(12L, Partition::deliberateTrim);
+        assertThat(source.atLevel(FeatureLevel.REQUESTED_TRIMS - 1).logs())
+                .containsExactly(new TierSource.Log(0, trimmed.uid(), ROOT, 15, 0));
+    }
+
+    @Test
     void shouldFitTheLargestTopicIntoOneCommand() {
         TierSource fitting = TierSourceCodec.fitting(
                 source(IntStream.range(0, TopicLimits.MAX_PARTITIONS).toArray()));

@@ -264,6 +264,8 @@ final class TierRestoreIT {
                 .ended(0, "\"attachedTopics\":1");
 
         assertThat(fresh.records("attached-orders", 0)).isEqualTo(orders);
+        fresh.commit("below-trim", "attached-orders", LOG_START - 5);
+        fresh.run("consume attached-orders --group below-trim --until-end").ended(0);
     }
 
     @Test

@@ -27,7 +27,8 @@ record TopicAttachment(TierEnabler tiering, ByteString encodedSource) implements
     public CompletableFuture<Command> command(ClusterImage image, Command.CreateTopic planned) {
         TierSource source;
         try {
-            source = TierSourceCodec.decode(encodedSource.toByteArray());
+            source = TierSourceCodec.decode(encodedSource.toByteArray())
+                    .atLevel(image.counters().featureLevel());
         } catch (IllegalArgumentException e) {
             return CompletableFuture.failedFuture(
                     new RejectedException(Failure.invalid(String.valueOf(e.getMessage()))));
