@@ -28,4 +28,13 @@ public record GroupDescription(
     public int size() {
         return classic == null ? members.size() : classic.members().size();
     }
+
+    /** Whether a member is a Kafka client or, without members, all its offsets were committed on the Kafka port. */
+    public boolean hasKafkaClients() {
+        if (size() == 0) {
+            return !offsets.isEmpty() && offsets.values().stream().allMatch(CommittedOffset::fromKafka);
+        }
+        return classic != null
+                || members.stream().anyMatch(member -> member.origin().sendsHeartbeats());
+    }
 }

@@ -37,6 +37,8 @@ final class DeadLetterRightsIT {
 
             cluster.run("acl allow ann --topic parcels --operation write").ended(0);
             asAnn(cluster, "redeliver dead --yes").ended(4, "FORBIDDEN", "--to TOPIC");
+            asAnn(cluster, "redeliver dead --yes --to parcels").ended(4, "FORBIDDEN", "DESCRIBE on the group");
+            cluster.run("acl allow ann --group shipping --operation describe").ended(0);
             asAnn(cluster, "redeliver dead --yes --to parcels").ended(0);
             assertThat(asAnn(cluster, "list dead").ended(0).json()).isEmpty();
             assertThat(cluster.run("consume parcels --group shipping --until-end")

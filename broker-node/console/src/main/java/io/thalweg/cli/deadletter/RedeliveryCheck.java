@@ -18,6 +18,7 @@ import org.jspecify.annotations.Nullable;
  *   <li>A compacted topic gets no redelivery. The record would replace a newer value of its key, or replace the
  *       original with a copy that other groups skip. Neither does a topic with a key index, where it would become the
  *       latest record of its key.
+ *   <li>A group of Kafka consumers gets no redelivery, because their fetches name no group.
  *   <li>Anyone who may write to the dead-letter topic can forge a letter. So the record that is sent is read from the
  *       source topic, and must match the letter. The letter's own content is sent only to a topic that the operator has
  *       named.
@@ -32,6 +33,7 @@ public final class RedeliveryCheck {
     private final SourceRecords originals;
     private final Map<String, Optional<TopicDescription>> topics = new HashMap<>();
     private final Map<String, Rejected> forbiddenTopics = new HashMap<>();
+    private final Map<String, Optional<Rejected>> groups = new HashMap<>();
 
     sealed interface Verdict {}
 
@@ -54,7 +56,12 @@ public final class RedeliveryCheck {
             return known;
         }
         try {
-            return check(letter);
+            Verdict verdict = check(letter);
+            return verdict instanceof Rejected
+                    ? verdict
+                    : groups.computeIfAbsent(letter.group(), this::checkGroup)
+                            .map(Verdict.class::cast)
+                            .orElse(verdict);
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.FORBIDDEN) {
                 throw e;
@@ -100,6 +107,31 @@ public final class RedeliveryCheck {
                 .filter(letter::isLetterOf)
                 .<Verdict>map(original -> new Allowed(letter.redelivery(original), maxBytes))
                 .orElseGet(() -> withoutOriginal(letter));
+    }
+
+    /** A queue is not found as a group. Its members get their redeliveries with any client. */
+    private Optional<Rejected> checkGroup(String group) {
+        try {
+            return LetterLog.await(client.admin().describeGroupStatus(group)).hasKafkaClients()
+                    ? Optional.of(new Rejected(
+                            "KAFKA_GROUP",
+                            "its group is read by Kafka's consumers, which get no redelivery",
+                            "run the group with a Thalweg client; or produce the record again, which every group"
+                                    + " then reads, and discard the letter"))
+                    : Optional.empty();
+        } catch (IllegalArgumentException _) {
+            return Optional.empty();
+        } catch (ThalwegException e) {
+            return switch (e.reason()) {
+                case GROUP_NOT_FOUND, INVALID_NAME, INVALID_REQUEST -> Optional.empty();
+                case FORBIDDEN ->
+                    Optional.of(new Rejected(
+                            e.reason().name(),
+                            "it is unknown whether its group can get a redelivery: " + e.getMessage(),
+                            "get DESCRIBE on the group"));
+                default -> throw e;
+            };
+        }
     }
 
     private static Rejected withoutOriginal(DeadLetter letter) {

@@ -245,6 +245,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
                 .setGroup(group.group().value())
                 .setState(GroupMessages.state(group))
                 .setCoordinator(self.value())
+                .setKafkaClients(group.hasKafkaClients())
                 .addAllOffsets(GroupMessages.commits(group.offsets(), rights::sees));
         group.members()
                 .forEach(member -> response.addMembers(

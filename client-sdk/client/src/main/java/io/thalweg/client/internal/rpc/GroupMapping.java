@@ -117,7 +117,7 @@ final class GroupMapping {
         group.getMembersList().stream()
                 .filter(member -> member.hasStall())
                 .forEach(member -> stalls.put(member.getMemberId(), toStall(member.getStall())));
-        return GroupStatus.of(toDescription(group, topicIds), stalls);
+        return GroupStatus.of(toDescription(group, topicIds), stalls).withKafkaClients(group.getKafkaClients());
     }
 
     private static MemberStall toStall(io.thalweg.proto.v1.MemberStall stall) {

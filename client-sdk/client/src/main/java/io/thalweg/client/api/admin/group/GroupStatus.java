@@ -6,15 +6,30 @@ import java.util.Map;
 public final class GroupStatus {
     private final GroupDescription description;
     private final Map<String, MemberStall> stalls;
+    private final boolean kafkaClients;
 
-    private GroupStatus(GroupDescription description, Map<String, MemberStall> stalls) {
+    private GroupStatus(GroupDescription description, Map<String, MemberStall> stalls, boolean kafkaClients) {
         this.description = description;
         this.stalls = Map.copyOf(stalls);
+        this.kafkaClients = kafkaClients;
     }
 
     /** Creates a status. The keys of {@code stalls} are member ids. */
     public static GroupStatus of(GroupDescription description, Map<String, MemberStall> stalls) {
-        return new GroupStatus(description, stalls);
+        return new GroupStatus(description, stalls, false);
+    }
+
+    /** Returns a copy with this value of {@link #hasKafkaClients()}. */
+    public GroupStatus withKafkaClients(boolean present) {
+        return new GroupStatus(description, stalls, present);
+    }
+
+    /**
+     * Returns whether a member is a Kafka client or, if there is no member, Kafka clients have committed all the
+     * offsets. A coordinator of release 0.6.0 reports false.
+     */
+    public boolean hasKafkaClients() {
+        return kafkaClients;
     }
 
     /** Returns the members and committed offsets. */
