@@ -76,8 +76,8 @@
         AddressSelection         a host name that means several addresses is for the resolver of gRPC to handle
     -->
     <thalweg.errorprone.choice>-Xep:StringSplitter:OFF -Xep:FutureReturnValueIgnored:OFF -Xep:MissingSummary:OFF -Xep:OperatorPrecedence:OFF -Xep:AddressSelection:OFF</thalweg.errorprone.choice>
-    <!-- Checks that are newer than much of the code. The gate applies them to the changed lines. -->
-    <thalweg.errorprone.recent>-Xep:UnnamedVariable:OFF</thalweg.errorprone.recent>
+    <!-- Checks that are new or have become stricter, and that older code does not meet. The gate applies them to changed lines. -->
+    <thalweg.errorprone.recent>-Xep:BadImport:OFF -Xep:BoxingComparator:OFF -Xep:DistinctVarargsChecker:OFF -Xep:HashCodeInObjectsHash:OFF -Xep:IfChainToSwitch:OFF -Xep:InlineFormatString:OFF -Xep:JUnitMethodInvoked:OFF -Xep:MixedMutabilityReturnType:OFF -Xep:ReferenceEquality:OFF -Xep:UnnamedVariable:OFF</thalweg.errorprone.recent>
     <thalweg.nullaway>-Xep:NullAway:ERROR -XepOpt:NullAway:AnnotatedPackages=io.thalweg -XepOpt:NullAway:UnannotatedSubPackages=io.thalweg.proto -XepOpt:NullAway:HandleTestAssertionLibraries=true</thalweg.nullaway>
 
     <!-- Options of the virtual machine that runs the tests. Most end before the optimizing compiler would pay. -->
