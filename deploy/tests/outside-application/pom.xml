@@ -156,7 +156,7 @@
         <artifactId>maven-surefire-plugin</artifactId>
         <version>3.7.0</version>
         <configuration>
-          <argLine>--enable-native-access=ALL-UNNAMED</argLine>
+          <argLine>--enable-native-access=ALL-UNNAMED --sun-misc-unsafe-memory-access=allow</argLine>
           <systemPropertyVariables>
             <netty.version>${netty.version}</netty.version>
             <org.apache.avro.SERIALIZABLE_PACKAGES>shop</org.apache.avro.SERIALIZABLE_PACKAGES>
