@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
  *       {@linkplain TierKeys#keepMark keep mark}.
  * </ul>
  *
- * <p>A {@linkplain TierKeys#producers producer table} becomes garbage only when the tier end has passed it.
+ * <p>A {@linkplain TierKeys#producers producer table} becomes garbage with the segment that follows it.
  *
  * <p>A commit adds only objects of its own version, and uids are never reused, so garbage stays garbage in all later
  * images. Any broker may therefore delete it, however stale its image or its listing is. Keys of another form are left
@@ -167,7 +167,7 @@ public record TierGarbage(
             return false;
         }
         if (name.isProducers()) {
-            return name.baseOffset() < root.endOffset();
+            return name.baseOffset() < root.startOffset();
         }
         try {
             return name.baseOffset() < root.startOffset()

@@ -254,7 +254,7 @@ final class TierOracle {
         referenced.values().forEach(keys::removeAll);
         for (Partition partition : simulation.metadata().image().partitions()) {
             TierRoot root = partition.tier();
-            keys.remove(SimTiering.KEYS.producers(partition.uid(), root.endOffset()));
+            keys.remove(SimTiering.KEYS.producers(partition.uid(), root.startOffset()));
             if (root.inheritance().isAttached()) {
                 keys.add("the origin of " + partition);
             }

@@ -27,7 +27,10 @@ final class TieringEnableIT {
 
             shell.run("cluster tiering enable ~/file/tier").ended(4, "Broker 1 cannot use", "write test failed");
             shell.run("cluster tiering enable tier").ended(4, "absolute path");
-            shell.ok("cluster tiering enable ~/tier", "enabled tiering to " + home.resolve("tier"), "true: local.");
+            shell.ok(
+                    "cluster tiering enable ~/tier",
+                    "enabled tiering to " + home.resolve("tier"),
+                    "backup.enable=false: local.");
 
             var again = shell.ok("cluster tiering enable ~/tier/ -o json").json();
             assertThat(again.get("changed").asBoolean()).isFalse();

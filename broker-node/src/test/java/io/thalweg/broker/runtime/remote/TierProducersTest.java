@@ -81,9 +81,15 @@ final class TierProducersTest {
                 .containsExactlyElementsOf(expected.rows().rows());
 
         upload(2, 0, 2);
-        var _ = garbage.sweep(UID, root, root, "");
+        assertThat(recovered())
+                .hasSize(2)
+                .containsExactlyElementsOf(expected.rows().rows());
 
-        assertThat(bucket.objects()).hasSize(1).doesNotContainKey(KEYS.producers(UID, 1));
+        SegmentProducers.keep(root, reader, bucket, KEYS.producers(UID, root.endOffset()));
+        root = root.emptied();
+        var _ = garbage.sweepExpired(UID, root, root, "");
+
+        assertThat(bucket.objects()).containsOnlyKeys(KEYS.producers(UID, 2));
         assertThat(recovered())
                 .hasSize(2)
                 .containsExactlyElementsOf(expected.rows().rows());
