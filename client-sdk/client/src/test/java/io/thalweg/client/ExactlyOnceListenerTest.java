@@ -63,6 +63,17 @@ final class ExactlyOnceListenerTest {
         return rig.listener().exactlyOnce();
     }
 
+    /** Without an offset, the group would not notice that the first records of the partition have expired. */
+    @ParameterizedTest
+    @ValueSource(booleans = {false, true})
+    void shouldCommitTheStartOfAnEmptyPartition(boolean exactlyOnce) {
+        rig.send(1, "a1");
+
+        try (var _ = (exactlyOnce ? listener() : rig.listener()).start(rig::note)) {
+            ListenerRig.until(() -> rig.hasCommit(0));
+        }
+    }
+
     private void bill(ConsumerRecord<String, String> record, Output out) {
         rig.note(record, out);
         String order = String.valueOf(record.value());

@@ -92,6 +92,10 @@ final class ListenerRig implements AutoCloseable {
         seen.add(String.valueOf(record.value()));
     }
 
+    boolean hasCommit(int index) {
+        return !observer.committed(Set.of(new TopicPartition("orders", index))).isEmpty();
+    }
+
     long committed(int index) {
         TopicPartition partition = new TopicPartition("orders", index);
         return observer.committed(Set.of(partition))

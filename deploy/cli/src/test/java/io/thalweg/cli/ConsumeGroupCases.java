@@ -5,13 +5,16 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
 
 import io.thalweg.client.ThalwegClient;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.group.GroupDescription;
+import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.Consumer;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.List;
 import java.util.function.BooleanSupplier;
 import java.util.function.Supplier;
+import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 
 /** {@code thalweg consume --group} and {@code group remove-member}. It runs within a test that has a broker already. */
@@ -49,6 +52,39 @@ interface ConsumeGroupCases {
         produce("ticks", "new");
 
         assertThat(run(consume).ended(0).lines()).containsExactly("new");
+    }
+
+    /** Only a partition with an offset can report that its records have expired. */
+    @Test
+    default void shouldCommitTheStartOfPartitionsFromWhichNothingWasPrinted() {
+        run("topic create sparse --partitions 3").ended(0);
+        run("consume sparse --group before --until-end").ended(0);
+        for (String partition : List.of("0", "1")) {
+            CommandRun.withInput("a\nb\n", "produce", "sparse", "--partition", partition, "--bootstrap", bootstrap())
+                    .ended(0);
+        }
+        run("consume sparse --group all --until-end").ended(0);
+        run("consume sparse --group one --max 1").ended(0);
+
+        assertThat(committedInSparse("before")).containsExactly(0L, 0L, 0L);
+        assertThat(committedInSparse("all")).containsExactlyInAnyOrder(2L, 2L, 0L);
+        assertThat(committedInSparse("one")).containsExactlyInAnyOrder(1L, 0L, 0L);
+        assertThat(run("consume sparse --group one --until-end").ended(0).lines())
+                .hasSize(3);
+    }
+
+    private List<Long> committedInSparse(String group) {
+        try (ThalwegClient client = ThalwegClient.connect(bootstrap());
+                var outsider = client.consumer(Serdes.string(), Serdes.string())
+                        .group(group)
+                        .build()) {
+            var partitions = Stream.of(0, 1, 2)
+                    .map(each -> new TopicPartition("sparse", each))
+                    .toList();
+            return outsider.committed(partitions).values().stream()
+                    .map(CommittedOffset::offset)
+                    .toList();
+        }
     }
 
     @Test

@@ -128,7 +128,7 @@ final class ConsumeCommand implements Callable<Integer> {
             try (var interruption = Interruption.install();
                     Consumer<byte[], byte[]> consumer = consumer(client)) {
                 interruption.onRequest(consumer::wakeup);
-                if (group != null && from instanceof Position.Latest) {
+                if (group != null && (untilEnd || from instanceof Position.Latest)) {
                     progress.commitStart(consumer);
                 }
                 Predicate<ConsumerRecord<byte[], byte[]>> prints = start(client, consumer, wanted)

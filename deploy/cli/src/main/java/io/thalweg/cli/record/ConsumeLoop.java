@@ -14,7 +14,9 @@ import java.io.IOException;
 import java.io.OutputStream;
 import java.time.Duration;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.Map;
+import java.util.Set;
 import java.util.function.Predicate;
 import org.jspecify.annotations.Nullable;
 
@@ -30,6 +32,7 @@ final class ConsumeLoop {
     private final OutputStream out;
     private final Predicate<ConsumerRecord<byte[], byte[]>> wanted;
     private final boolean commits;
+    private final Set<TopicPartition> withOffset = new HashSet<>();
     private long left;
     private Map<TopicPartition, String> tierErrors = Map.of();
 
@@ -73,10 +76,15 @@ final class ConsumeLoop {
                     return;
                 } else {
                     watch.quiet(System.nanoTime());
+                    commitStarts();
                 }
             }
             // A position in a recreated topic does not count as the end.
             requireSameTopic();
+            if (commits && left == 0) {
+                awaitStarts();
+            }
+            commitStarts();
         } catch (IOException e) {
             if (!terminal.data().readerGone()) {
                 throw e;
@@ -102,10 +110,12 @@ final class ConsumeLoop {
 
     private void print(ConsumerRecords<byte[], byte[]> records) throws IOException {
         Map<TopicPartition, CommittedOffset> printed = new HashMap<>();
+        Map<TopicPartition, Long> unprinted = new HashMap<>();
         try {
             for (ConsumerRecord<byte[], byte[]> record : records) {
                 if (left == 0) {
-                    break;
+                    unprinted.putIfAbsent(record.topicPartition(), record.offset());
+                    continue;
                 }
                 if (wanted.test(record)) {
                     writer.write(record, out);
@@ -120,13 +130,38 @@ final class ConsumeLoop {
             out.flush();
         }
         if (!printed.isEmpty()) {
-            commit(printed);
+            commit(() -> consumer.commit(printed));
+            withOffset.addAll(printed.keySet());
+        }
+        unprinted.forEach(consumer::seek);
+        commitStarts();
+    }
+
+    /** The maximum can be printed before the start of another partition is known. */
+    private void awaitStarts() {
+        try {
+            consumer.assignment().stream()
+                    .filter(each -> !withOffset.contains(each))
+                    .forEach(consumer::position);
+        } catch (ThalwegException e) {
+            terminal.note("the group has no offset in some partitions yet: " + e.getMessage());
         }
     }
 
-    private void commit(Map<TopicPartition, CommittedOffset> printed) {
+    /** Commits the positions while an owned partition has no offset, without which nobody would notice an expiry. */
+    private void commitStarts() {
+        Set<TopicPartition> owned = consumer.assignment();
+        if (commits && !withOffset.containsAll(owned)) {
+            withOffset.addAll(consumer.committed(owned).keySet());
+            if (!withOffset.containsAll(owned)) {
+                commit(consumer::commit);
+            }
+        }
+    }
+
+    private void commit(Runnable commit) {
         try {
-            consumer.commit(printed);
+            commit.run();
         } catch (ThalwegException e) {
             if (!partitionsMoved(e)) {
                 throw e;

@@ -61,17 +61,22 @@ record GroupProgress(
     }
 
     /**
-     * Commits the start of partitions without an offset, before the consumer joins. Otherwise a run from the latest
-     * offset that prints nothing leaves no offset, and the next run skips what was written in between.
+     * Commits the start of partitions without an offset, before the consumer joins. Otherwise a run that prints
+     * nothing leaves no offset, and the next run skips what was written, or has expired, in between. From the earliest
+     * offset, a partition with records is left to the consumer, for which a committed start could be a loss.
      */
     void commitStart(Consumer<?, ?> consumer) {
         Map<TopicPartition, Position> unstarted = new HashMap<>();
         partitions.forEach(partition -> unstarted.put(partition, start));
         unstarted.keySet().removeAll(consumer.committed(partitions).keySet());
         Map<TopicPartition, CommittedOffset> starts = new HashMap<>();
-        backlogs.apply(unstarted)
-                .forEach((partition, backlog) -> starts.put(
-                        partition, CommittedOffset.of(backlog.listed().offset())));
+        backlogs.apply(unstarted).forEach((partition, backlog) -> {
+            if (start instanceof Position.Latest) {
+                starts.put(partition, CommittedOffset.of(backlog.listed().offset()));
+            } else if (backlog.records() == 0) {
+                starts.put(partition, CommittedOffset.of(backlog.listed().highWatermark()));
+            }
+        });
         try {
             consumer.commit(starts);
         } catch (ThalwegException e) {
