@@ -293,7 +293,9 @@ final class ConsumerTest {
 
         assertThatThrownBy(listener.stopped()::join)
                 .hasMessageContainingAll(
-                        "offset 10 to 49", "group reset billing --topic orders --to earliest --forward-only");
+                        "offset 10 to 49", "group reset billing --topic orders --to earliest --forward-only")
+                .satisfies(failure -> assertThat(ThalwegException.from(failure).remedy())
+                        .contains("offset 10 to 49", "group reset billing"));
     }
 
     @Test

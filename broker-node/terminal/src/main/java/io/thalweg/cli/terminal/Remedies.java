@@ -22,6 +22,8 @@ final class Remedies {
                 cause.equals("OBJECT_STORAGE")
                         ? "check the bucket with `thalweg cluster tiering status`; see docs/operations/tiering.md#outages"
                         : failure.remedy();
+            case OFFSET_OUT_OF_RANGE ->
+                failure.details().containsKey("expiredEnd") ? expiry(failure) : failure.remedy();
             case UNAUTHENTICATED -> credential(cause);
             case TLS_FAILED -> tls(cause, failure.remedy());
             case BROKER_NOT_SECURED -> "do not skip a TLS mode; `thalweg access status` shows the next one";
@@ -37,6 +39,21 @@ final class Remedies {
                 "see docs/keys.md#index-an-existing-topic; `thalweg consume TOPIC --key KEY` needs no index";
             default -> failure.remedy();
         };
+    }
+
+    /** For a group, the library's remedy has the command. */
+    private static String expiry(ThalwegException failure) {
+        Map<String, String> details = failure.details();
+        String topic = details.get("topic");
+        String partition = details.get("partition");
+        long end = Long.parseLong(details.getOrDefault("expiredEnd", ""));
+        String advice = failure.remedy();
+        int reset = advice.indexOf("`thalweg group reset ");
+        return "to continue without offsets %s to %s of %s-%s, "
+                        .formatted(details.get("expiredFrom"), end - 1, topic, partition)
+                + (reset < 0
+                        ? "run `thalweg consume %s --partition %s --from %s`".formatted(topic, partition, end)
+                        : "stop the group's members, and run " + advice.substring(reset, advice.lastIndexOf('`') + 1));
     }
 
     private static String credential(String cause) {

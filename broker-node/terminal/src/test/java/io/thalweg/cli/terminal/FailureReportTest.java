@@ -75,6 +75,21 @@ final class FailureReportTest {
     }
 
     @Test
+    void shouldGiveTheRangeAndACommandAfterAnExpiry() {
+        var range = Map.of("topic", "t", "partition", "1", "expiredFrom", "3", "expiredEnd", "31");
+        String reset = "`thalweg group reset g --topic t --to earliest --forward-only --yes`";
+        var alone = ThalwegException.of(ErrorReason.OFFSET_OUT_OF_RANGE, "seek to offset 31", range, null);
+        var member = ThalwegException.of(ErrorReason.OFFSET_OUT_OF_RANGE, "run " + reset + ", or else", range, null);
+
+        assertThat(FailureReport.of(alone, HELP).remedy())
+                .contains("3 to 30 of t-1")
+                .endsWith("`thalweg consume t --partition 1 --from 31`");
+        assertThat(FailureReport.of(member, HELP).remedy())
+                .contains("3 to 30 of t-1")
+                .endsWith(reset);
+    }
+
+    @Test
     void shouldNotAdviseSkippingATlsMode() {
         FailureReport report = FailureReport.of(ThalwegException.of(ErrorReason.BROKER_NOT_SECURED, "no"), HELP);
 

@@ -49,6 +49,9 @@ public abstract sealed class ThalwegException extends RuntimeException
             return "the server accepts connections: check that the address is the client port of a broker of this"
                     + " cluster, and whether that broker is restarting, stalled or at its connection limit";
         }
+        if (reason == ErrorReason.OFFSET_OUT_OF_RANGE && details.containsKey("expiredEnd")) {
+            return String.valueOf(getMessage()); // It has the range, and the way past it for this reader.
+        }
         boolean timeRanOut = reason == ErrorReason.DELIVERY_EXPIRED || reason == ErrorReason.TIMED_OUT;
         return timeRanOut && getCause() instanceof ThalwegException last ? last.remedy() : reason.remedy();
     }
