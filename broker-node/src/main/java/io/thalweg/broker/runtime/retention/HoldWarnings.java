@@ -73,6 +73,7 @@ final class HoldWarnings {
         if (!reader.queue() && reader.offset() >= 0 && reader.offset() < marks.lostEnd()) {
             return subject + "has lost " + (marks.lostEnd() - Math.max(reader.offset(), partition.trimmedTo))
                     + " unread records to retention in partition " + partition.name
+                    + " and possibly more in others, which `thalweg group describe` shows"
                     + ": continue at the oldest record with `thalweg group reset`"
                     + (letters ? "" : ", or delete the group");
         }

@@ -84,6 +84,22 @@ final class ReaderHoldsTest {
     }
 
     @Test
+    void shouldNotPresentTheLossInOnePartitionAsTheGroupsTotal() {
+        config = TopicConfig.parse(Map.of("retention.ms", "1d")).fold(valid -> valid, _ -> config);
+        var behind = new Floors(15, 15, NONE);
+        pass(behind);
+
+        var _ = holds.ask(List.of(log.led()), nowMillis);
+        var billing = new ReaderReport.Laggard("billing", false, ID, 15);
+        holds.accept(new ReaderReport(Map.of(ID, behind), List.of(billing), free), nowMillis);
+
+        assertThat(holds.warnings())
+                .last()
+                .asString()
+                .contains("has lost 85 unread", "orders-0 and possibly more in others");
+    }
+
+    @Test
     void shouldWaitForNobodyIfTheHoldIsOff() {
         holds.connect(_ -> new CompletableFuture<>(), false);
 
