@@ -26,8 +26,8 @@ final class BackupExclusionIT {
 
             cluster.run("topic delete orders").ended(0);
             cluster.run(local, "orders").ended(0);
-            cluster.run("backup create --topic patients,orders", store).ended(0, "1 topics were created again");
-            cluster.run("backup restore --prefix named-", store).ended(0, "1 topics were created again");
+            cluster.run("backup create --topic patients,orders", store).ended(0, "1 topic was created again");
+            cluster.run("backup restore --prefix named-", store).ended(0, "1 topic was created again");
             assertThat(cluster.client()
                             .admin()
                             .describeTopic("named-patients")

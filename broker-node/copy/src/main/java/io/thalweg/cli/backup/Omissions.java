@@ -1,6 +1,7 @@
 package io.thalweg.cli.backup;
 
 import io.thalweg.cli.copy.TopicShape;
+import io.thalweg.cli.terminal.Amount;
 import java.time.Instant;
 import java.time.temporal.ChronoUnit;
 import java.util.ArrayList;
@@ -49,7 +50,8 @@ public final class Omissions {
                 .collect(Collectors.toCollection(TreeSet::new));
         return replaced.isEmpty()
                 ? Optional.empty()
-                : Optional.of(replaced.size() + " topics were created again after backup " + earlier.id()
+                : Optional.of((replaced.size() == 1 ? "1 topic was" : replaced.size() + " topics were")
+                        + " created again after backup " + earlier.id()
                         + ", such as " + names(replaced) + "; later backups lack their earlier records, which --id "
                         + earlier.id() + " restores");
     }
@@ -84,13 +86,14 @@ public final class Omissions {
         for (Pruning.LastCopy copy : pruning.lastCopies()) {
             Manifest manifest = copy.manifest();
             notes.add("backup " + manifest.id() + " keeps the last copy of "
-                    + manifest.topics().size()
-                    + " topics until " + copy.until().truncatedTo(ChronoUnit.SECONDS) + ", such as "
+                    + Amount.of(manifest.topics().size(), "topic")
+                    + " until " + copy.until().truncatedTo(ChronoUnit.SECONDS) + ", such as "
                     + names(new TreeSet<>(manifest.topicNames()))
                     + "; restore them with --id and --topic, or remove them with --forget-topic");
         }
         if (!pruning.forgotten().isEmpty()) {
-            notes.add("this removes the last copy of " + pruning.forgotten().size() + " topics, such as "
+            notes.add("this removes the last copy of "
+                    + Amount.of(pruning.forgotten().size(), "topic") + ", such as "
                     + names(new TreeSet<>(pruning.forgotten())));
         }
         return notes;
