@@ -99,8 +99,7 @@ final class TopicRisks {
         }
         if (config.maxMessageBytes() < KIB) {
             risks.add("Batches above " + config.maxMessageBytes()
-                    + " bytes are rejected, which is nearly every batch: a number without a unit is in bytes, so one"
-                    + " megabyte is "
+                    + " bytes are rejected, which is nearly every batch. For one megabyte, set "
                     + TopicConfig.MAX_MESSAGE_BYTES + "=1MB.");
         }
         return risks;
@@ -110,13 +109,13 @@ final class TopicRisks {
         List<String> risks = new ArrayList<>();
         long millis = config.retentionMillis();
         if (millis >= 0 && (millis < MINUTE_MILLIS || isMeantInSeconds(millis))) {
-            risks.add("Records may be deleted " + millis + " ms after they were written: a number without a unit is in"
-                    + " milliseconds, so 7 days are " + TopicConfig.RETENTION_MS + "=7d.");
+            risks.add("Records may be deleted " + millis + " ms after they were written. For 7 days, set "
+                    + TopicConfig.RETENTION_MS + "=7d.");
         }
         long bytes = config.retentionBytes();
         if (bytes >= 0 && bytes < MIB) {
             risks.add("Only the last " + bytes
-                    + " bytes of each partition are kept: a number without a unit is in bytes, so 10 gigabytes are "
+                    + " bytes of each partition are kept. For 10 gigabytes, set "
                     + TopicConfig.RETENTION_BYTES + "=10GB.");
         }
         return risks;

@@ -99,7 +99,8 @@ final class AlterationPlannerTest {
         assertThat(planned(plan(0, Map.of(key, value))).warnings())
                 .singleElement()
                 .asString()
-                .contains(value, remedy);
+                .contains(value, remedy)
+                .doesNotContain("without a unit");
         assertThat(planned(plan(0, Map.of("retention.ms", "10m", "retention.bytes", "1GB")))
                         .warnings())
                 .isEmpty();
