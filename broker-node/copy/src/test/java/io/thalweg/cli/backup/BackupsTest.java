@@ -320,7 +320,7 @@ final class BackupsTest {
         backUpEmpty(laterTopic);
         Manifest newest = backUpEmpty(laterTopic);
         Instant first = Instant.EPOCH.plus(Duration.ofDays(365));
-        Instant end = first.plus(Pruning.LAST_COPY_TIME);
+        Instant end = first.plus(Duration.ofDays(90));
 
         for (Instant time : List.of(first, end.minusSeconds(1))) {
             Pruning.plan(backups, 1, Instant.MAX, _ -> false, time).apply(backups);
