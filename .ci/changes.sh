@@ -35,10 +35,18 @@ has_changed() { # PATHSPEC...
 # Whether a line of the root pom that matches has changed.
 has_changed_setting() { [ -n "$(git diff --name-only -G "$1" "$base" -- pom.xml)" ]; } # REGEX
 
+java_names() { sed -n 's|.*/\(.*\)\.java$|\1|p' | sort -u; }
+
 # Reads paths, and prints a regular expression for the Java files of those names. A command line cannot hold all names.
 java_files_regex() {
-  sed -n 's|.*/\(.*\)\.java$|\1|p' | sort -u |
+  java_names |
     awk '{ names = names (NR > 1 ? "|" : "") $0 } END { print ".*/(" (NR > 2000 ? ".*" : names) ")[.]java" }'
+}
+
+# The same for the Java files of other names, as many as fit. Error Prone's regular expressions cannot negate.
+other_java_files_regex() {
+  java_names | comm -13 - <(git ls-files '*.java' | java_names) |
+    awk 'NR <= 8000 { names = names (NR > 1 ? "|" : "") $0 } END { print ".*/(" names ")[.]java" }'
 }
 
 # Prints the main sources that name a changed main class. A new @Nullable in that class can make them wrong.
