@@ -60,7 +60,8 @@ public final class Jackson2Serde<T> implements Serde<T> {
     }
 
     private static ObjectMapper restoring(ObjectMapper mapper) {
-        return mapper.copy().registerModules(NumberCheck.module(), FieldRestorer.module(mapper.getSerializationConfig()));
+        return mapper.copy()
+                .registerModules(NumberCheck.module(), FieldRestorer.module(mapper.getSerializationConfig()));
     }
 
     /**
