@@ -50,7 +50,7 @@ final class AlertRulesTest {
         assertThat(alerts)
                 .isNotEmpty()
                 .hasSameElementsAs(tested)
-                .isEqualTo(find("### (\\w+)", Path.of("../docs/operations/alerts.md")));
+                .isEqualTo(find("### (\\w+)", Path.of("../docs/operations/monitoring.md")));
     }
 
     @Test

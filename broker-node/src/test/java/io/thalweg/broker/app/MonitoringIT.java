@@ -296,7 +296,6 @@ final class MonitoringIT {
             strings = {
                 "alerts.yaml",
                 "dashboard.json",
-                "../../docs/operations/alerts.md",
                 "../../docs/operations/monitoring.md",
                 "../../docs/operations/troubleshooting.md"
             })

@@ -34,7 +34,7 @@ import tools.jackson.databind.json.JsonMapper;
 /** The manual's recipes, each with a broker and a mock of its provider on loopback. */
 @Timeout(300)
 final class IdentityProvidersIT {
-    private static final Path PAGE = Path.of("../../docs/operations/single-sign-on.md");
+    private static final Path PAGE = Path.of("../../docs/operations/security.md");
     private static final HttpClient BROWSER =
             HttpClient.newBuilder().version(HttpClient.Version.HTTP_1_1).build();
 

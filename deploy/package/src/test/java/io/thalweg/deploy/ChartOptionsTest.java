@@ -20,7 +20,7 @@ import tools.jackson.databind.node.ObjectNode;
 
 /** The options of the chart that have no kustomize component, with the examples of the manual. */
 final class ChartOptionsTest {
-    private static final String PAGE = "kubernetes-helm.md";
+    private static final String PAGE = "kubernetes.md";
 
     @TempDir
     private Path folder;

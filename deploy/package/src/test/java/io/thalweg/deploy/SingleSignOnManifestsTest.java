@@ -24,7 +24,7 @@ import tools.jackson.databind.JsonNode;
 
 /** The manual's examples of single sign-on, as a broker reads them. */
 final class SingleSignOnManifestsTest {
-    private static final String PAGE = "single-sign-on.md";
+    private static final String PAGE = "security.md";
     private static final String ISSUER = "https://login.example/realms/main";
 
     @TempDir
@@ -39,7 +39,7 @@ final class SingleSignOnManifestsTest {
     void shouldConfigureBothIssuersWithTheChart() throws Exception {
         Path values = Files.writeString(
                 directory.resolve("values.yaml"),
-                Overlays.onPage(PAGE, "clientId") + Overlays.onPage("kubernetes-helm.md", "console.example.com"));
+                Overlays.onPage(PAGE, "clientId") + Overlays.onPage("kubernetes.md", "console.example.com"));
         var release = new RenderedOverlay(
                 directory,
                 Helm.render(

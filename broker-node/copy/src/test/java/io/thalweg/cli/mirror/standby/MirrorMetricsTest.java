@@ -54,7 +54,7 @@ final class MirrorMetricsTest {
 
         assertThat(names(metrics.page()))
                 .isEqualTo(namesIn("docs/operations/metrics.md"))
-                .containsAll(namesIn("docs/operations/alerts.md"))
+                .containsAll(namesIn("docs/operations/monitoring.md"))
                 .containsAll(namesIn("deploy/monitoring/alerts.yaml"));
     }
 

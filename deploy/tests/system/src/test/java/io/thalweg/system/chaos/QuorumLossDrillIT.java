@@ -190,7 +190,7 @@ final class QuorumLossDrillIT {
     }
 
     private static List<String> commandsOfTheManual() throws IOException {
-        return Files.readAllLines(HOME.resolve("docs/operations/voters.md")).stream()
+        return Files.readAllLines(HOME.resolve("docs/operations/scale.md")).stream()
                 .dropWhile(line -> !line.equals("## A majority is lost for good"))
                 .takeWhile(line -> !line.startsWith("###"))
                 .map(String::strip)

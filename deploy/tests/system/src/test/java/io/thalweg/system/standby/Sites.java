@@ -29,7 +29,7 @@ final class Sites implements AutoCloseable {
     static final Duration PATIENCE = Duration.ofMinutes(3);
 
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
-    private static final Path PAGE = HOME.resolve("docs/operations/disaster-recovery.md");
+    private static final Path PAGE = HOME.resolve("docs/operations/backup.md");
 
     final BrokerSet source;
     final BrokerSet standby;
