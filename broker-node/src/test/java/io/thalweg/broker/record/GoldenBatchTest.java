@@ -63,7 +63,7 @@ class GoldenBatchTest {
         long chain = RecordBatch.wrap(golden("stamped")).chainAfter(ChainHash.EMPTY);
         chain = RecordBatch.wrap(golden("epoch-start")).chainAfter(chain);
 
-        assertThat(Files.readString(FOLDER.resolve("../batch-format.md")))
+        assertThat(Files.readString(FOLDER.resolve("../protocols.md")))
                 .contains(HexFormat.of().toHexDigits(chain));
     }
 
