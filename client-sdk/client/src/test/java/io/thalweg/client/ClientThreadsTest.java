@@ -53,7 +53,7 @@ final class ClientThreadsTest {
 
         assertThat(threads(TIMER)).hasSize(1);
         assertThat(threads(NETWORK))
-                .hasSizeBetween(1, Math.max(4, Runtime.getRuntime().availableProcessors() / 2));
+                .hasSizeBetween(2, Math.max(4, Runtime.getRuntime().availableProcessors() / 2));
 
         clients.subList(0, 39).forEach(ThalwegClient::close);
         send(producers.get(39));
