@@ -135,12 +135,12 @@ final class NodeKeys {
         NodeSettings node = settings.node();
         PartitionAccess partitions = sources.runtime().access();
         var limit = new SharedBuildLimit(partitions.disk(), NodeBuilder.cleanerBytesPerSecond(settings), clock.nanos());
-        var files = new RocksFiles(node.dataDirectory().resolve(DIRECTORY), node.eraseAfter() != null);
         var pools = new KeyThreads(
                 lookups,
                 threads.uninterruptedPool("key-indexer", Math.max(1, node.cpus() / CPUS_PER_INDEXER)),
                 threads.uninterruptedPool("key-store", 1),
                 sources.timer());
+        var files = new RocksFiles(node.dataDirectory().resolve(DIRECTORY), node.eraseAfter() != null, pools.store());
         return new KeyIndexes(
                 new KeyIndexes.Settings(node.broker(), files, limit, node.eraseAfter()),
                 sources.runtime().hosted(),
@@ -149,10 +149,10 @@ final class NodeKeys {
                 clock);
     }
 
-    private record RocksFiles(Path directory, boolean erases) implements KeyStoreFiles {
+    private record RocksFiles(Path directory, boolean erases, Executor background) implements KeyStoreFiles {
         @Override
         public KeyStore open() {
-            return RocksKeyStore.open(directory, erases);
+            return RocksKeyStore.open(directory, erases, background);
         }
 
         @Override

@@ -4,8 +4,6 @@ import io.thalweg.broker.log.KeyStore;
 import io.thalweg.broker.log.KeyStoreFailure;
 import io.thalweg.codec.file.DurableFiles;
 import java.io.IOException;
-import java.nio.ByteBuffer;
-import java.nio.ByteOrder;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.HashMap;
@@ -13,6 +11,8 @@ import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.concurrent.ConcurrentHashMap;
+import java.util.concurrent.Executor;
+import java.util.concurrent.RejectedExecutionException;
 import java.util.concurrent.atomic.AtomicLong;
 import java.util.concurrent.locks.ReadWriteLock;
 import java.util.concurrent.locks.ReentrantReadWriteLock;
@@ -23,30 +23,24 @@ import org.rocksdb.RocksDB;
 import org.rocksdb.RocksDBException;
 import org.rocksdb.RocksIterator;
 import org.rocksdb.Status;
-import org.rocksdb.WriteBatch;
-import org.rocksdb.WriteOptions;
+import org.slf4j.Logger;
+import org.slf4j.LoggerFactory;
 
 /**
- * A {@link KeyStore} in a RocksDB of its own, without a write-ahead log.
- *
- * <p>The key of a row is the generation, the hash and the inverted offset, so the latest record comes first. Its value
- * is empty. The states are the rows of generation 0, with the generation's id as the offset. An empty state marks a
- * dropped generation until its rows are gone.
+ * A {@link KeyStore} in a RocksDB of its own, without a write-ahead log. {@link KeyRows} has the format. Changes
+ * enter the database through a {@link KeyWriteBuffer}.
  */
 public final class RocksKeyStore implements KeyStore {
+    private static final Logger LOG = LoggerFactory.getLogger(RocksKeyStore.class);
 
-    private static final int PREFIX_BYTES = 2 * Long.BYTES;
-    private static final int KEY_BYTES = PREFIX_BYTES + Long.BYTES;
-    private static final long STATES = 0;
-    private static final byte[] EMPTY = {};
-
-    private static final int BATCH_HEADER_BYTES = 12;
-    private static final byte PUT = 1;
+    private static final long MAX_TABLE_BYTES = 12 << 20;
+    private static final int HEAP_BYTES_PER_TABLE_BYTE = 64;
 
     private final KeyStoreOptions options;
     private final RocksDB database;
     private final boolean erases;
-    private final WriteOptions writes = new WriteOptions().setDisableWAL(true);
+    private final KeyWriteBuffer buffer;
+    private final Executor background;
     private final ReadOptions reads = new ReadOptions().setPrefixSameAsStart(true);
     private final AtomicLong lastGeneration = new AtomicLong();
     private final Set<Long> dropped = ConcurrentHashMap.newKeySet();
@@ -60,10 +54,13 @@ public final class RocksKeyStore implements KeyStore {
     private volatile boolean closed;
 
     private interface Call {
-        void run() throws RocksDBException;
+        void run() throws RocksDBException, IOException;
     }
 
-    private RocksKeyStore(KeyStoreOptions options, RocksDB database, boolean erases) {
+    private RocksKeyStore(
+            KeyStoreOptions options, RocksDB database, boolean erases, KeyWriteBuffer buffer, Executor background) {
+        this.buffer = buffer;
+        this.background = background;
         this.options = options;
         this.database = database;
         this.erases = erases;
@@ -73,18 +70,28 @@ public final class RocksKeyStore implements KeyStore {
      * Opens or creates the store.
      *
      * @param erases whether to remember dropped generations until a checkpoint has erased them
+     * @param background writes tables; if it falls behind, {@link #write} does
      */
-    public static RocksKeyStore open(Path directory, boolean erases) {
+    public static RocksKeyStore open(Path directory, boolean erases, Executor background) {
+        long tableBytes = Math.min(MAX_TABLE_BYTES, Runtime.getRuntime().maxMemory() / HEAP_BYTES_PER_TABLE_BYTE);
+        return open(directory, erases, background, tableBytes);
+    }
+
+    static RocksKeyStore open(Path directory, boolean erases, Executor background, long tableBytes) {
         NativeLibrary.load();
         try {
             DurableFiles.createPrivateFolder(directory);
+            // After a crash, it may have rows that no erasure would find.
+            Files.deleteIfExists(directory.resolve(KeyWriteBuffer.TABLE_FILE));
         } catch (IOException e) {
             throw new KeyStoreFailure("cannot create " + directory + ": " + e, Files.exists(directory), e);
         }
-        var options = new KeyStoreOptions(PREFIX_BYTES, erases);
+        var options = new KeyStoreOptions(KeyRows.PREFIX_BYTES, erases);
         RocksKeyStore store;
         try {
-            store = new RocksKeyStore(options, RocksDB.open(options.get(), directory.toString()), erases);
+            RocksDB database = RocksDB.open(options.get(), directory.toString());
+            var buffer = new KeyWriteBuffer(database, options.get(), directory, tableBytes);
+            store = new RocksKeyStore(options, database, erases, buffer, background);
         } catch (RocksDBException e) {
             options.close();
             throw failure(e);
@@ -130,9 +137,10 @@ public final class RocksKeyStore implements KeyStore {
     private Map<Long, byte[]> states() {
         Map<Long, byte[]> states = new HashMap<>();
         whileOpen(() -> {
+            buffer.addStatesTo(states);
             try (RocksIterator rows = database.newIterator(reads)) {
-                for (rows.seek(key(STATES, 0, Long.MAX_VALUE)); rows.isValid(); rows.next()) {
-                    states.put(offsetOf(rows), rows.value());
+                for (rows.seek(KeyRows.stateKey(Long.MAX_VALUE)); rows.isValid(); rows.next()) {
+                    states.putIfAbsent(KeyRows.offsetOf(rows.key()), rows.value());
                 }
                 rows.status();
             }
@@ -145,37 +153,44 @@ public final class RocksKeyStore implements KeyStore {
         return lastGeneration.incrementAndGet();
     }
 
-    /** Builds RocksDB's serialized batch here, because a native call for each row costs as much as its insertion. */
     @Override
     public void write(long generation, byte[] state, long[] rows) {
-        int count = rows.length / 2;
-        ByteBuffer encoded = ByteBuffer.allocate(BATCH_HEADER_BYTES + count * (KEY_BYTES + 3));
-        encoded.order(ByteOrder.LITTLE_ENDIAN).putLong(0).putInt(count).order(ByteOrder.BIG_ENDIAN);
-        for (int at = 0; at < rows.length; at += 2) {
-            encoded.put(PUT).put((byte) KEY_BYTES);
-            putKey(encoded, generation, rows[at], rows[at + 1]).put((byte) 0);
-        }
         whileOpen(() -> {
-            try (WriteBatch batch = new WriteBatch(encoded.array())) {
-                batch.put(key(STATES, 0, generation), state);
-                database.write(writes, batch);
+            if (buffer.add(generation, state, rows)) {
+                ingestInBackground();
             }
         });
+    }
+
+    /** After a failure, the next checkpoint, or a write that finds no memory, tries again and reports it. */
+    private void ingestInBackground() {
+        try {
+            background.execute(() -> {
+                try {
+                    whileOpen(buffer::ingestIfFull);
+                } catch (KeyStoreFailure e) {
+                    LOG.debug("A table of the key store has failed, and will be written again.", e);
+                }
+            });
+        } catch (RejectedExecutionException stopping) {
+            // Closing the store writes the table.
+        }
     }
 
     @Override
     public long find(long generation, long hash, long fromOffset, boolean descending) {
         long[] found = {-1};
         whileOpen(() -> {
+            long buffered = buffer.find(generation, hash, fromOffset, descending);
             try (RocksIterator rows = database.newIterator(reads)) {
-                byte[] first = key(generation, hash, fromOffset);
+                byte[] first = KeyRows.key(generation, hash, fromOffset);
                 if (descending) {
                     rows.seek(first);
                 } else {
                     rows.seekForPrev(first);
                 }
                 rows.status();
-                found[0] = rows.isValid() ? offsetOf(rows) : -1;
+                found[0] = SortedRuns.nearer(buffered, rows.isValid() ? KeyRows.offsetOf(rows.key()) : -1, descending);
             }
         });
         return found[0];
@@ -183,20 +198,21 @@ public final class RocksKeyStore implements KeyStore {
 
     @Override
     public void drop(long generation) {
-        whileOpen(() -> database.put(writes, key(STATES, 0, generation), EMPTY));
+        write(generation, new byte[0], new long[0]);
         dropped.add(generation);
     }
 
-    /** Files are deleted only after the flush: a crash must not bring back the state of a generation without rows. */
+    /** Files are deleted only after the ingestion: a crash must not bring back a state without its rows. */
     @Override
     public void checkpoint(boolean erase) {
         List<Long> due = List.copyOf(dropped);
         whileOpen(() -> {
+            buffer.ingest();
             flush();
             for (long generation : due) {
-                var range = List.of(start(generation), start(generation + 1));
+                var range = List.of(KeyRows.start(generation), KeyRows.start(generation + 1));
                 database.deleteFilesInRanges(database.getDefaultColumnFamily(), range, false);
-                database.deleteRange(writes, range.get(0), range.get(1));
+                buffer.write(unlogged -> database.deleteRange(unlogged, range.get(0), range.get(1)));
                 unerased.add(generation);
                 dropped.remove(generation);
             }
@@ -204,7 +220,7 @@ public final class RocksKeyStore implements KeyStore {
                 if (erase) {
                     compact(generation);
                 }
-                database.delete(writes, key(STATES, 0, generation));
+                buffer.write(unlogged -> database.delete(unlogged, KeyRows.stateKey(generation)));
                 unerased.remove(generation);
             }
             if (erase) {
@@ -223,7 +239,8 @@ public final class RocksKeyStore implements KeyStore {
     private void compact(long generation) throws RocksDBException {
         try (var all = new CompactRangeOptions()) {
             all.setBottommostLevelCompaction(CompactRangeOptions.BottommostLevelCompaction.kForceOptimized);
-            database.compactRange(database.getDefaultColumnFamily(), start(generation), start(generation + 1), all);
+            database.compactRange(
+                    database.getDefaultColumnFamily(), KeyRows.start(generation), KeyRows.start(generation + 1), all);
         }
     }
 
@@ -233,11 +250,18 @@ public final class RocksKeyStore implements KeyStore {
             return;
         }
         closed = true;
+        try {
+            buffer.ingestBeforeClose();
+        } catch (RocksDBException | IOException e) {
+            LOG.info("The newest rows of the key indexes were not saved, and will be rebuilt: {}", e.getMessage());
+        } catch (InterruptedException e) {
+            Thread.currentThread().interrupt();
+        }
         // Flushes, and releases the calls that wait for a compaction.
         database.cancelAllBackgroundWork(false);
         use.writeLock().lock();
         try {
-            Natives.closeInReverse(List.of(database, writes, reads));
+            Natives.closeInReverse(List.of(database, reads));
             options.close();
         } finally {
             use.writeLock().unlock();
@@ -253,6 +277,9 @@ public final class RocksKeyStore implements KeyStore {
             call.run();
         } catch (RocksDBException e) {
             throw failure(e);
+        } catch (IOException e) {
+            // Only the file of a new table is accessed in this way, so the database is intact.
+            throw new KeyStoreFailure("cannot write a table: " + e, false, e);
         } finally {
             use.readLock().unlock();
         }
@@ -267,21 +294,5 @@ public final class RocksKeyStore implements KeyStore {
                         && (status.getSubCode() == Status.SubCode.NoSpace
                                 || status.getCode() == Status.Code.ShutdownInProgress));
         return new KeyStoreFailure(message, !intact, e);
-    }
-
-    private static byte[] start(long generation) {
-        return ByteBuffer.allocate(PREFIX_BYTES).putLong(generation).array();
-    }
-
-    private static byte[] key(long generation, long hash, long offset) {
-        return putKey(ByteBuffer.allocate(KEY_BYTES), generation, hash, offset).array();
-    }
-
-    private static ByteBuffer putKey(ByteBuffer target, long generation, long hash, long offset) {
-        return target.putLong(generation).putLong(hash).putLong(~offset);
-    }
-
-    private static long offsetOf(RocksIterator row) {
-        return ~ByteBuffer.wrap(row.key()).getLong(PREFIX_BYTES);
     }
 }

@@ -29,7 +29,7 @@ final class RocksKeyStoreTest {
 
     @Test
     void shouldFindTheNearestRowOfAHashInMemoryAndInFiles() {
-        try (var store = RocksKeyStore.open(directory(), false)) {
+        try (var store = RocksKeyStore.open(directory(), false, Runnable::run)) {
             long generation = store.newGeneration();
             store.write(generation, STATE, new long[] {-1, 5, 6, 1, 7, 0, 7, 10, 8, 30});
             store.write(store.newGeneration(), STATE, new long[] {7, 15});
@@ -48,7 +48,7 @@ final class RocksKeyStoreTest {
     @Test
     void shouldKeepAllWritesAtACloseAndAPrefixAtACrash() throws IOException {
         Path crashed = Files.createDirectory(temporary.resolve("crashed"));
-        try (var store = RocksKeyStore.open(directory(), false)) {
+        try (var store = RocksKeyStore.open(directory(), false, Runnable::run)) {
             store.write(store.newGeneration(), STATE, new long[] {7, 0});
             store.checkpoint(false);
             store.write(1, new byte[] {2}, new long[] {7, 1});
@@ -57,8 +57,8 @@ final class RocksKeyStoreTest {
             }
         }
 
-        try (var closed = RocksKeyStore.open(directory(), false);
-                var recovered = RocksKeyStore.open(crashed, false)) {
+        try (var closed = RocksKeyStore.open(directory(), false, Runnable::run);
+                var recovered = RocksKeyStore.open(crashed, false, Runnable::run)) {
             assertThat(closed.generations().get(1L)).containsExactly(2);
             assertThat(closed.find(1, 7, 9, true)).isEqualTo(1);
             assertThat(recovered.generations().get(1L)).isEqualTo(STATE);
@@ -69,7 +69,7 @@ final class RocksKeyStoreTest {
 
     @Test
     void shouldEraseADroppedGenerationFromEveryFileAlsoAfterARestart() throws IOException {
-        try (var store = RocksKeyStore.open(directory(), true)) {
+        try (var store = RocksKeyStore.open(directory(), true, Runnable::run)) {
             store.write(store.newGeneration(), STATE, new long[] {1, 0});
             store.write(store.newGeneration(), STATE, new long[] {SECRET, 0});
             store.checkpoint(false);
@@ -77,7 +77,7 @@ final class RocksKeyStoreTest {
             store.checkpoint(false);
         }
 
-        try (var store = RocksKeyStore.open(directory(), true)) {
+        try (var store = RocksKeyStore.open(directory(), true, Runnable::run)) {
             assertThat(filesWithSecret()).isNotEmpty();
             store.checkpoint(true);
 
@@ -89,7 +89,7 @@ final class RocksKeyStoreTest {
 
     @Test
     void shouldReportDamageAndStartEmptyAfterItsDeletion() throws IOException {
-        try (var store = RocksKeyStore.open(directory(), false)) {
+        try (var store = RocksKeyStore.open(directory(), false, Runnable::run)) {
             store.write(store.newGeneration(), STATE, new long[] {7, 0});
         }
         for (Path file : files()) {
@@ -98,13 +98,13 @@ final class RocksKeyStoreTest {
             }
         }
 
-        assertThatThrownBy(() -> RocksKeyStore.open(directory(), false))
+        assertThatThrownBy(() -> RocksKeyStore.open(directory(), false, Runnable::run))
                 .isInstanceOfSatisfying(
                         KeyStoreFailure.class,
                         failure -> assertThat(failure.isDamaged()).isTrue());
         RocksKeyStore.delete(directory());
 
-        try (var store = RocksKeyStore.open(directory(), false)) {
+        try (var store = RocksKeyStore.open(directory(), false, Runnable::run)) {
             assertThat(store.generations()).isEmpty();
         }
     }
