@@ -83,7 +83,7 @@ public final class CleanSection {
     }
 
     /** Offset of the batch that closed it. */
-    long offset() {
+    public long offset() {
         return offset;
     }
 

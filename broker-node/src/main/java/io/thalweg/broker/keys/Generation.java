@@ -10,6 +10,7 @@ import io.thalweg.broker.transaction.partition.TransactionView;
 import java.nio.ByteBuffer;
 import java.util.Arrays;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * One attempt to index a log: a row for every keyed record from {@code start} to {@code end}. Rows are only added.
@@ -46,6 +47,7 @@ final class Generation {
     }
 
     private final KeyStore store;
+    private final HotKeys hotKeys;
     private final KeyScheme scheme;
     private final long id;
     private final int uid;
@@ -63,6 +65,7 @@ final class Generation {
     private long rows;
     private long backlogRows;
     private boolean stored;
+    private boolean mayHaveHotKeys;
 
     /** The end of the last record that no lookup would find: it is in the wrong partition, or cannot be decoded. */
     private long misplacedEnd;
@@ -71,8 +74,9 @@ final class Generation {
     private long verifiedEpoch = UNVERIFIED;
 
     /** Begins an empty generation. */
-    Generation(KeyStore store, KeyScheme scheme, KeyedLog log, long nowMillis) {
+    Generation(KeyStore store, HotKeys hotKeys, KeyScheme scheme, KeyedLog log, long nowMillis) {
         this.store = store;
+        this.hotKeys = hotKeys;
         this.scheme = scheme;
         this.id = store.newGeneration();
         this.uid = log.log().id().owner();
@@ -85,10 +89,11 @@ final class Generation {
     }
 
     /** Continues a stored generation, whose {@link #ownerOf owner} is known. */
-    Generation(KeyStore store, KeyScheme scheme, long id, byte[] storedState) {
+    Generation(KeyStore store, HotKeys hotKeys, KeyScheme scheme, long id, byte[] storedState) {
         ByteBuffer state = ByteBuffer.wrap(storedState).position(1);
         this.stored = true;
         this.store = store;
+        this.hotKeys = hotKeys;
         this.scheme = scheme;
         this.id = id;
         this.uid = state.getInt();
@@ -232,14 +237,41 @@ final class Generation {
 
         void write() {
             stored = true;
-            store.write(id, state(), Arrays.copyOf(pairs, length));
+            long[] added = Arrays.copyOf(pairs, length);
+            if (mayHaveHotKeys) {
+                hotKeys.update(id, added);
+            }
+            store.write(id, state(), added);
             length = 0;
         }
     }
 
     /** As {@link KeyStore#find}. */
     long find(long hash, long fromOffset, boolean descending) {
-        return store.find(id, hash, fromOffset, descending);
+        HotKeys.Newest known = descending ? newest(hash) : null;
+        if (known != null && known.row() <= fromOffset) {
+            return known.row();
+        }
+        long row = store.find(id, hash, fromOffset, descending);
+        if (descending && fromOffset == end - 1) {
+            mayHaveHotKeys = true;
+            hotKeys.putRow(id, hash, row);
+        }
+        return row;
+    }
+
+    /** Reads only memory. */
+    HotKeys.@Nullable Newest newest(long hash) {
+        return hotKeys.get(id, hash);
+    }
+
+    void remember(long hash, HotKeys.Copy copy) {
+        hotKeys.putRecord(id, hash, copy);
+    }
+
+    /** Whether the log has no record below the first row. An undo can bring such records back. */
+    boolean coversStartOf(KeyedLog log) {
+        return start <= log.logStart();
     }
 
     boolean isVerifiedFor(KeyedLog log) {
@@ -288,6 +320,9 @@ final class Generation {
     }
 
     void drop() {
+        if (mayHaveHotKeys) {
+            hotKeys.drop(id);
+        }
         if (stored) {
             store.drop(id);
         }

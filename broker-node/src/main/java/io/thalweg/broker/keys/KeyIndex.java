@@ -31,7 +31,8 @@ public final class KeyIndex {
      * @param maxAgeMillis a generation with rows of deleted records is replaced at this age
      * @param indexed receives the number of rows that a step has added
      */
-    public record Environment(KeyStore store, BuildLimit limit, long maxAgeMillis, LongConsumer indexed) {}
+    public record Environment(
+            KeyStore store, HotKeys hotKeys, BuildLimit limit, long maxAgeMillis, LongConsumer indexed) {}
 
     private final Environment environment;
     private final KeyScheme scheme;
@@ -44,7 +45,8 @@ public final class KeyIndex {
         this.environment = environment;
         this.scheme = scheme;
         for (var state : stored.entrySet()) {
-            var generation = new Generation(environment.store(), scheme, state.getKey(), state.getValue());
+            var generation = new Generation(
+                    environment.store(), environment.hotKeys(), scheme, state.getKey(), state.getValue());
             if (serving == null) {
                 serving = generation;
             } else if (next == null) {
@@ -103,7 +105,7 @@ public final class KeyIndex {
     }
 
     private Generation begin(KeyedLog log, long nowMillis) {
-        return new Generation(environment.store(), scheme, log, nowMillis);
+        return new Generation(environment.store(), environment.hotKeys(), scheme, log, nowMillis);
     }
 
     private Generation.Step advance(Generation generation, KeyedLog log) {
@@ -163,6 +165,8 @@ public final class KeyIndex {
     /** The rows, if they describe this leader's log up to an offset. */
     @Nullable
     Generation covering(KeyedLog log, long offset) {
-        return serving != null && serving.isVerifiedFor(log) && serving.end() >= offset ? serving : null;
+        return serving != null && serving.isVerifiedFor(log) && serving.coversStartOf(log) && serving.end() >= offset
+                ? serving
+                : null;
     }
 }

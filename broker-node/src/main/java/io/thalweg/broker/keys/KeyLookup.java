@@ -31,6 +31,9 @@ public final class KeyLookup {
         }
     }
 
+    /** The offsets that an {@code INDEXED_VERSION} may leave to the partition loop, which compares each of them. */
+    private static final long MAX_UNINDEXED = 1_024;
+
     private final KeyQuery query;
     private final KeyVisibility visibility;
 
@@ -59,6 +62,15 @@ public final class KeyLookup {
      * @throws NotCached if a batch must be loaded first
      */
     public Status advance(@Nullable KeyIndex index, Supplier<KeyedLog> replica) {
+        return advance(index, replica, true);
+    }
+
+    /** Returns whether the lookup is done with what is in memory. Otherwise {@link #advance} continues. */
+    public boolean recall(KeyIndex index, Supplier<KeyedLog> replica) {
+        return advance(index, replica, false) == Status.DONE;
+    }
+
+    private Status advance(@Nullable KeyIndex index, Supplier<KeyedLog> replica, boolean readsFiles) {
         KeyedLog now = replica.get();
         if (!now.leading()) {
             return Status.NOT_LEADER;
@@ -85,16 +97,20 @@ public final class KeyLookup {
         if (misplacedEnd > now.logStart()) {
             return Status.MISPLACED;
         }
-        return query.kind() == KeyQuery.Kind.PLACEMENT ? Status.DONE : search(index, rows, now, replica);
+        return query.kind() == KeyQuery.Kind.PLACEMENT ? Status.DONE : search(index, rows, now, replica, readsFiles);
     }
 
     private long firstEnd(KeyedLog now) {
+        if (query.kind() == KeyQuery.Kind.INDEXED_VERSION) {
+            return now.highWatermark() - MAX_UNINDEXED;
+        }
         boolean needsUncommitted = query.kind() == KeyQuery.Kind.VERSION_AT_LOG_END
                 || (now.acknowledgesEarly() && query.kind() != KeyQuery.Kind.PLACEMENT);
         return needsUncommitted ? now.logEnd() : now.highWatermark();
     }
 
-    private Status search(KeyIndex index, Generation rows, KeyedLog now, Supplier<KeyedLog> replica) {
+    private Status search(
+            KeyIndex index, Generation rows, KeyedLog now, Supplier<KeyedLog> replica, boolean readsFiles) {
         List<OpenTransaction> open = now.log().transactions().open();
         if ((!awaited.isEmpty() && awaited.equals(open)) || visibility.awaitsMarker(open)) {
             return Status.AWAITS_TRANSACTION;
@@ -104,7 +120,9 @@ public final class KeyLookup {
                 ? search
                 : new KeySearch(query, visibility, now, index.scheme().hash(query.key()), end);
         search = current;
-        KeySearch.Status status = current.run(rows);
+        KeySearch.Status status = current.recall(rows)
+                ? KeySearch.Status.DONE
+                : readsFiles ? current.run(rows) : KeySearch.Status.UNFINISHED;
         if (current.isSlow()) {
             index.noteSlowLookup();
         }
@@ -120,6 +138,11 @@ public final class KeyLookup {
         }
         search = null;
         if (status == KeySearch.Status.OUTDATED) {
+            return Status.AWAITS_INDEX;
+        }
+        if (query.kind() == KeyQuery.Kind.INDEXED_VERSION && current.end() < now.highWatermark()) {
+            // A newer record of the key would make the transaction irrelevant.
+            requiredEnd = now.highWatermark();
             return Status.AWAITS_INDEX;
         }
         awaited = current.log().log().transactions().open();

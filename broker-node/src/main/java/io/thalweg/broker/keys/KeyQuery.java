@@ -17,6 +17,8 @@ public record KeyQuery(Kind kind, ByteBuffer key, long fromOffset, int maxRecord
         LATEST,
         /** The same, but only when no open transaction can change it. */
         VERSION,
+        /** As {@link #VERSION}, but perhaps without the newest records. {@link KeyResult#asCondition} covers those. */
+        INDEXED_VERSION,
         /** As {@link #VERSION}, after the records that are not committed yet. */
         VERSION_AT_LOG_END,
         HISTORY,

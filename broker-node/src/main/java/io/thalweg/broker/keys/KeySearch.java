@@ -70,6 +70,26 @@ final class KeySearch {
         this.tail = query.fromOffset() == KeyQuery.FROM_END ? new TailStart(query, visibility, log, hash, end) : null;
     }
 
+    /** Completes the search for a last record if the cache has its result. Reads only memory. */
+    boolean recall(Generation rows) {
+        HotKeys.Newest known = ascending ? null : rows.newest(hash);
+        if (known == null || known.row() > cursor) {
+            return false;
+        }
+        if (!inRange(known.row())) {
+            return true;
+        }
+        HotKeys.Copy copy = known.copy();
+        if (copy == null
+                || !copy.edition().equals(log.edition())
+                || !query.key().equals(copy.record().content().key())) {
+            return false;
+        }
+        found.add(copy.record());
+        readBytes += copy.readBytes();
+        return true;
+    }
+
     /** Reads up to {@link #MAX_BATCHES} batches. After a {@link NotCached}, the next call continues. */
     Status run(Generation rows) {
         if (ascending && erasedBelow == UNSEARCHED) {
@@ -104,7 +124,7 @@ final class KeySearch {
                 }
                 throw miss;
             }
-            Status status = examine(slice, candidate);
+            Status status = examine(rows, slice, candidate);
             if (status != Status.UNFINISHED) {
                 return status;
             }
@@ -115,7 +135,7 @@ final class KeySearch {
         return offset >= log.logStart() && offset < end;
     }
 
-    private Status examine(LogSlice slice, long candidate) {
+    private Status examine(Generation rows, LogSlice slice, long candidate) {
         if (slice.nextOffset() <= candidate) {
             return Status.OUTDATED;
         }
@@ -132,9 +152,15 @@ final class KeySearch {
         if (!open && transactions.isAborted(batch)) {
             return Status.UNFINISHED;
         }
+        Status status;
         try (RecordWalk walk = RecordWalk.of(batch)) {
-            return ascending ? addAll(batch, walk, candidate, open) : addLast(batch, walk, candidate, open);
+            status = ascending ? addAll(batch, walk, candidate, open) : addLast(batch, walk, candidate, open);
         }
+        // A transaction sees its own records, but may still abort.
+        if (!ascending && status == Status.DONE && !transactions.isOpen(batch)) {
+            rows.remember(hash, new HotKeys.Copy(found.getFirst(), log.edition(), batch.length()));
+        }
+        return status;
     }
 
     private Status addLast(RecordBatch batch, RecordWalk walk, long candidate, boolean open) {

@@ -1,8 +1,10 @@
 package io.thalweg.broker.keys;
 
+import io.thalweg.broker.compaction.CleanSection;
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.record.LogId;
 import java.nio.ByteBuffer;
 import java.util.Objects;
 import java.util.OptionalLong;
@@ -22,6 +24,18 @@ public record KeyedLog(
         boolean established,
         boolean leased,
         boolean acknowledgesEarly) {
+
+    /**
+     * While this stays equal, a committed record at or above the log start neither changes nor disappears.
+     *
+     * @param cleaning the offset of the last cleaning's closing batch; -1 without one
+     */
+    record Edition(LogId log, long leaderEpoch, long cleaning) {}
+
+    Edition edition() {
+        CleanSection section = log.layout().cleanSection();
+        return new Edition(log.id(), leaderEpoch, section == null ? -1 : section.offset());
+    }
 
     public long logStart() {
         return log.layout().logStart();

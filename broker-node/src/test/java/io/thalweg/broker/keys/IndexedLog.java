@@ -28,16 +28,19 @@ import org.jspecify.annotations.Nullable;
 /** A leader's log with the production trackers and its key index. Everything that is appended is committed. */
 final class IndexedLog {
     static final BatchSeed SEED = new BatchSeed(7, 7, 0);
+    static final int HOT_KEY_BYTES = 1 << 16;
     private static final LogId LOG = new LogId(1);
 
     final MemoryLogStore store = new MemoryLogStore();
     final MemoryKeyStore rows = new MemoryKeyStore();
     final FixedLimit limit = new FixedLimit();
+    HotKeys hotKeys;
     long indexedRecords;
     long nowMillis = 1_000_000;
     long maxAgeMillis = Long.MAX_VALUE;
     long epoch = 1;
     long start;
+    long trimmedTo;
     long end;
     KeyIndex index;
 
@@ -52,8 +55,9 @@ final class IndexedLog {
 
     /** Opens the index from its store, as a restart does. */
     KeyIndex open(KeyScheme scheme) {
+        hotKeys = new HotKeys(HOT_KEY_BYTES);
         return new KeyIndex(
-                new KeyIndex.Environment(rows, limit, maxAgeMillis, added -> indexedRecords += added),
+                new KeyIndex.Environment(rows, hotKeys, limit, maxAgeMillis, added -> indexedRecords += added),
                 scheme,
                 KeyIndex.storedIn(rows).getOrDefault(LOG.owner(), new TreeMap<>()));
     }
@@ -118,7 +122,7 @@ final class IndexedLog {
 
     KeyedLog view() {
         return new KeyedLog(
-                new LogicalLog(store, LOG, layout.layout(start, false), transactions.view()),
+                new LogicalLog(store, LOG, layout.layout(start, false).trimmed(trimmedTo), transactions.view()),
                 epoch,
                 end,
                 true,

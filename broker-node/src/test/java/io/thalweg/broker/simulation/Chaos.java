@@ -299,6 +299,7 @@ final class Chaos {
     void fence(SimBroker broker) {
         Broker registered = simulation.metadata().image().broker(broker.id());
         if (registered != null && registered.active()) {
+            broker.session().breakLease();
             simulation
                     .metadata()
                     .submit(new Command.FenceBrokers(List.of(registered.identity())), reply -> {}, () -> {});

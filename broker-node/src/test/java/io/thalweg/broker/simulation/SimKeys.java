@@ -2,6 +2,7 @@ package io.thalweg.broker.simulation;
 
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.keys.FixedLimit;
+import io.thalweg.broker.keys.HotKeys;
 import io.thalweg.broker.keys.KeyIndex;
 import io.thalweg.broker.keys.KeyLookup;
 import io.thalweg.broker.keys.KeyQuery;
@@ -130,7 +131,8 @@ final class SimKeys {
             case 0 -> new Call(replica, KeyQuery.of(KeyQuery.Kind.LATEST, key), found -> {}).start();
             case 1 ->
                 new Call(replica, new KeyQuery(KeyQuery.Kind.HISTORY, key, clock.pick(200), 3), found -> {}).start();
-            default -> append(replica, key, KeyQuery.Kind.VERSION);
+            case 2 -> append(replica, key, KeyQuery.Kind.VERSION);
+            default -> append(replica, key, KeyQuery.Kind.INDEXED_VERSION);
         }
     }
 
@@ -165,7 +167,7 @@ final class SimKeys {
         return host.indexes.computeIfAbsent(
                 replica.uid,
                 uid -> new KeyIndex(
-                        new KeyIndex.Environment(host.store, new FixedLimit(), 1_000, rows -> {}),
+                        new KeyIndex.Environment(host.store, new HotKeys(4_096), new FixedLimit(), 1_000, rows -> {}),
                         SCHEME,
                         KeyIndex.storedIn(host.store).getOrDefault(uid.value(), new TreeMap<>())));
     }
@@ -174,15 +176,16 @@ final class SimKeys {
     private KeyedLog view(SimReplica replica) {
         ReplicaPositions positions = replica.core.positions();
         boolean leads = positions.role().leads();
+        SimSession session = replica.broker.session();
+        boolean current = partition(replica).leaderEpoch().equals(positions.leaderEpoch());
+        boolean broken = session.isLeaseBrokenFor(positions.leaderEpoch().value());
         return new KeyedLog(
                 replica.logical(),
                 positions.leaderEpoch().value(),
                 positions.logEnd(),
                 leads,
                 leads && positions.servesLatest(),
-                simulation.variant().supervision() != null
-                        ? replica.broker.session().leased()
-                        : partition(replica).leaderEpoch().equals(positions.leaderEpoch()),
+                simulation.variant().supervision() != null ? session.leased() && (current || !broken) : current,
                 simulation.plan().otherAcks() != Acks.ALL);
     }
 
@@ -362,7 +365,9 @@ final class SimKeys {
             CompletableFuture<Void> load =
                     clock.chance(0.2) ? replica.broker.store().evict() : new CompletableFuture<>();
             try {
-                KeyLookup.Status status = lookup.advance(index, () -> view(replica));
+                KeyLookup.Status status = lookup.recall(index, () -> view(replica))
+                        ? KeyLookup.Status.DONE
+                        : lookup.advance(index, () -> view(replica));
                 if (status == KeyLookup.Status.AWAITS_INDEX) {
                     index.catchUp(view(replica), clock.now());
                     status = lookup.advance(index, () -> view(replica));
@@ -388,6 +393,10 @@ final class SimKeys {
                     "K1",
                     () -> replica + " found " + offsets(result.records()) + " for " + query + ", not "
                             + offsets(expected));
+            if (query.kind() == KeyQuery.Kind.INDEXED_VERSION) {
+                // It may be outdated; K3 checks that the partition loop notices that.
+                return;
+            }
             Oracle.require(wasAbsent || !expected.isEmpty(), "K1", () -> replica + " has always had " + query);
             boolean recovered = partition(replica).recoveryEpoch() != recoveryEpoch
                     || simulation.oracle().recoveries().deposed(replica.uid, result.leaderEpoch());

@@ -29,6 +29,7 @@ final class SimSession {
     private final SimHardware hardware;
     private final boolean supervised;
     private long leasedUntil;
+    private long brokenLeaseIndex = -1;
     private long revocation;
     private long lastResponseAt;
     private @Nullable BrokerRegistration registration;
@@ -169,6 +170,16 @@ final class SimSession {
 
     boolean leased() {
         return clock.now() < leasedUntil;
+    }
+
+    /** A fault fences the broker without waiting for its lease, which the metadata leader never does. */
+    void breakLease() {
+        brokenLeaseIndex = simulation.metadata().image().index();
+    }
+
+    /** Whether the lease says nothing about a leadership, because that is older than such a fault. */
+    boolean isLeaseBrokenFor(long leaderEpoch) {
+        return leaderEpoch <= brokenLeaseIndex;
     }
 
     SimHardware hardware() {

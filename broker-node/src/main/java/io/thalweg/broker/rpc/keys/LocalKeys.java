@@ -149,7 +149,7 @@ public final class LocalKeys {
                     clock.wallMillis().getAsLong());
             var append = new AppendRequest(id, batch, Acks.ALL, OptionalLong.empty(), APPEND_TIMEOUT_MILLIS);
             long expected = request.hasLastOffset() ? request.getLastOffset() : KeyResult.ABSENT;
-            return new ConditionalAppend(append, request, expected, target).attempt(KeyQuery.Kind.VERSION);
+            return new ConditionalAppend(append, request, expected, target).attempt(KeyQuery.Kind.INDEXED_VERSION);
         } catch (RejectedException e) {
             return CompletableFuture.failedFuture(e);
         }
@@ -157,7 +157,8 @@ public final class LocalKeys {
 
     /**
      * A lookup checks the key's version up to some offset, and the partition loop checks that the key has no record
-     * after it. If it may have one, the lookup is repeated.
+     * after it. If it may have one, the lookup is repeated. The first lookup does not wait for the index, so it can
+     * only accept.
      */
     private final class ConditionalAppend {
         private final AppendRequest request;
@@ -182,13 +183,19 @@ public final class LocalKeys {
                 Failure refusal = refusal(lookup);
                 CompletableFuture<PeerKeyResponse> outcome = refusal == null
                         ? store(request.withKeys(found.asCondition()), this::repeat)
-                        : transactions
-                                .makeFinal(refusal, call, request.partition(), view.image())
-                                .thenCompose(definite -> reject(KeyMessages.problem(definite)));
+                        : refuse(refusal, kind);
                 return outcome.thenApply(response -> response.toBuilder()
                         .setReadBytes(response.getReadBytes() + found.readBytes())
                         .build());
             });
+        }
+
+        private CompletableFuture<PeerKeyResponse> refuse(Failure refusal, KeyQuery.Kind kind) {
+            return kind == KeyQuery.Kind.INDEXED_VERSION
+                    ? attempt(KeyQuery.Kind.VERSION)
+                    : transactions
+                            .makeFinal(refusal, call, request.partition(), view.image())
+                            .thenCompose(definite -> reject(KeyMessages.problem(definite)));
         }
 
         private @Nullable Failure refusal(KeyLookup lookup) {

@@ -1,6 +1,7 @@
 package io.thalweg.broker.runtime.keys;
 
 import io.thalweg.broker.keys.BuildLimit;
+import io.thalweg.broker.keys.HotKeys;
 import io.thalweg.broker.keys.KeyIndex;
 import io.thalweg.broker.keys.KeyScheme;
 import io.thalweg.broker.log.KeyStore;
@@ -26,6 +27,8 @@ import org.slf4j.LoggerFactory;
 final class IndexStore {
     private static final Logger LOG = LoggerFactory.getLogger(IndexStore.class);
     private static final long MAX_CHECKPOINT_MILLIS = 60_000;
+    private static final long HOT_KEY_BYTES =
+            Math.min(64 << 20, Runtime.getRuntime().maxMemory() / 32);
     private static final Backoff REOPEN_MILLIS = new Backoff(500, 60_000);
 
     /**
@@ -123,7 +126,8 @@ final class IndexStore {
         }
         mayExist = true;
         KeyStore store = files.open();
-        var environment = new KeyIndex.Environment(store, limit, eraseMillis / 2, indexedRecords::add);
+        var environment = new KeyIndex.Environment(
+                store, new HotKeys(HOT_KEY_BYTES), limit, eraseMillis / 2, indexedRecords::add);
         try {
             var stored = new ConcurrentHashMap<>(KeyIndex.storedIn(store));
             open.set(new Session(environment, stored, new AtomicReference<>()));

@@ -148,6 +148,24 @@ final class IndexedReplica {
         return blocked;
     }
 
+    /** Returns whether a lookup is done on the caller's thread, which reads only memory and waits for no other. */
+    boolean recall(KeyLookup lookup) {
+        if (!busy.compareAndSet(false, true)) {
+            return false;
+        }
+        try {
+            HostedPartition partition = parts.hosted().get(id);
+            return index != null
+                    && Objects.equals(session, parts.store().session())
+                    && partition != null
+                    && !retired
+                    && !parts.hosted().isDemoted(id)
+                    && lookup.recall(index, partition::keyed);
+        } finally {
+            release();
+        }
+    }
+
     void submit(PendingLookup lookup) {
         hasLookups = true;
         arrivals.add(lookup);
@@ -204,6 +222,10 @@ final class IndexedReplica {
             upkeepDue = false;
             keepUp();
         }
+        release();
+    }
+
+    private void release() {
         busy.set(false);
         if (signalled || upkeepDue) {
             signal();

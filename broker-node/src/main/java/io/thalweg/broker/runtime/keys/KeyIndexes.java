@@ -158,6 +158,9 @@ public final class KeyIndexes implements AutoCloseable {
         if (replica == null || closed) {
             return CompletableFuture.completedFuture(KeyLookup.Status.NOT_LEADER);
         }
+        if (replica.recall(lookup)) {
+            return CompletableFuture.completedFuture(KeyLookup.Status.DONE);
+        }
         var pending = new PendingLookup(lookup, deadlineNanos);
         replica.submit(pending);
         return pending.outcome();

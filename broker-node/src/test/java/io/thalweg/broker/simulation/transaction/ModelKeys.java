@@ -3,6 +3,7 @@ package io.thalweg.broker.simulation.transaction;
 import io.thalweg.broker.compaction.LayoutTracker;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.keys.FixedLimit;
+import io.thalweg.broker.keys.HotKeys;
 import io.thalweg.broker.keys.KeyIndex;
 import io.thalweg.broker.keys.KeyLookup;
 import io.thalweg.broker.keys.KeyQuery;
@@ -36,7 +37,8 @@ final class ModelKeys {
 
     private final LayoutTracker layout = new LayoutTracker(store, LOG);
     private final KeyIndex index = new KeyIndex(
-            new KeyIndex.Environment(new MemoryKeyStore(), new FixedLimit(), Long.MAX_VALUE, rows -> {}),
+            new KeyIndex.Environment(
+                    new MemoryKeyStore(), new HotKeys(4_096), new FixedLimit(), Long.MAX_VALUE, rows -> {}),
             new KeyScheme(0, 1, key -> KeyHash.of(key) & 15),
             new TreeMap<>());
     private int end;
