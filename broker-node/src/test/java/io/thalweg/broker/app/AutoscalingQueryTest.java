@@ -69,7 +69,7 @@ final class AutoscalingQueryTest {
     /** Evaluates the query at the ninth scrape. The values of the series and the samples are in promtool's notation. */
     static void assertResult(Path directory, Map<String, String> series, String group, String samples)
             throws IOException, InterruptedException {
-        String query = AlertRulesTest.find("query: \\|([^`]+)", Path.of("../docs/operations/queues.md"))
+        String query = AlertRulesTest.find("query: \\|([^`]+)", Path.of("../docs/queues.md"))
                 .get(0)
                 .replace("mail", group)
                 .replace('\n', ' ');

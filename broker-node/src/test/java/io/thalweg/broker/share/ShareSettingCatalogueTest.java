@@ -162,7 +162,7 @@ final class ShareSettingCatalogueTest {
     @Test
     void shouldDocumentEverySetting() throws IOException {
         List<String> documented = Pattern.compile("(?m)^\\| `([a-z.]+)` \\|")
-                .matcher(Files.readString(Path.of("../docs/operations/queues.md")))
+                .matcher(Files.readString(Path.of("../docs/queues.md")))
                 .results()
                 .map(found -> found.group(1))
                 .sorted()

@@ -13,7 +13,7 @@ import org.junit.jupiter.api.Test;
 final class ClientContractPageTest {
     @Test
     void shouldListExactlyTheScenarios() throws IOException {
-        String page = Files.readString(Path.of("../../docs/client-contract.md"));
+        String page = Files.readString(Path.of("../../docs/other-languages.md"));
 
         assertThat(Pattern.compile("`(should\\w+)`").matcher(page).results().map(match -> match.group(1)))
                 .containsExactlyInAnyOrderElementsOf(Stream.of(ClientScenarios.class.getDeclaredMethods())

@@ -153,7 +153,7 @@ final class MetricsTest {
     }
 
     private static List<String> documented() throws IOException {
-        return Files.readAllLines(Path.of("../../docs/client-observability.md")).stream()
+        return Files.readAllLines(Path.of("../../docs/client.md")).stream()
                 .filter(line -> line.startsWith("| `thalweg."))
                 .map(line -> line.substring(0, line.lastIndexOf(" | ")))
                 .toList();

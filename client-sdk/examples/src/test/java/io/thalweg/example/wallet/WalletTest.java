@@ -64,10 +64,8 @@ final class WalletTest {
     @Test
     void shouldBeShortAndShownInTheManualAsItIsCompiled() throws IOException {
         String source = Files.readString(Path.of("src/main/java/io/thalweg/example/wallet/Wallet.java"));
-        String excerpt =
-                source.substring(source.indexOf("    /** Changes both"), source.indexOf("\n    /** Runs once"));
 
         assertThat(source.lines()).hasSizeLessThan(80);
-        assertThat(Path.of("../../docs/keys-in-transactions.md")).content().contains(excerpt.indent(-4));
+        assertThat(Path.of("../../docs/keys.md")).content().contains(source.substring(source.indexOf("import ")));
     }
 }

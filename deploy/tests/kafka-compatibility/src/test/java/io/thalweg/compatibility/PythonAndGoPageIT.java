@@ -28,7 +28,7 @@ import org.junit.jupiter.api.Test;
 /** Runs the programs of the page "Python and Go" against a cluster with TLS and ACLs. */
 @ReleaseOnly("runs outside clients for Python and Go")
 final class PythonAndGoPageIT {
-    private static final Path PAGE = Path.of("../../../docs/python-and-go.md");
+    private static final Path PAGE = Path.of("../../../docs/kafka.md");
     private static final String PYTHON = System.getProperty("programs.python", "/usr/bin/python3");
     private static final String TOPIC = "orders";
     private static final String USER = "checkout";

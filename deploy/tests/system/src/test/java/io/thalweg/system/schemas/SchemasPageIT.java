@@ -82,7 +82,9 @@ final class SchemasPageIT {
     void shouldShowOnlyCodeOfThisTest() throws IOException {
         String source = Files.readString(SOURCE).replaceAll("\\s", "");
 
-        assertThat(blocks("java")).hasSize(3).allMatch(block -> source.contains(block.replaceAll("\\s", "")));
+        assertThat(blocks("java"))
+                .hasSize(3)
+                .allMatch(block -> source.contains(block.replaceAll("import .*;|\\s", "")));
     }
 
     @Test
