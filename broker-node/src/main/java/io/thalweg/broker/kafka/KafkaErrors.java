@@ -36,6 +36,8 @@ public final class KafkaErrors {
             case ERROR_REASON_STALE_LEADER_EPOCH -> Errors.FENCED_LEADER_EPOCH;
             case ERROR_REASON_NOT_ENOUGH_REPLICAS, ERROR_REASON_OVERLOADED -> Errors.NOT_ENOUGH_REPLICAS;
             case ERROR_REASON_RECORD_TOO_LARGE -> Errors.MESSAGE_TOO_LARGE;
+            // A Kafka client cannot move a batch, so a retry would be in vain.
+            case ERROR_REASON_PARTITIONS_CHANGED -> Errors.INVALID_RECORD;
             case ERROR_REASON_CORRUPT_BATCH -> Errors.CORRUPT_MESSAGE;
             case ERROR_REASON_OFFSET_OUT_OF_RANGE -> Errors.OFFSET_OUT_OF_RANGE;
             case ERROR_REASON_OFFSET_NOT_YET_AVAILABLE -> Errors.OFFSET_NOT_AVAILABLE;

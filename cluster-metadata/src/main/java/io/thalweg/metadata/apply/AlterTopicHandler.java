@@ -2,6 +2,7 @@ package io.thalweg.metadata.apply;
 
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.GrowthTerms;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ImageEdit;
 import io.thalweg.metadata.model.BrokerId;
@@ -68,6 +69,7 @@ final class AlterTopicHandler {
                         || (topic.version() > topic.createdIndex()
                                 && command.config().equals(Map.of(TopicConfig.MIN_INSYNC_REPLICAS, "1"))))
                 && command.reset().isEmpty()
+                && command.growth().equals(GrowthTerms.PLAIN)
                 && command.added().isEmpty();
     }
 
@@ -79,7 +81,9 @@ final class AlterTopicHandler {
         if (early != null) {
             return early;
         }
-        if (config.equals(topic.config()) && addedAlready()) {
+        var growth = new GrowthRules(
+                topic, config, topic.partitions().size() + command.added().size(), command.growth());
+        if (config.equals(topic.config()) && addedAlready() && growth.isCopiedAlready()) {
             return CommandReply.done();
         }
         if (topic.version() != command.version()
@@ -98,8 +102,8 @@ final class AlterTopicHandler {
         if (refusal == null) {
             refusal = TopicSettings.tierRefusal(edit.base(), topic, config);
         }
-        if (refusal == null && !command.added().isEmpty()) {
-            refusal = TopicSettings.growthRefusal(topic, config);
+        if (refusal == null) {
+            refusal = growth.refusal(edit.counters().featureLevel());
         }
         if (refusal != null) {
             return refusal;
@@ -107,7 +111,7 @@ final class AlterTopicHandler {
         List<PartitionUid> all = new ArrayList<>(topic.partitions());
         all.addAll(added.put(edit, config.minInsyncReplicas()));
         keepLowerMinimums(edit, topic, config);
-        edit.alter(topic, topic.altered(config, all, edit.index()));
+        GrowthRules.store(edit, topic, topic.altered(config, all, edit.index()).with(growth.result(edit)));
         endReassignments();
         return CommandReply.done();
     }

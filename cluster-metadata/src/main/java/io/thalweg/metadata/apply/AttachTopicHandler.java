@@ -11,6 +11,7 @@ import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.TierSource;
 import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicGrowth;
 import io.thalweg.metadata.model.TopicNames;
 import java.util.Objects;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,12 @@ final class AttachTopicHandler {
         CommandReply reply = CreateTopicHandler.handle(edit, change.topic());
         // A repeated command creates no partitions, and must not reset their roots.
         if (edit.counters().nextPartitionUid() > firstUid) {
+            // The inherited records may have keys.
+            new ChangeGrowthHandler(
+                            edit,
+                            Objects.requireNonNull(
+                                    edit.storedTopic(change.topic().topic())))
+                    .store(TopicGrowth.NONE);
             for (TierSource.Log log : change.source().logs()) {
                 Partition created = Objects.requireNonNull(edit.partition(new PartitionUid(firstUid + log.index())));
                 edit.put(created.tiered(change.source().inheritedRoot(log), log.logStart())

@@ -109,6 +109,11 @@ public final class CommandApply {
         }
 
         @Override
+        public CommandReply changeGrowth(Command.ChangeGrowth command) {
+            return ChangeGrowthHandler.handle(edit, command);
+        }
+
+        @Override
         public CommandReply trimPartitions(Command.TrimPartitions command) {
             return TrimPartitionsHandler.handle(edit, command);
         }

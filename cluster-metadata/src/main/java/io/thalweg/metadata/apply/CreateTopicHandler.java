@@ -4,10 +4,13 @@ import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ImageEdit;
+import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.KeyMark;
 import io.thalweg.metadata.model.KeyPlacementState;
 import io.thalweg.metadata.model.PartitionUid;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
+import io.thalweg.metadata.model.TopicGrowth;
 import io.thalweg.metadata.model.TopicHistory;
 import io.thalweg.metadata.model.TopicNames;
 import java.util.List;
@@ -90,6 +93,7 @@ final class CreateTopicHandler {
         }
         List<PartitionUid> uids = partitions.put(edit, config.minInsyncReplicas());
         long index = edit.index();
+        boolean marked = !command.internal() && edit.counters().featureLevel() >= FeatureLevel.KEY_ORDER;
         edit.create(new Topic(
                 command.topic(),
                 command.name(),
@@ -99,7 +103,8 @@ final class CreateTopicHandler {
                 index,
                 uids,
                 history,
-                KeyPlacementState.UNKNOWN));
+                KeyPlacementState.UNKNOWN,
+                marked ? TopicGrowth.NONE.marked(KeyMark.KEYLESS, index) : TopicGrowth.NONE));
         return CommandReply.done();
     }
 }

@@ -14,6 +14,7 @@ import io.thalweg.metadata.model.Holder;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.Recovery;
 import io.thalweg.metadata.model.RecoveryEvidence;
+import io.thalweg.metadata.model.Topic;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.HashSet;
@@ -62,6 +63,9 @@ final class RecoverLeaderHandler {
                 new Recovery(edit.index(), winner.id(), command.forced(), command.reason(), command.evidence(), skipTo);
         Partition recovered = partition.withRecovery(winner.id(), holdersAfter(winner), recovery, edit.index());
         edit.put(Reassignments.finish(edit, recovered));
+        Topic topic = edit.base().topicOf(partition);
+        new ChangeGrowthHandler(edit, topic)
+                .store(topic.growth().recovered(partition.position(), partition.endAfter(recovery)));
         return CommandReply.done();
     }
 

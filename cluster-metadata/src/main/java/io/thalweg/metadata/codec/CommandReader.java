@@ -2,6 +2,7 @@ package io.thalweg.metadata.codec;
 
 import io.thalweg.metadata.codec.access.AccessReader;
 import io.thalweg.metadata.command.Command;
+import io.thalweg.metadata.command.GrowthTerms;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.command.PartitionVersion;
@@ -69,14 +70,13 @@ final class CommandReader {
             case PROPOSE_HOLDERS -> proposeHolders(message.getProposeHolders());
             case HAND_OFF -> handOff(message.getHandOff());
             case SET_KEY_PLACEMENT -> keyPlacement(message.getSetKeyPlacement());
+            case CHANGE_GROWTH -> GrowthCodec.read(message.getChangeGrowth());
             case TRIM_PARTITIONS -> trims(message.getTrimPartitions());
             case REPORT_FAULT -> reportFault(message.getReportFault());
             case ALLOCATE_PRODUCER_IDS -> allocateProducerIds(message.getAllocateProducerIds());
             case TICK -> tick(message.getTick());
             case BARRIER -> new Command.Barrier();
-            case DIGEST ->
-                new Command.Digest(
-                        message.getDigest().getIndex(), message.getDigest().getHash());
+            case DIGEST -> digest(message.getDigest());
             case RECOVER_LEADER -> recoverLeader(message.getRecoverLeader());
             case REASSIGN -> reassign(message.getReassign());
             case CANCEL_REASSIGN -> cancelReassign(message.getCancelReassign());
@@ -85,6 +85,10 @@ final class CommandReader {
                         ModelReader.identity(message.getRemoveBroker().getBroker()));
             case COMMAND_NOT_SET -> new Command.Undecodable("no command that this version knows");
         };
+    }
+
+    private static Command digest(io.thalweg.proto.v1.Digest message) {
+        return new Command.Digest(message.getIndex(), message.getHash());
     }
 
     private static Command allocateProducerIds(io.thalweg.proto.v1.AllocateProducerIds message) {
@@ -141,7 +145,8 @@ final class CommandReader {
                 message.getConfigMap(),
                 new HashSet<>(message.getResetConfigList()),
                 message.getFirstAdded(),
-                assignments(message.getAddedList()));
+                assignments(message.getAddedList()),
+                message.hasGrowth() ? GrowthCodec.read(message.getGrowth()) : GrowthTerms.PLAIN);
     }
 
     private static List<List<BrokerId>> assignments(List<PartitionAssignment> partitions) {

@@ -3,6 +3,7 @@ package io.thalweg.metadata.codec;
 import io.thalweg.metadata.codec.access.AccessWriter;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandHandler;
+import io.thalweg.metadata.command.GrowthTerms;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.command.PartitionVersion;
@@ -107,6 +108,9 @@ final class CommandWriter implements CommandHandler<io.thalweg.proto.v1.Command>
                 .addAllResetConfig(command.reset())
                 .setFirstAdded(command.firstAdded());
         command.added().forEach(replicas -> alter.addAdded(assignment(replicas)));
+        if (!command.growth().equals(GrowthTerms.PLAIN)) {
+            alter.setGrowth(GrowthCodec.write(command.growth()));
+        }
         return message().setAlterTopic(alter).build();
     }
 
@@ -169,6 +173,11 @@ final class CommandWriter implements CommandHandler<io.thalweg.proto.v1.Command>
                         .setVersion(command.version())
                         .setMisplaced(command.misplaced()))
                 .build();
+    }
+
+    @Override
+    public io.thalweg.proto.v1.Command changeGrowth(Command.ChangeGrowth command) {
+        return message().setChangeGrowth(GrowthCodec.write(command)).build();
     }
 
     @Override

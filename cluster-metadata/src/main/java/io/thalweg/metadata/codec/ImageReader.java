@@ -28,6 +28,7 @@ import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
+import io.thalweg.metadata.model.TopicGrowth;
 import io.thalweg.metadata.model.TopicHistory;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.ImageSnapshot;
@@ -149,7 +150,8 @@ final class ImageReader {
                         message.getRestoredIndex(),
                         message.getRestoredMillis(),
                         message.getAbsentMillis()),
-                keyPlacement(message)));
+                keyPlacement(message),
+                message.hasGrowth() ? GrowthCodec.read(message.getGrowth()) : TopicGrowth.NONE));
         for (int at = 0; at < message.getPartitionsCount(); at++) {
             edit.put(partition(edit, id, at, message.getPartitions(at)));
         }

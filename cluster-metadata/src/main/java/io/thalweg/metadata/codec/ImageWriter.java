@@ -16,6 +16,7 @@ import io.thalweg.metadata.model.TierRoot;
 import io.thalweg.metadata.model.Tiering;
 import io.thalweg.metadata.model.Tombstone;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.model.TopicGrowth;
 import io.thalweg.proto.v1.ImageSnapshot;
 import io.thalweg.proto.v1.StoredBroker;
 import io.thalweg.proto.v1.StoredDegradation;
@@ -108,6 +109,9 @@ final class ImageWriter {
                 .setKeysVerified(topic.keyPlacement() == KeyPlacementState.VERIFIED)
                 .setKeysMisplaced(topic.keyPlacement() == KeyPlacementState.MISPLACED)
                 .setVersion(topic.version());
+        if (!topic.growth().equals(TopicGrowth.NONE)) {
+            message.setGrowth(GrowthCodec.write(topic.growth()));
+        }
         for (PartitionUid uid : topic.partitions()) {
             message.addPartitions(write(Objects.requireNonNull(image.partition(uid))));
         }

@@ -69,12 +69,8 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * The sessions of these brokers are over; each partition that they led gets another leader. Sent by the metadata
-     * leader.
-     */
+    /** Ends the sessions of these brokers, and elects other leaders. Sent by the metadata leader. */
     record FenceBrokers(List<BrokerIdentity> brokers) implements Command {
-        /** Copies the collections. */
         public FenceBrokers {
             brokers = List.copyOf(brokers);
         }
@@ -110,7 +106,6 @@ public sealed interface Command {
     record CreateTopic(
             TopicId topic, String name, boolean internal, Map<String, String> config, List<List<BrokerId>> replicas)
             implements Command {
-        /** Copies the collections. */
         public CreateTopic {
             config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
             replicas = replicas.stream().map(List::copyOf).toList();
@@ -137,13 +132,23 @@ public sealed interface Command {
             Map<String, String> config,
             Set<String> reset,
             int firstAdded,
-            List<List<BrokerId>> added)
+            List<List<BrokerId>> added,
+            GrowthTerms growth)
             implements Command {
-        /** Copies the collections. */
         public AlterTopic {
             config = Collections.unmodifiableSortedMap(new TreeMap<>(config));
             reset = Collections.unmodifiableSortedSet(new TreeSet<>(reset));
             added = added.stream().map(List::copyOf).toList();
+        }
+
+        public AlterTopic(
+                TopicId topic,
+                long version,
+                Map<String, String> config,
+                Set<String> reset,
+                int firstAdded,
+                List<List<BrokerId>> added) {
+            this(topic, version, config, reset, firstAdded, added, GrowthTerms.PLAIN);
         }
 
         @Override
@@ -170,7 +175,6 @@ public sealed interface Command {
 
     /** Changes holder sets of partitions that the proposer leads; each item is decided separately. */
     record ProposeHolders(BrokerIdentity proposer, List<HolderProposal> items) implements Command {
-        /** Copies the collections. */
         public ProposeHolders {
             items = List.copyOf(items);
         }
@@ -183,7 +187,6 @@ public sealed interface Command {
 
     /** Hands partitions that the proposer leads to other holders; each item is decided separately. */
     record HandOff(BrokerIdentity proposer, List<HandOffProposal> items) implements Command {
-        /** Copies the collections. */
         public HandOff {
             items = List.copyOf(items);
         }
@@ -194,11 +197,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * Stores the placement of an indexed topic's keys.
-     *
-     * @param version unless it is misplaced, the finding counts only for this version of the topic
-     */
+    /** Stores the placement of an indexed topic's keys. Unless misplaced, it counts only for that topic version. */
     record SetKeyPlacement(TopicId topic, long version, boolean misplaced) implements Command {
         @Override
         public <R> R dispatch(CommandHandler<R> handler) {
@@ -206,9 +205,16 @@ public sealed interface Command {
         }
     }
 
+    /** Changes the mark, fences or absorbed offsets of a topic. */
+    record ChangeGrowth(TopicId topic, GrowthChange change) implements Command {
+        @Override
+        public <R> R dispatch(CommandHandler<R> handler) {
+            return handler.changeGrowth(this);
+        }
+    }
+
     /** Raises the log start of partitions that the proposer leads; each item is decided separately. */
     record TrimPartitions(BrokerIdentity proposer, List<TrimProposal> items) implements Command {
-        /** Copies the collections. */
         public TrimPartitions {
             items = List.copyOf(items);
         }
@@ -244,7 +250,6 @@ public sealed interface Command {
 
     /** The metadata leader's time, the reported storage positions, and the brokers whose leases may be extended. */
     record Tick(long timeMillis, List<StoragePosition> positions, List<BrokerId> extendedLeases) implements Command {
-        /** Copies the collections. */
         public Tick {
             positions = List.copyOf(positions);
             extendedLeases = List.copyOf(extendedLeases);
@@ -295,7 +300,6 @@ public sealed interface Command {
             @Nullable BrokerId chosen,
             long skipTo)
             implements Command {
-        /** Copies the collections. */
         public RecoverLeader {
             evidence = List.copyOf(evidence);
         }
@@ -308,7 +312,6 @@ public sealed interface Command {
 
     /** Begins reassignments; each item is decided separately. Sent for an operator. */
     record Reassign(List<ReplicaMove> items) implements Command {
-        /** Copies the collections. */
         public Reassign {
             items = List.copyOf(items);
         }
@@ -321,7 +324,6 @@ public sealed interface Command {
 
     /** Cancels reassignments; each item is decided separately. Sent for an operator. */
     record CancelReassign(List<PartitionVersion> items) implements Command {
-        /** Copies the collections. */
         public CancelReassign {
             items = List.copyOf(items);
         }
@@ -340,10 +342,7 @@ public sealed interface Command {
         }
     }
 
-    /**
-     * From now on the cluster uses what belongs to the feature level; no broker below it is taken in. Sent for an
-     * operator.
-     */
+    /** Enables what belongs to the feature level, and admits no broker below it. Sent for an operator. */
     record FinaliseFeatures(int level) implements Command {
         @Override
         public <R> R dispatch(CommandHandler<R> handler) {

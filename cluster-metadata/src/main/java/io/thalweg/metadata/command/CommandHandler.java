@@ -30,6 +30,8 @@ public interface CommandHandler<R> {
 
     R setKeyPlacement(Command.SetKeyPlacement command);
 
+    R changeGrowth(Command.ChangeGrowth command);
+
     R trimPartitions(Command.TrimPartitions command);
 
     R reportFault(Command.ReportFault command);

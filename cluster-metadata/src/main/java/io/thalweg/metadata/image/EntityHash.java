@@ -105,6 +105,7 @@ final class EntityHash {
         if (topic.keyPlacement() != KeyPlacementState.UNKNOWN) {
             hash.add(topic.keyPlacement().name());
         }
+        GrowthHash.add(hash, topic.growth());
         return hash.value();
     }
 

@@ -120,7 +120,7 @@ public final class FeatureLevel {
     /** The topic entry {@link TopicConfig#RESTORING}. */
     public static final int RESTORING_TOPICS = 7;
 
-    /** The topic setting {@code key.order}. */
+    /** The topic setting {@code key.order}, and {@link TopicGrowth}. */
     public static final int KEY_ORDER = 7;
 
     /** The highest level that this software supports. A new cluster starts at it. */

@@ -209,15 +209,19 @@ public record Partition(
         changed.recoveryEpoch = index;
         changed.recoveries = last;
         // The offsets above the winner's log end are assigned again, and the trim must not hide those records.
-        // A log that ends below the tier end restarts there.
-        long end = recovery.evidence().stream()
-                .filter(evidence -> evidence.broker().id().equals(winner))
-                .mapToLong(evidence -> Math.max(evidence.logEnd(), tier.endOffset()))
-                .reduce(Long.MAX_VALUE, Math::min);
+        long end = endAfter(recovery);
         changed.trimmedTo = Math.min(trimmedTo, end);
         changed.hidden = hidden.stream().map(range -> range.upTo(end)).toList();
         changed.requestedTrim = Math.min(requestedTrim, changed.trimmedTo);
         return changed.build(index);
+    }
+
+    /** Where the winner's log ends, or restarts if that is below the tier end. Unlimited without evidence. */
+    public long endAfter(Recovery recovery) {
+        return recovery.evidence().stream()
+                .filter(evidence -> evidence.broker().id().equals(recovery.leader()))
+                .mapToLong(evidence -> Math.max(evidence.logEnd(), tier.endOffset()))
+                .reduce(Long.MAX_VALUE, Math::min);
     }
 
     /** The same partition, trimmed to an offset. The version stays, so frequent trims cannot starve proposals. */

@@ -19,7 +19,8 @@ public record Topic(
         long version,
         List<PartitionUid> partitions,
         TopicHistory history,
-        KeyPlacementState keyPlacement) {
+        KeyPlacementState keyPlacement,
+        TopicGrowth growth) {
 
     /**
      * Throws {@code IllegalArgumentException} for no partitions, a negative index, or a version before the creation.
@@ -28,6 +29,9 @@ public record Topic(
         Require.that(!partitions.isEmpty(), "a topic has at least one partition");
         Require.atLeast(createdIndex, 0, "created index");
         Require.atLeast(version, createdIndex, "version");
+        Require.that(
+                growth.splits().isEmpty() || growth.splits().getLast().count() <= partitions.size(),
+                "the children of a split exist");
         partitions = List.copyOf(partitions);
     }
 
@@ -49,12 +53,30 @@ public record Topic(
                 version,
                 partitions,
                 TopicHistory.NONE,
-                KeyPlacementState.UNKNOWN);
+                KeyPlacementState.UNKNOWN,
+                TopicGrowth.NONE);
     }
 
     /** The same topic, at the same version. */
     public Topic with(KeyPlacementState state) {
-        return new Topic(id, name, internal, config, createdIndex, version, partitions, history, state);
+        return new Topic(id, name, internal, config, createdIndex, version, partitions, history, state, growth);
+    }
+
+    /** The same topic, at the same version. */
+    public Topic with(TopicGrowth next) {
+        return new Topic(id, name, internal, config, createdIndex, version, partitions, history, keyPlacement, next);
+    }
+
+    /** The partition count by which the key at this offset was placed, if the topic has grown only by splits. */
+    public int countAt(int partition, long offset) {
+        for (int at = 0; at < growth.splits().size(); at++) {
+            Split split = growth.splits().get(at);
+            long fence = split.fenceOf(partition);
+            if (partition < split.formerCount() && (fence == Split.UNSET || offset < fence)) {
+                return split.formerCount();
+            }
+        }
+        return partitions.size();
     }
 
     /** Whether applications neither see nor use the topic: it belongs to the brokers or to a mirror. */
@@ -73,11 +95,12 @@ public record Topic(
     /** The same topic with other settings and more partitions, at a new version. */
     public Topic altered(TopicConfig next, List<PartitionUid> all, long index) {
         KeyPlacementState state = next.keyIndex() ? keyPlacement : KeyPlacementState.UNKNOWN;
-        return new Topic(id, name, internal, next, createdIndex, index, all, history, state);
+        return new Topic(id, name, internal, next, createdIndex, index, all, history, state, growth);
     }
 
     /** The same topic with another name and history. The version stays, because the settings do. */
     public Topic with(String nextName, TopicHistory nextHistory) {
-        return new Topic(id, nextName, internal, config, createdIndex, version, partitions, nextHistory, keyPlacement);
+        return new Topic(
+                id, nextName, internal, config, createdIndex, version, partitions, nextHistory, keyPlacement, growth);
     }
 }

@@ -8,6 +8,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.BrokerState;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.Holder;
+import io.thalweg.metadata.model.KeyMark;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.PartitionUid;
@@ -70,6 +71,10 @@ public final class QuorumRecovery {
         recovery.skipNumbers();
         base.brokers().forEach(broker -> edit.put(broker.withState(BrokerState.FENCED)));
         List<Partition> partitions = new ArrayList<>(base.partitions());
+        // The logs may have keys whose mark was lost.
+        Stream.concat(base.topics().stream(), base.trash().stream())
+                .filter(topic -> topic.growth().mark() == KeyMark.KEYLESS)
+                .forEach(topic -> edit.alter(topic, topic.with(topic.growth().marked(KeyMark.UNKNOWN, edit.index()))));
         recovery.unknownLogs().forEach((topic, logs) -> partitions.addAll(recovery.adopt(topic, logs)));
         partitions.forEach(each -> edit.put(recovery.marked(recovery.skipVersions(withSegments.apply(each)))));
         Tiering tiering = base.tiering();
@@ -126,7 +131,7 @@ public final class QuorumRecovery {
 
     /** Extends or creates the topic, and returns its new partitions. Those without a log are empty. */
     private List<Partition> adopt(TopicId id, NavigableMap<Integer, PartitionUid> logs) {
-        Topic known = base.storedTopic(id);
+        Topic known = edit.storedTopic(id);
         List<PartitionUid> uids = new ArrayList<>(known == null ? List.of() : known.partitions());
         Stream<BrokerId> others = known == null ? survivor.lostVoters().stream().sorted() : goalOf(known).stream();
         List<BrokerId> replicas = Stream.concat(Stream.of(survivor.id()), others)

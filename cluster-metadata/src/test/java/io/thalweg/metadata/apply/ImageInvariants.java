@@ -227,7 +227,9 @@ final class ImageInvariants {
         boolean sameEntries = List.copyOf(before.undo().of(topic.id()))
                 .equals(List.copyOf(after.undo().of(topic.id())));
         assertThat(changes.altered().contains(topic.id())).isEqualTo(!old.equals(topic) || !sameEntries);
-        if (!old.equals(topic)) {
+        if (command instanceof Command.ChangeGrowth) {
+            assertThat(topic).isEqualTo(old.with(topic.growth()));
+        } else if (!old.equals(topic)) {
             assertThat(topic.version()).isEqualTo(after.index());
             assertThat(command).isInstanceOfAny(Command.AlterTopic.class, Command.Undo.class);
             assertThat(old.partitions())

@@ -49,6 +49,7 @@ public final class RandomCommands {
     private final RandomCompaction compaction;
     private final Random schemas;
     private final RandomUndo undo;
+    private final RandomGrowth growth;
 
     public RandomCommands(long seed) {
         this.random = new Random(seed);
@@ -56,10 +57,14 @@ public final class RandomCommands {
         this.compaction = new RandomCompaction(seed);
         this.schemas = new Random(seed * 37);
         this.undo = new RandomUndo(seed);
+        this.growth = new RandomGrowth(seed);
     }
 
     /** The next command, given the image that its sender sees. */
     public Command next(ClusterImage image) {
+        if (growth.isDue(image)) {
+            return growth.next(image);
+        }
         return undo.isDue(image) ? undo.next(image) : undo.wrap(image, plain(image));
     }
 

@@ -33,7 +33,7 @@ final class CodecTest {
         Set<Class<?>> kinds = new HashSet<>();
         RandomCommands random = new RandomCommands(7);
         ClusterFixture cluster = new ClusterFixture();
-        for (int at = 0; at < 2_000; at++) {
+        for (int at = 0; at < 5_000; at++) {
             Command command = random.next(cluster.image());
             if (!(command instanceof Command.Undecodable)) {
                 assertThat(CommandCodec.decode(CommandCodec.encode(command))).isEqualTo(command);

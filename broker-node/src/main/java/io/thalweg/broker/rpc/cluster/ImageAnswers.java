@@ -1,6 +1,7 @@
 package io.thalweg.broker.rpc.cluster;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.metadata.codec.GrowthCodec;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
@@ -65,6 +66,7 @@ public final class ImageAnswers {
                 .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
                 .setInternal(topic.hidden())
                 .putAllConfig(settings(topic))
+                .addAllSplits(GrowthCodec.writeSplits(topic.growth().splits()))
                 .putAllDefaults(TopicDefaults.ofTopic(topic.config().inert()).values());
         for (PartitionUid uid : topic.partitions()) {
             Partition partition = image.partition(uid);

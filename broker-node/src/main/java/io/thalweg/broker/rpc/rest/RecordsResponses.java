@@ -82,6 +82,7 @@ final class RecordsResponses {
                     ERROR_REASON_NO_METADATA_QUORUM,
                     ERROR_REASON_OFFSET_NOT_YET_AVAILABLE,
                     ERROR_REASON_KEY_INDEX_BUILDING,
+                    ERROR_REASON_PARTITIONS_CHANGED,
                     ERROR_REASON_DISK_FULL,
                     ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED -> 503;
             default -> UNKNOWN;

@@ -42,7 +42,7 @@ public final class PartitionViews {
                 config.cleanupPolicy().compacts() || config.keyIndex(),
                 partition.recoveryEpoch(),
                 TierEnd.of(partition),
-                partition.skipTo(),
+                Math.max(partition.skipTo(), topic.growth().gapOf(partition.position())),
                 topic.history().restoredIndex());
     }
 

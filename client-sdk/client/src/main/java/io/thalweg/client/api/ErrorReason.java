@@ -114,7 +114,9 @@ public enum ErrorReason {
     KEY_INDEX_BUILDING(Kind.RETRIABLE, "retry later; the health of the cluster shows the progress of the index"),
     KEY_INDEX_UNUSABLE(Kind.REJECTED, "set key.index=true on the topic, or follow the remedy in the message"),
 
-    UNDO_NOT_FOUND(Kind.REJECTED, "list the changes that can still be undone");
+    UNDO_NOT_FOUND(Kind.REJECTED, "list the changes that can still be undone"),
+
+    PARTITIONS_CHANGED(Kind.REJECTED, "send the records again; the topic has grown, and their keys have moved");
 
     /** The category of a failure. Each category has its own exception class. */
     public enum Kind {

@@ -200,6 +200,11 @@ public interface Admin {
         return describeTopic(name).thenApply(topic -> new TopicDescription.WithDefaults(topic, Map.of()));
     }
 
+    /** Lists the growths of a topic that keep the order of its keys, oldest first. */
+    default CompletableFuture<List<TopicSplit>> listTopicSplits(String name) {
+        return describeTopic(name).thenApply(_ -> List.of());
+    }
+
     /** Lists the degraded brokers. A demotion does not change the {@link BrokerState}. */
     default CompletableFuture<List<DegradedBroker>> listDegradedBrokers() {
         return CompletableFuture.failedFuture(new UnsupportedOperationException("listDegradedBrokers"));

@@ -3,6 +3,7 @@ package io.thalweg.client.internal.rpc;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.admin.ClusterDefaults;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.TopicSplit;
 import io.thalweg.client.internal.runtime.port.AdminCalls.Indexed;
 import io.thalweg.client.internal.runtime.port.DefaultsCalls;
 import io.thalweg.proto.v1.AdminServiceGrpc;
@@ -35,6 +36,21 @@ record GrpcDefaultsCalls(Function<BrokerAddress, AdminServiceGrpc.AdminServiceSt
                 answer -> stubs.apply(broker).describeTopic(request, answer),
                 found -> new TopicDescription.WithDefaults(
                         AdminMapping.toDescription(found), found.getTopic().getDefaultsMap()));
+    }
+
+    @Override
+    public CompletableFuture<List<TopicSplit>> listSplits(BrokerAddress broker, String name) {
+        var request = DescribeTopicRequest.newBuilder().setName(name).build();
+        return UnaryCall.<DescribeTopicResponse, List<TopicSplit>>start(
+                answer -> stubs.apply(broker).describeTopic(request, answer),
+                found -> found.getTopic().getSplitsList().stream()
+                        .map(each -> new TopicSplit(
+                                each.getFormerCount(),
+                                each.getCount(),
+                                each.getFencesList(),
+                                each.getGapped(),
+                                each.getCopied()))
+                        .toList());
     }
 
     @Override

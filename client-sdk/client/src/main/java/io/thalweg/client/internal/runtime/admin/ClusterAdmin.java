@@ -21,6 +21,7 @@ import io.thalweg.client.api.admin.StopCheck;
 import io.thalweg.client.api.admin.TieringState;
 import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.TopicSplit;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.UndoAdmin;
 import io.thalweg.client.api.admin.group.GroupDescription;
@@ -79,7 +80,6 @@ public final class ClusterAdmin implements Admin {
         this.transactions = new TransactionAdmin(core);
     }
 
-    /** What the calls are made with. */
     public ClientCore core() {
         return core;
     }
@@ -240,6 +240,12 @@ public final class ClusterAdmin implements Admin {
     public CompletableFuture<TopicDescription.WithDefaults> describeTopicWithDefaults(String name) {
         Objects.requireNonNull(name, "the name of a topic must not be null");
         return query(broker -> core.network().admin().defaults().describeTopic(broker, name));
+    }
+
+    @Override
+    public CompletableFuture<List<TopicSplit>> listTopicSplits(String name) {
+        Objects.requireNonNull(name, "the name of a topic must not be null");
+        return query(broker -> core.network().admin().defaults().listSplits(broker, name));
     }
 
     @Override
@@ -449,7 +455,6 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<Void> applyReset(OffsetPlan plan) {
-        Objects.requireNonNull(plan, "the plan must not be null");
         return core.callbacks().handOver(groups.applyReset(plan).thenRun(() -> {}));
     }
 
@@ -465,13 +470,11 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<List<TransactionSummary>> listTransactions(TransactionQuery query) {
-        Objects.requireNonNull(query, "the query must not be null");
         return core.callbacks().handOver(transactions.list(query));
     }
 
     @Override
     public CompletableFuture<TransactionDescription> describeTransaction(String transactionalId) {
-        Objects.requireNonNull(transactionalId, "the transactional id must not be null");
         return core.callbacks().handOver(transactions.describe(transactionalId));
     }
 
@@ -482,7 +485,6 @@ public final class ClusterAdmin implements Admin {
 
     @Override
     public CompletableFuture<Map<Integer, BlockingTransaction>> blockingTransactions(String topic) {
-        Objects.requireNonNull(topic, "the name of a topic must not be null");
         return core.callbacks().handOver(transactions.blocking(topic));
     }
 

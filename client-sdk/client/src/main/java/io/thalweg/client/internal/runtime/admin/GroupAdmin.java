@@ -168,6 +168,7 @@ final class GroupAdmin {
     }
 
     CompletableFuture<UndoNotice> applyReset(OffsetPlan plan) {
+        Objects.requireNonNull(plan, "the plan must not be null");
         Map<TopicPartition, CommittedOffset> offsets = new HashMap<>();
         plan.to().forEach((partition, offset) -> offsets.put(partition, CommittedOffset.of(offset)));
         Set<String> names =

@@ -25,6 +25,7 @@ import java.util.function.Function;
 record TransactionAdmin(ClientCore core) {
     /** Asks every broker, because each knows only the ids that it coordinates. */
     CompletableFuture<List<TransactionSummary>> list(TransactionQuery query) {
+        Objects.requireNonNull(query, "the query must not be null");
         return core.onAny(any -> core.network().admin().liveBrokers(any, 0).thenCompose(brokers -> {
             List<CompletableFuture<List<Page>>> asked = new ArrayList<>();
             for (BrokerAddress broker : brokers.values()) {
@@ -78,6 +79,7 @@ record TransactionAdmin(ClientCore core) {
     }
 
     CompletableFuture<TransactionDescription> describe(String id) {
+        Objects.requireNonNull(id, "the transactional id must not be null");
         return core.call(CoordinatorRoute.ofTransactionalId(core, id), broker -> calls().describe(broker, id));
     }
 
@@ -90,6 +92,7 @@ record TransactionAdmin(ClientCore core) {
     }
 
     CompletableFuture<Map<Integer, BlockingTransaction>> blocking(String topic) {
+        Objects.requireNonNull(topic, "the name of a topic must not be null");
         return core.onAny(broker -> calls().blocking(broker, topic));
     }
 

@@ -3,6 +3,7 @@ package io.thalweg.client.internal.runtime.port;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.admin.ClusterDefaults;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.TopicSplit;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -13,6 +14,8 @@ public interface DefaultsCalls {
     CompletableFuture<ClusterDefaults> describe(BrokerAddress broker);
 
     CompletableFuture<TopicDescription.WithDefaults> describeTopic(BrokerAddress broker, String name);
+
+    CompletableFuture<List<TopicSplit>> listSplits(BrokerAddress broker, String name);
 
     CompletableFuture<AdminCalls.Indexed<List<String>>> alter(
             BrokerAddress broker, Map<String, String> set, Set<String> unset, boolean dryRun);
