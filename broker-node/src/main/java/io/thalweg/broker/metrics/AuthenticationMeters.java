@@ -20,12 +20,14 @@ public final class AuthenticationMeters implements AuthenticationListener {
     private final Map<Judged, Counter> verdicts = new ConcurrentHashMap<>();
     private final Counter overloaded;
 
-    /** Counters with labels appear when they first count. */
+    /** The counters of authentication attempts appear when they first count. */
     public AuthenticationMeters(MetricsRegistry metrics) {
         this.metrics = metrics;
         this.overloaded = Counter.builder("thalweg.authentication.overloaded")
                 .description("Requests and logins rejected without a check because the authentication queue was full")
                 .register(metrics.meters());
+        endedStreams(metrics, Verdict.Outcome.INVALID);
+        endedStreams(metrics, Verdict.Outcome.EXPIRED);
     }
 
     /** Registers whether the broker warns that it is not secured. */
@@ -61,7 +63,7 @@ public final class AuthenticationMeters implements AuthenticationListener {
 
     private Counter counter(Judged judged) {
         return Counter.builder("thalweg.authentications")
-                .description("Authentication attempts, in every access mode")
+                .description("Authentication attempts, by outcome: accepted, missing, invalid, expired or unavailable")
                 .tag("credential", judged.kind().label())
                 .tag("outcome", judged.outcome().label())
                 .register(metrics.meters());
@@ -69,11 +71,14 @@ public final class AuthenticationMeters implements AuthenticationListener {
 
     @Override
     public void onStreamEnded(Verdict.Outcome outcome) {
-        Counter.builder("thalweg.authentication.streams.ended")
+        endedStreams(metrics, outcome).increment();
+    }
+
+    private static Counter endedStreams(MetricsRegistry metrics, Verdict.Outcome outcome) {
+        return Counter.builder("thalweg.authentication.streams.ended")
                 .description("Streams closed because their credential became invalid")
                 .tag("cause", outcome.label())
-                .register(metrics.meters())
-                .increment();
+                .register(metrics.meters());
     }
 
     @Override

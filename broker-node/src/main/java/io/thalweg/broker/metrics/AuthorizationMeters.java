@@ -21,7 +21,7 @@ public final class AuthorizationMeters {
         MeterRegistry registry = metrics.meters();
         for (AccessMode mode : AccessMode.values()) {
             Gauge.builder("thalweg.access.mode", () -> authorizer.policy().mode() == mode ? 1 : 0)
-                    .description("1 for the current access mode of this broker")
+                    .description("1 for the access mode of this broker: open, observe or enforce")
                     .tag("mode", mode.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }
@@ -37,7 +37,7 @@ public final class AuthorizationMeters {
                             quotas,
                             all -> (double) all.pausedNanos(direction) / NANOS_PER_SECOND)
                     .baseUnit("seconds")
-                    .description("Time for which requests were throttled by user quotas")
+                    .description("Time for which user quotas throttled requests, by direction: produce or fetch")
                     .tag("direction", direction.name().toLowerCase(Locale.ROOT))
                     .register(registry);
         }

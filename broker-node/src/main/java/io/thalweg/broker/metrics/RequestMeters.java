@@ -79,7 +79,7 @@ public final class RequestMeters {
 
     private static Counter converted(MeterRegistry registry, String reader) {
         return Counter.builder("thalweg.fetch.converted.records")
-                .description("Records re-encoded for a consumer that uses the other protocol")
+                .description("Records re-encoded for a reader that uses the other protocol: kafka or native")
                 .tag("reader", reader)
                 .register(registry);
     }

@@ -68,7 +68,7 @@ public final class RoomMeters {
     /** Registers the warning about a resource of the process. */
     public static void nearLimit(MetricsRegistry metrics, String resource, BooleanSupplier warns) {
         Gauge.builder("thalweg.resource.near.limit", () -> warns.getAsBoolean() ? 1 : 0)
-                .description("1 while the broker warns that it is close to the limit of a resource")
+                .description("1 while the broker warns that it is close to the limit of heap or open_files")
                 .tag("resource", resource)
                 .register(metrics.meters());
     }

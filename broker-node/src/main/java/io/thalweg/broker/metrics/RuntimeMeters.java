@@ -93,10 +93,10 @@ public final class RuntimeMeters implements RuntimeListener {
         removedRecords = counter("thalweg.compaction.removed.records", "Records that compaction removed");
         unreadableBatches = counter(
                 "thalweg.compaction.unreadable.batches",
-                "Batches that the cleaner could not decode and kept unchanged");
+                "Batches that the cleaner could not decode and kept unchanged, counted in each compaction");
         failedCleanings = counter("thalweg.compaction.failures", "Compactions that failed");
         cleanings = Timer.builder("thalweg.compaction.cleaning")
-                .description("Duration of one compaction of a partition")
+                .description("Duration of one compaction; the cleaner is saturated if the sum grows in real time")
                 .serviceLevelObjectives(
                         Duration.ofMillis(100),
                         Duration.ofSeconds(1),
@@ -152,7 +152,7 @@ public final class RuntimeMeters implements RuntimeListener {
 
     private Counter reads(String from) {
         return Counter.builder("thalweg.log.read.bytes")
-                .description("Bytes read for consumers and followers")
+                .description("Bytes read for consumers and followers, from memory or store")
                 .tag("from", from)
                 .register(registry);
     }

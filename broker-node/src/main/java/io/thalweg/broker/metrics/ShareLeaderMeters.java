@@ -39,7 +39,10 @@ public record ShareLeaderMeters(Supplier<ShareSnapshot> snapshot) implements Met
     }
 
     private void event(MeterRegistry registry, String event, ToDoubleFunction<Totals> value) {
-        counter("events", "Deliveries and outcomes of the records of queues", value)
+        counter(
+                        "events",
+                        "Records by event: delivered, accepted, released, rejected, dead_letter, dropped or expired",
+                        value)
                 .tag("event", event)
                 .register(registry);
     }

@@ -28,7 +28,7 @@ public final class TierMeters {
                 remoteBytes::getAsLong);
         gauge(
                 "thalweg.tier.backlog.bytes",
-                "Bytes of led partitions that are not uploaded yet",
+                "Bytes of led partitions that are not uploaded yet; up to 64 MiB per partition is normal",
                 () -> health.get().uploads().backlogBytes());
         gauge(
                 "thalweg.tier.upload.failing.seconds",
@@ -47,7 +47,7 @@ public final class TierMeters {
                 () -> health.get().enabled() ? 1 : 0);
         gauge(
                 "thalweg.backup.age.seconds",
-                "Age of the continuous backup, which is what a loss of the cluster would lose",
+                "Age of the partition that is furthest behind in the backup: the most that a disaster would lose",
                 () -> (double) health.get().ageMillis() / MILLIS_PER_SECOND);
         gauge(
                 "thalweg.backup.cut.age.seconds",
@@ -73,13 +73,26 @@ public final class TierMeters {
                 "thalweg.tier.damaged.partitions",
                 "Led partitions in which the scan has found a missing object",
                 damagedPartitions::getAsLong);
-        counter("thalweg.tier.sweep.failures", "Failed attempts to delete unreferenced objects", failures);
+        counter(
+                "thalweg.tier.sweep.failures",
+                "Failed attempts to delete unreferenced objects, and minutes in which another cluster delays that",
+                failures);
     }
 
     public void requests(String operation, LongSupplier count, LongSupplier failures, LongSupplier bytes) {
-        counter("thalweg.tier.requests", "Requests to the bucket", count, "operation", operation);
+        counter(
+                "thalweg.tier.requests",
+                "Requests to the bucket (put, get, list or delete), without immediate retries",
+                count,
+                "operation",
+                operation);
         counter("thalweg.tier.request.failures", "Failed requests to the bucket", failures, "operation", operation);
-        counter("thalweg.tier.transferred.bytes", "Bytes of successful requests", bytes, "operation", operation);
+        counter(
+                "thalweg.tier.transferred.bytes",
+                "Object bytes of successful requests to the bucket",
+                bytes,
+                "operation",
+                operation);
     }
 
     private void gauge(String name, String description, Supplier<Number> value) {

@@ -17,7 +17,7 @@ public final class TlsMeters {
     public static void mode(MetricsRegistry metrics, String current) {
         for (String mode : MODES) {
             Gauge.builder("thalweg.tls.mode", () -> mode.equals(current) ? 1 : 0)
-                    .description("1 for the TLS mode of this broker")
+                    .description("1 for the TLS mode of this broker: off, optional, preferred or required")
                     .tag("mode", mode)
                     .register(metrics.meters());
         }

@@ -6,10 +6,13 @@ import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import com.sun.net.httpserver.HttpServer;
+import io.thalweg.broker.app.kafka.OldWire;
+import io.thalweg.broker.app.kafka.RawKafka;
 import io.thalweg.broker.net.certificate.CertificateRequest;
 import io.thalweg.broker.net.certificate.LocalAuthority;
 import io.thalweg.broker.security.authentication.jwt.TestIssuer;
 import io.thalweg.broker.security.quota.ClientEvent;
+import io.thalweg.harness.MetricsTable;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.BrokerStatistics;
 import io.thalweg.proto.v1.DescribeClusterRequest;
@@ -50,6 +53,7 @@ import java.util.Map;
 import java.util.stream.Collectors;
 import java.util.stream.IntStream;
 import java.util.stream.Stream;
+import org.apache.kafka.common.protocol.ApiKeys;
 import org.junit.jupiter.api.AfterAll;
 import org.junit.jupiter.api.BeforeAll;
 import org.junit.jupiter.api.MethodOrderer;
@@ -84,6 +88,7 @@ final class MonitoringIT {
         cluster = TestCluster.unstarted(folder, 3);
         Map<String, String> security = security(folder);
         security.put("listener.rest.bind", "127.0.0.1:0");
+        security.put("listener.kafka.bind", "127.0.0.1:0");
         running.forEach(id -> cluster.set(id, security));
         Map<String, String> third = new HashMap<>(security);
         third.put("metrics.deprecated", "false");
@@ -121,6 +126,9 @@ final class MonitoringIT {
                 keys.toString()));
         settings.put("oidc.ci.issuer", settings.get("sso.issuer") + "/ci");
         settings.put("oidc.ci.audience", "thalweg");
+        settings.put(
+                "admin.secret.file",
+                Files.writeString(folder.resolve("secret"), "s".repeat(32)).toString());
         return settings;
     }
 
@@ -304,22 +312,38 @@ final class MonitoringIT {
         List<String> named = AlertRulesTest.find(
                 "\\b((?:thalweg(?!_mirror_)|process|jvm|system)_\\w+)", Promtool.MONITORING.resolve(file));
         if (named.contains("thalweg_client_top_events")) {
-            // This metric exists only while a client misbehaves.
-            var producers = ProduceServiceGrpc.newBlockingStub(cluster.channel(1));
-            for (int i = 0; i < ClientEvent.PRODUCER_IDS.threshold(); i++) {
-                producers.initProducer(InitProducerRequest.getDefaultInstance());
-            }
-            var health =
-                    DescribeClusterRequest.newBuilder().setCheckHealth(true).build();
-            soon(() -> assertThat(AdminServiceGrpc.newBlockingStub(cluster.channel(2))
-                            .describeCluster(health)
-                            .getWarningsList())
-                    .anyMatch(warning -> warning.startsWith("on broker 1") && warning.contains("new producer ids")));
+            overuseProducerIds();
         }
 
         soon(() -> assertThat(named)
                 .isNotEmpty()
                 .isSubsetOf(lines().map(line -> line.split("[{ ]", 2)[0]).collect(Collectors.toSet())));
+    }
+
+    /** The metric of the busiest client exists only while a client misbehaves. */
+    private void overuseProducerIds() {
+        var producers = ProduceServiceGrpc.newBlockingStub(cluster.channel(1));
+        for (int i = 0; i < ClientEvent.PRODUCER_IDS.threshold(); i++) {
+            producers.initProducer(InitProducerRequest.getDefaultInstance());
+        }
+        var health = DescribeClusterRequest.newBuilder().setCheckHealth(true).build();
+        soon(() -> assertThat(AdminServiceGrpc.newBlockingStub(cluster.channel(2))
+                        .describeCluster(health)
+                        .getWarningsList())
+                .anyMatch(warning -> warning.startsWith("on broker 1") && warning.contains("new producer ids")));
+    }
+
+    /** A metric that appears only after an event needs that event here. */
+    @Test
+    void shouldGenerateTheTableOfMetrics() throws IOException {
+        overuseProducerIds();
+        try (var kafka = new RawKafka(cluster.node(1).ports().kafka("kafka"))) {
+            kafka.ask(ApiKeys.FETCH, 0, OldWire.fetch(0, "missing", 0, 1, 0));
+        }
+        soon(() -> assertThat(lines()).anyMatch(line -> line.startsWith("thalweg_kafka_old_requests")));
+
+        MetricsTable.assertCurrent(
+                Path.of("../docs/operations/metrics.md"), "broker metrics", lines().collect(Collectors.joining("\n")));
     }
 
     /** The one remark is on a name that the released build has, and that broker 3 is told to leave out. */

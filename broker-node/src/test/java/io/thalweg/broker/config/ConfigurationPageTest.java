@@ -1,9 +1,7 @@
 package io.thalweg.broker.config;
 
-import static org.assertj.core.api.Assertions.assertThat;
-
+import io.thalweg.harness.ReferenceTable;
 import java.io.IOException;
-import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.List;
 import org.junit.jupiter.api.Test;
@@ -14,22 +12,16 @@ class ConfigurationPageTest {
 
     @Test
     void shouldListEveryKeyOfTheCatalogueAndNoOther() throws IOException {
-        List<String> rows = Files.readAllLines(PAGE).stream()
-                .dropWhile(line -> !line.startsWith("| Key |"))
-                .skip(2)
-                .takeWhile(line -> !line.isEmpty())
-                .toList();
-
-        assertThat(rows)
-                .containsExactlyElementsOf(SettingCatalogue.ALL.stream()
+        new ReferenceTable(PAGE, "settings", List.of("Key", "Default", "Allowed", "Meaning"))
+                .assertCurrent(SettingCatalogue.ALL.stream()
                         .map(ConfigurationPageTest::row)
                         .toList());
     }
 
-    private static String row(Setting setting) {
+    private static List<String> row(Setting setting) {
         String defaultValue = setting.defaultValue();
         String shown = defaultValue == null ? "must be set" : defaultValue.isEmpty() ? "" : "`" + defaultValue + "`";
-        return "| `" + setting.key() + "` | " + shown + " | " + allowed(setting) + " | " + setting.meaning() + " |";
+        return List.of("`" + setting.key() + "`", shown, allowed(setting), setting.meaning());
     }
 
     /** The page explains the common kinds of values once, above the table. */

@@ -31,7 +31,7 @@ public final class ClientMeters implements MultiCollector {
     public MetricSnapshots collect() {
         GaugeSnapshot.Builder top = GaugeSnapshot.builder()
                 .name("thalweg_client_top_events")
-                .help("Recent events of the busiest client, while the events of a kind are unusually frequent");
+                .help("Recent events of the busiest client; present only while a kind is unusually frequent");
         for (ClientActivity.Finding finding : activity.findings()) {
             ClientIdentity client = limit.now() > 0 ? finding.client() : HIDDEN;
             top.dataPoint(GaugeSnapshot.GaugeDataPointSnapshot.builder()
@@ -63,7 +63,7 @@ public final class ClientMeters implements MultiCollector {
         });
         CounterSnapshot.Builder counter = CounterSnapshot.builder()
                 .name("thalweg_kafka_old_requests")
-                .help("Requests in versions that Kafka 4 has removed");
+                .help("Requests in versions that Kafka 4 has removed; a series ends after an idle hour");
         series.forEach((labels, requests) -> counter.dataPoint(CounterSnapshot.CounterDataPointSnapshot.builder()
                 .labels(labels)
                 .value((double) requests)

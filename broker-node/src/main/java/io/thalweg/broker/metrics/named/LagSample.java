@@ -58,7 +58,7 @@ public final class LagSample {
                         named),
                 failing.gauge(
                         "thalweg_group_failing_records",
-                        "Records that a group's listeners are retrying after 20 attempts or more",
+                        "Records that a group's listeners are retrying after 20 attempts, up to 20 per member",
                         named),
                 topics.gauge(
                         "thalweg_group_lag_records", "Records of a topic that a group has not consumed yet", named),

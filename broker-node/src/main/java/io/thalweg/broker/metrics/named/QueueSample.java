@@ -16,7 +16,10 @@ public final class QueueSample {
     private record Gauge(String name, String help, ToLongFunction<ShareFigures> value, LongBinaryOperator combine) {}
 
     private static final List<Gauge> GAUGES = List.of(
-            sum("thalweg_queue_backlog_records", "Records that a queue has not finished", ShareFigures::backlog),
+            sum(
+                    "thalweg_queue_backlog_records",
+                    "Records that a queue has not finished, including those in flight and those that are not due",
+                    ShareFigures::backlog),
             sum("thalweg_queue_in_flight_records", "Records that are locked by workers", ShareFigures::inFlight),
             sum(
                     "thalweg_queue_scheduled_records",
@@ -24,7 +27,7 @@ public final class QueueSample {
                     ShareFigures::scheduled),
             new Gauge(
                     "thalweg_queue_oldest_due_seconds",
-                    "How long the oldest unfinished record has been due",
+                    "How long the oldest unfinished record has been due; (other) is the maximum of the rest",
                     figures -> figures.oldestDueAgeMillis() / MILLIS_PER_SECOND,
                     Math::max),
             sum(

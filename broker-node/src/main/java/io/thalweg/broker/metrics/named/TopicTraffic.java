@@ -74,7 +74,11 @@ public final class TopicTraffic implements MultiCollector {
                         "Records acknowledged to producers",
                         series,
                         Counts::recordsIn),
-                counter("thalweg_topic_produce_bytes", "Bytes of batches acknowledged", series, Counts::bytesIn),
+                counter(
+                        "thalweg_topic_produce_bytes",
+                        "Compressed bytes of the batches acknowledged to producers",
+                        series,
+                        Counts::bytesIn),
                 counter("thalweg_topic_fetch_records", "Records sent to consumers", series, Counts::recordsOut),
                 counter("thalweg_topic_fetch_bytes", "Bytes of batches sent to consumers", series, Counts::bytesOut));
     }

@@ -58,22 +58,22 @@ public enum ErrorReason {
     LEADERSHIP_LOST(Kind.RETRIABLE, "check whether the records were stored before sending them again", true),
     INTERNAL(Kind.FATAL, "check the broker's log for the cause, and report it", true),
 
-    /** No broker could be reached. */
+    /** No broker could be reached. If a TCP connection was established, the detail {@code cause} says why. */
     UNREACHABLE(Kind.RETRIABLE, "check the addresses, that the brokers are running, and any firewalls"),
-    /** The connection was lost before the response arrived. */
+    /** The response was lost, or a retry was rejected although an earlier attempt may have stored the record. */
     CONNECTION_LOST(Kind.RETRIABLE, "check whether the records were stored before sending them again", true),
     /** The producer's buffer memory is exhausted. */
     BUFFER_FULL(Kind.RETRIABLE, "send more slowly, raise bufferMemory, or let send block with BufferFull.block"),
-    /** The delivery timeout expired before the record was sent. */
+    /** The delivery timeout expired before the record could be stored. */
     DELIVERY_EXPIRED(Kind.RETRIABLE, "check that the brokers are alive and not overloaded, or raise deliveryTimeout"),
     /** An earlier batch of the partition failed with an unknown outcome, so later sequences cannot be sent safely. */
     SEQUENCE_BROKEN(
             Kind.FATAL, "check which records were stored; the producer continues with a new id if that is safe"),
-    /** The client, producer or consumer was closed. */
+    /** The client, producer or consumer was closed. For a request already sent, check {@code outcomeUnknown()}. */
     CLOSED(Kind.FATAL, "use an open client"),
-    /** A serializer failed. */
+    /** A serializer failed, or a header has no value. */
     SERIALIZATION(Kind.DATA, "check the serializer and the value"),
-    /** A deserializer failed. */
+    /** A deserializer failed. The details are {@code topic}, {@code partition} and {@code offset}. */
     DESERIALIZATION(Kind.DATA, "handle the record, then skip it with consumer.skip(exception)"),
     /** The broker reported a reason that this version of the library does not know. */
     UNKNOWN(Kind.FATAL, "update the client library", true),
@@ -86,7 +86,7 @@ public enum ErrorReason {
     ACCESS_LIMIT_REACHED(Kind.REJECTED, "remove users, tokens, ACLs or quotas that are no longer needed"),
     /** TLS between the client and the broker failed. The detail {@code cause} gives the reason. */
     TLS_FAILED(Kind.FATAL, "correct the TLS settings or the certificate that the message names"),
-    /** A listener could not handle a record, and stopped without committing it. */
+    /** A listener stopped without committing the record at {@code topic}, {@code partition} and {@code offset}. */
     HANDLER_FAILED(Kind.FATAL, "fix the cause or set a dead-letter topic, then restart the listener"),
 
     /** The transaction had no effect. The producer can run the next one. */

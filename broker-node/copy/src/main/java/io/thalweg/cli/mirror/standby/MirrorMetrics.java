@@ -78,13 +78,17 @@ public final class MirrorMetrics implements AutoCloseable {
         add(
                 page,
                 "cut_age_seconds",
-                "Age of the last complete cut; +Inf before the first",
+                "Age of the last complete cut, which is what a failover can lose; +Inf before the first",
                 Map.of("", age(cutMillis.get())));
         add(page, "records_total", "Records that this process has copied", Map.of("", records.get()));
         Map<String, Long> byTopic = lag;
         if (byTopic != null) {
             long total = byTopic.values().stream().mapToLong(Long::longValue).sum();
-            add(page, "lag_records", "Offsets that the target lacks", Map.of("", total));
+            add(
+                    page,
+                    "lag_records",
+                    "Offsets that the target lacks, including markers and aborted records",
+                    Map.of("", total));
             Map<String, Long> largest = new TreeMap<>();
             byTopic.entrySet().stream()
                     .sorted(Map.Entry.<String, Long>comparingByValue()
@@ -92,16 +96,9 @@ public final class MirrorMetrics implements AutoCloseable {
                             .thenComparing(Map.Entry.comparingByKey()))
                     .limit(MAX_TOPICS)
                     .forEach(topic -> largest.put("{topic=\"" + topic.getKey() + "\"}", topic.getValue()));
-            add(page, "topic_lag_records", "Offsets of a topic that the target lacks", largest);
+            add(page, "topic_lag_records", "Offsets that the target lacks, for the 100 topics that lag most", largest);
         }
-        Map<String, String> reasons = behind;
-        Map<String, Integer> named = new TreeMap<>();
-        reasons.entrySet().stream()
-                .limit(MAX_TOPICS)
-                .forEach(topic ->
-                        named.put("{topic=\"" + topic.getKey() + "\",reason=\"" + topic.getValue() + "\"}", 1));
-        add(page, "topics_behind", "Topics of the source that the cuts leave out", Map.of("", reasons.size()));
-        add(page, "topic_behind", "1 for a topic that the cuts leave out", named);
+        addTopicsBehind(page);
         add(
                 page,
                 "topics_keeping_more",
@@ -113,12 +110,35 @@ public final class MirrorMetrics implements AutoCloseable {
             for (RetryNotes.Side side : RetryNotes.Side.values()) {
                 failing.put("{side=\"" + side.label() + "\"}", outages.isFailing(side) ? 1 : 0);
             }
-            add(page, "failing", "1 while the mirror retries requests to this side", failing);
+            add(
+                    page,
+                    "failing",
+                    "1 while requests to a side are retried: source, target, registry, or copy if it is unknown",
+                    failing);
         }
         if (accessMillis != NEVER) {
-            add(page, "access_age_seconds", "Time since access was last up to date", Map.of("", age(accessMillis)));
+            add(
+                    page,
+                    "access_age_seconds",
+                    "With --follow-access, the time since the target's access was last up to date",
+                    Map.of("", age(accessMillis)));
         }
         return page.toString();
+    }
+
+    private void addTopicsBehind(StringBuilder page) {
+        Map<String, String> reasons = behind;
+        Map<String, Integer> named = new TreeMap<>();
+        reasons.entrySet().stream()
+                .limit(MAX_TOPICS)
+                .forEach(topic ->
+                        named.put("{topic=\"" + topic.getKey() + "\",reason=\"" + topic.getValue() + "\"}", 1));
+        add(
+                page,
+                "topics_behind",
+                "Topics of the source that the cuts leave out; the age of the cut does not cover them",
+                Map.of("", reasons.size()));
+        add(page, "topic_behind", "1 for a topic that the cuts leave out, for at most 100", named);
     }
 
     private String age(long sinceMillis) {

@@ -2,6 +2,7 @@ package io.thalweg.cli.mirror.standby;
 
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.harness.MetricsTable;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -51,9 +52,10 @@ final class MirrorMetricsTest {
         metrics.lag(Map.of("orders", 1L));
         metrics.retryNotes(note -> {});
         metrics.accessFollowed();
+        metrics.behind(Map.of("scratch", "TOPIC_EXISTS"));
 
+        MetricsTable.assertCurrent(Path.of("../../docs/operations/metrics.md"), "mirror metrics", metrics.page());
         assertThat(names(metrics.page()))
-                .isEqualTo(namesIn("docs/operations/metrics.md"))
                 .containsAll(namesIn("docs/operations/monitoring.md"))
                 .containsAll(namesIn("deploy/monitoring/alerts.yaml"));
     }

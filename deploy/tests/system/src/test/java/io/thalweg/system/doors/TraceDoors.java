@@ -5,9 +5,6 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.system.chaos.cluster.BrokerProcess;
 import io.thalweg.system.doors.rig.SecuredCluster;
 import io.thalweg.system.doors.rig.Timing;
-import java.io.IOException;
-import java.nio.file.Files;
-import java.nio.file.Path;
 import java.util.List;
 import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
@@ -56,21 +53,6 @@ abstract class TraceDoors {
                     .doesNotContain(cluster.names())
                     .doesNotContain("traced-group", "shop.", "bank.", "serviceaccount", "-person");
         }
-    }
-
-    @Test
-    void shouldDocumentEveryMetric() throws IOException {
-        String page = Files.readString(Path.of("../../../docs/operations/metrics.md"));
-
-        assertThat(cluster.brokers()
-                        .broker(1)
-                        .metrics()
-                        .lines()
-                        .filter(line -> line.startsWith("# TYPE thalweg_"))
-                        .map(line -> line.split(" ", -1)[2].replaceFirst("_max$", "")))
-                .isNotEmpty()
-                .filteredOn(name -> !page.contains("`" + name + "`"))
-                .isEmpty();
     }
 
     @Test
