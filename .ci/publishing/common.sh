@@ -11,7 +11,7 @@ problem() { problems+=("$1"); }
 
 report_problems() {
   [ "${#problems[@]}" -gt 0 ] || return 0
-  echo "publish: correct the following, and run the command again (see docs/releasing.md):" >&2
+  echo "publish: correct the following, and run the command again (see docs/testing.md#releasing):" >&2
   printf '  - %s\n' "${problems[@]}" >&2
   exit 1
 }

@@ -1,5 +1,5 @@
 #!/usr/bin/env bash
-# Measures one broker with the Helm chart's heap twice: empty, and with a store of sparse tables. See docs/large-store.md.
+# Measures one broker with the Helm chart's heap twice: empty, and with a store of sparse tables. See docs/testing.md.
 #   --terabytes N    the size that the store appears to have (20)
 #   --partitions N   that share this size (1000)
 #   --batches N      in each table of 64 MiB, up to 1000; each has an index row and an extent (64)

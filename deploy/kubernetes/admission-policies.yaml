@@ -1,5 +1,5 @@
 # Guards the rollouts and the scaling of all Thalweg clusters in a Kubernetes cluster. Requires Kubernetes 1.30 and cluster-wide
-# permissions. See docs/operations/kubernetes-operations.md#admission-policies.
+# permissions. See docs/operations/kubernetes.md#admission-policies.
 # An error in a policy admits the request, so that it cannot block other workloads.
 apiVersion: admissionregistration.k8s.io/v1
 kind: ValidatingAdmissionPolicy

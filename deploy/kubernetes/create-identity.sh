@@ -28,7 +28,7 @@ new_certificate() { # FILE_NAME COMMON_NAME OPTION...
 
 if lacks configmap "$name-cluster"; then
   lacks pvc "data-$name-1" ||
-    fail "$name already has data, and must keep its cluster ID. See docs/operations/kubernetes-operations.md#from-060."
+    fail "$name already has data, and must keep its cluster ID. See docs/operations/kubernetes.md#from-060."
   id=$(openssl rand -hex 16 | sed -E 's/(.{8})(.{4})(.{4})(.{4})/\1-\2-\3-\4-/')
   k create configmap "$name-cluster" --from-literal="THALWEG_CLUSTER_ID=$id"
 fi

@@ -1,4 +1,4 @@
-// The bytes of docs/design/batch-format.md.
+// The bytes of docs/design/protocols.md#batch-format.
 import zlib from 'node:zlib';
 import { CODECS, compress, decompress, type Compression } from './compression.ts';
 import { ThalwegError } from './errors.ts';

@@ -27,7 +27,7 @@ const COMMIT_MILLIS = 200;
 /** How long the aborted handlers of lost partitions may take to end before new ones start beside them. */
 const ABORT_GRACE_MILLIS = 5_000;
 
-/** One member's life, as in docs/design/groups.md. Its workers go on while it looks for a new coordinator. */
+/** One member's life, as in docs/design/coordinator.md. Its workers go on while it looks for a new coordinator. */
 export class GroupMember<K, V> {
   readonly #stopped = new AbortController();
   readonly #failed = new AbortController();

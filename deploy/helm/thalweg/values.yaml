@@ -1,12 +1,12 @@
 # The defaults give three brokers on separate nodes, with TLS, ACLs and a network policy.
-# See docs/operations/kubernetes-helm.md.
+# See docs/operations/kubernetes.md.
 
 # The cluster ID, a UUID. It cannot be changed later. If empty, a new cluster gets a random ID, and an existing one keeps its ID.
 clusterId: ""
 # Lets clients connect without TLS or a credential: anyone who reaches a broker can read and delete all data. The chart then
 # creates no certificates.
 insecure: false
-# The number of brokers. Before you lower it, decommission a broker: docs/operations/kubernetes-operations.md#scale-in.
+# The number of brokers. Before you lower it, decommission a broker: docs/operations/kubernetes.md#scale-in.
 replicas: 3
 # The number of initial voters: 1, 3 or 5.
 voters: 3
@@ -25,7 +25,7 @@ image:
 
 # Broker settings, such as `session.timeout: 10s`. See docs/operations/configuration.md.
 settings: {}
-# Without -Xmx, the heap follows resources.limits.memory, or is 512 MiB if there is no limit. See docs/operations/jvm.md.
+# Without -Xmx, the heap follows resources.limits.memory, or is 512 MiB if there is no limit. See docs/operations/install.md.
 javaOptions: ""
 # For `kubectl exec … thalweg`, whose JVM shares the memory limit with the broker. It also gets the -D options of javaOptions.
 commandJavaOptions: -Xmx192m -XX:MaxDirectMemorySize=128m
@@ -33,7 +33,7 @@ resources:
   requests: {cpu: 500m, memory: 1536Mi}
   limits: {memory: 1536Mi}
 storage:
-  # To change the size later, see docs/operations/kubernetes-operations.md#expand-the-volumes.
+  # To change the size later, see docs/operations/kubernetes.md#expand-the-volumes.
   size: 20Gi
   # If empty, the default storage class is used.
   className: ""
@@ -50,7 +50,7 @@ minReadySeconds: 30
 # Limits how long a stopping broker waits for another broker that is down. The chart sets shutdown.timeout to 15 s less.
 terminationGracePeriodSeconds: 3600
 # Guards the rollouts and the scaling of all releases, so enable it in only one. Requires Kubernetes 1.30 and cluster-wide
-# permissions. See docs/operations/kubernetes-operations.md#admission-policies.
+# permissions. See docs/operations/kubernetes.md#admission-policies.
 admissionPolicies: false
 podDisruptionBudget:
   enabled: true
@@ -108,7 +108,7 @@ certManager:
   # Further names for the brokers' certificate.
   extraDnsNames: []
 tls:
-  # Your own Secret with tls.crt, tls.key and ca.crt. See docs/operations/kubernetes-helm.md#your-own-certificates.
+  # Your own Secret with tls.crt, tls.key and ca.crt. See docs/operations/kubernetes.md#certificates.
   secretName: ""
 # Your own Secret with the admin secret under the key `secret`. If empty, the chart creates NAME-admin.
 adminSecretName: ""
@@ -125,7 +125,7 @@ serviceAccounts:
   issuer: ""
   # With /kubernetes.io/namespace, the namespace of a pod is its role.
   rolesClaim: ""
-# Accepts the JWTs of CI jobs, beside those of service accounts. Requires TLS. See docs/operations/single-sign-on.md.
+# Accepts the JWTs of CI jobs, beside those of service accounts. Requires TLS. See docs/operations/security.md.
 ciJobs:
   # The issuer's URL. If empty, this is disabled.
   issuer: ""
@@ -135,7 +135,7 @@ ciJobs:
   rolesClaim: ""
   # NAME=VALUE, such as repository_owner_id=123456. Repeat a name to allow several values.
   requiredClaims: []
-# Lets people log in at an OpenID Connect provider. Requires TLS. See docs/operations/single-sign-on.md.
+# Lets people log in at an OpenID Connect provider. Requires TLS. See docs/operations/security.md#single-sign-on.
 sso:
   # The provider's URL. If empty, single sign-on is disabled.
   issuer: ""
@@ -202,7 +202,7 @@ console:
     # A type other than ClusterIP requires TLS.
     type: ClusterIP
     annotations: {}
-  # Also creates the Service. Requires TLS. See docs/operations/kubernetes-helm.md#console.
+  # Also creates the Service. Requires TLS. See docs/operations/kubernetes.md#console.
   ingress:
     enabled: false
     host: ""
@@ -211,7 +211,7 @@ console:
     # The Secret with the certificate for `host`. If empty, the ingress controller uses its default certificate.
     tlsSecretName: ""
 
-# Moves older records to a bucket. See docs/operations/kubernetes-helm.md#tiered-storage.
+# Moves older records to a bucket. See docs/operations/kubernetes.md#tiered-storage.
 tiering:
   # s3://BUCKET/PATH. Removing the value does not disable tiering, and changing it needs `move`.
   s3Url: ""
@@ -227,7 +227,7 @@ tiering:
   # With NEW_, the brokers use NEW_AWS_ACCESS_KEY_ID and so on for the location that they move to.
   envPrefix: ""
 
-# A CronJob that creates, verifies and prunes backups. See docs/operations/kubernetes-helm.md#backups.
+# A CronJob that creates, verifies and prunes backups. See docs/operations/kubernetes.md#backups.
 backup:
   enabled: false
   schedule: 0 3 * * *
@@ -252,7 +252,7 @@ backup:
   # Annotations of the ServiceAccount NAME-backup, such as an IAM role.
   serviceAccountAnnotations: {}
 
-# A Job that runs `thalweg apply` after each install and upgrade. See docs/operations/kubernetes-helm.md#topics-users-and-acls.
+# A Job that runs `thalweg apply` after each install and upgrade. See docs/operations/kubernetes.md#topics-users-and-acls.
 apply:
   # The topics, users, acls and quotas, as YAML or as text from --set-file. If empty, no Job runs.
   document:
@@ -264,7 +264,7 @@ apply:
   extraVolumeMounts: []
   extraVolumes: []
 
-# A Deployment that runs `thalweg mirror`, with this cluster as the standby. See docs/operations/kubernetes-helm.md#standby.
+# A Deployment that runs `thalweg mirror`, with this cluster as the standby. See docs/operations/kubernetes.md#standby.
 mirror:
   enabled: false
   source:

@@ -16,7 +16,7 @@ tests:
           - exp_labels: {severity: critical}
             exp_annotations:
               summary: Prometheus has no Thalweg targets.
-              runbook: docs/operations/alerts.md#thalwegnotscraped
+              runbook: docs/operations/monitoring.md#thalwegnotscraped
 
   - interval: 1m
     input_series:
@@ -34,7 +34,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
               summary: No broker of thalweg responds to scrapes.
-              runbook: docs/operations/alerts.md#thalwegclusterdown
+              runbook: docs/operations/monitoring.md#thalwegclusterdown
       - {alertname: ThalwegBrokerDown, eval_time: 2m, exp_alerts: []}
       - alertname: ThalwegBrokerDown
         eval_time: 3m
@@ -42,7 +42,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 does not respond to scrapes.
-              runbook: docs/operations/alerts.md#thalwegbrokerdown
+              runbook: docs/operations/monitoring.md#thalwegbrokerdown
 
   - interval: 1m
     input_series:
@@ -58,7 +58,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: "Brokers that are not active: 1."
-              runbook: docs/operations/alerts.md#thalwegbrokernotactive
+              runbook: docs/operations/monitoring.md#thalwegbrokernotactive
 
   - interval: 1m
     input_series:
@@ -76,7 +76,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
               summary: 3 partitions have no leader.
-              runbook: docs/operations/alerts.md#thalwegpartitionoffline
+              runbook: docs/operations/monitoring.md#thalwegpartitionoffline
 
   - interval: 1m
     input_series:
@@ -94,7 +94,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
               summary: 3 partitions are below min.insync.replicas and reject writes.
-              runbook: docs/operations/alerts.md#thalwegtoofewinsync
+              runbook: docs/operations/monitoring.md#thalwegtoofewinsync
 
   - interval: 1m
     input_series:
@@ -112,7 +112,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: 3 partitions are under-replicated.
-              runbook: docs/operations/alerts.md#thalwegunderreplicated
+              runbook: docs/operations/monitoring.md#thalwegunderreplicated
 
   - interval: 1m
     input_series:
@@ -130,7 +130,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
               summary: The cluster has no metadata leader.
-              runbook: docs/operations/alerts.md#thalwegnometadataleader
+              runbook: docs/operations/monitoring.md#thalwegnometadataleader
 
   - interval: 1m
     input_series:
@@ -150,7 +150,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: "A voter is missing. Live voters: 2."
-              runbook: docs/operations/alerts.md#thalwegvotermissing
+              runbook: docs/operations/monitoring.md#thalwegvotermissing
 
   - interval: 1m
     input_series:
@@ -172,7 +172,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: A reassignment is making no progress.
-              runbook: docs/operations/alerts.md#thalwegmovestuck
+              runbook: docs/operations/monitoring.md#thalwegmovestuck
 
   - interval: 1m
     input_series:
@@ -187,7 +187,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: A reassignment is making no progress.
-              runbook: docs/operations/alerts.md#thalwegmovestuck
+              runbook: docs/operations/monitoring.md#thalwegmovestuck
 
   - interval: 1m
     input_series:
@@ -207,4 +207,4 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: A draining broker still leads partitions.
-              runbook: docs/operations/alerts.md#thalwegdrainstuck
+              runbook: docs/operations/monitoring.md#thalwegdrainstuck

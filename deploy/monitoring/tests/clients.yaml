@@ -22,7 +22,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, group: billing, topic: orders}
             exp_annotations:
               summary: Group billing is falling behind on topic orders.
-              runbook: docs/operations/alerts.md#thalweggroupfallsbehind
+              runbook: docs/operations/monitoring.md#thalweggroupfallsbehind
 
   - interval: 1m
     input_series:
@@ -40,7 +40,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, group: billing, topic: orders}
             exp_annotations: &expired
               summary: Retention has deleted records that a group had not read.
-              runbook: docs/operations/alerts.md#thalwegunreadrecordsexpired
+              runbook: docs/operations/monitoring.md#thalwegunreadrecordsexpired
           - exp_labels: {severity: warning, job: thalweg, instance: b2}
             exp_annotations: *expired
 
@@ -58,7 +58,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, group: billing}
             exp_annotations:
               summary: Group billing has a member that makes no progress.
-              runbook: docs/operations/alerts.md#thalweggroupmemberstalled
+              runbook: docs/operations/monitoring.md#thalweggroupmemberstalled
 
   - interval: 1m
     input_series:
@@ -74,7 +74,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, group: billing}
             exp_annotations:
               summary: Group billing keeps retrying a record.
-              runbook: docs/operations/alerts.md#thalweggrouprecordfails
+              runbook: docs/operations/monitoring.md#thalweggrouprecordfails
 
   - interval: 1m
     input_series:
@@ -98,7 +98,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: The p99 produce latency of b1 is above 500 ms.
-              runbook: docs/operations/alerts.md#thalwegslowproduce
+              runbook: docs/operations/monitoring.md#thalwegslowproduce
 
   - interval: 1m
     input_series:
@@ -122,11 +122,11 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1, port: client}
             exp_annotations:
               summary: b1 is close to its connection or open file limit.
-              runbook: docs/operations/alerts.md#thalwegconnectionsnearlimit
+              runbook: docs/operations/monitoring.md#thalwegconnectionsnearlimit
           - exp_labels: {severity: warning, job: thalweg, instance: b2}
             exp_annotations:
               summary: b2 is close to its connection or open file limit.
-              runbook: docs/operations/alerts.md#thalwegconnectionsnearlimit
+              runbook: docs/operations/monitoring.md#thalwegconnectionsnearlimit
 
   - interval: 1m
     input_series:
@@ -147,8 +147,8 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: A transaction has held back consumers for more than 15 minutes.
-              runbook: docs/operations/alerts.md#thalwegtransactionopentoolong
+              runbook: docs/operations/monitoring.md#thalwegtransactionopentoolong
           - exp_labels: {severity: warning, job: thalweg-2}
             exp_annotations:
               summary: A transaction has held back consumers for more than 15 minutes.
-              runbook: docs/operations/alerts.md#thalwegtransactionopentoolong
+              runbook: docs/operations/monitoring.md#thalwegtransactionopentoolong

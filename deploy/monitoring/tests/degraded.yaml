@@ -17,7 +17,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, broker_id: "3", cause: slow_disk}
             exp_annotations:
               summary: "Broker 3 is degraded: slow_disk."
-              runbook: docs/operations/alerts.md#thalwegbrokerdegraded
+              runbook: docs/operations/monitoring.md#thalwegbrokerdegraded
       - {alertname: ThalwegBrokerDegraded, eval_time: 3m, exp_alerts: []}
 
   - interval: 1m
@@ -40,15 +40,15 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: hung}
             exp_annotations:
               summary: The disk of hung is slow, stalls or hangs.
-              runbook: docs/operations/alerts.md#thalwegslowdisk
+              runbook: docs/operations/monitoring.md#thalwegslowdisk
           - exp_labels: {severity: warning, job: thalweg, instance: idle}
             exp_annotations:
               summary: The disk of idle is slow, stalls or hangs.
-              runbook: docs/operations/alerts.md#thalwegslowdisk
+              runbook: docs/operations/monitoring.md#thalwegslowdisk
           - exp_labels: {severity: warning, job: thalweg, instance: stalls}
             exp_annotations:
               summary: The disk of stalls is slow, stalls or hangs.
-              runbook: docs/operations/alerts.md#thalwegslowdisk
+              runbook: docs/operations/monitoring.md#thalwegslowdisk
 
   # The client id changes with each producer.
   - interval: 1m
@@ -65,7 +65,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, kind: producer_ids}
             exp_annotations:
               summary: "Too many producer_ids, most from client 'p-9' of user 'shop' at h."
-              runbook: docs/operations/alerts.md#thalwegclientoveruse
+              runbook: docs/operations/monitoring.md#thalwegclientoveruse
 
   - interval: 1m
     input_series:
@@ -85,7 +85,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1, part: groups}
             exp_annotations:
               summary: b1 will soon reject new groups.
-              runbook: docs/operations/alerts.md#thalwegclientstatenearlimit
+              runbook: docs/operations/monitoring.md#thalwegclientstatenearlimit
 
   - interval: 1m
     input_series:
@@ -103,4 +103,4 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, rack: a}
             exp_annotations:
               summary: The loss of rack a would stop writes.
-              runbook: docs/operations/alerts.md#thalwegrackcritical
+              runbook: docs/operations/monitoring.md#thalwegrackcritical

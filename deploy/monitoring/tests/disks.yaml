@@ -28,11 +28,11 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: b1}
             exp_annotations:
               summary: The disk of b1 is nearly full, or will be within a day.
-              runbook: docs/operations/alerts.md#thalwegdisknearlyfull
+              runbook: docs/operations/monitoring.md#thalwegdisknearlyfull
           - exp_labels: {severity: critical, job: thalweg, instance: b2}
             exp_annotations:
               summary: The disk of b2 is nearly full, or will be within a day.
-              runbook: docs/operations/alerts.md#thalwegdisknearlyfull
+              runbook: docs/operations/monitoring.md#thalwegdisknearlyfull
 
   - interval: 1m
     input_series:
@@ -56,7 +56,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: The disk of b1 is slow, stalls or hangs.
-              runbook: docs/operations/alerts.md#thalwegslowdisk
+              runbook: docs/operations/monitoring.md#thalwegslowdisk
 
   - interval: 1m
     input_series:
@@ -78,11 +78,11 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: A replica on b1 is damaged or has stopped.
-              runbook: docs/operations/alerts.md#thalwegreplicadamaged
+              runbook: docs/operations/monitoring.md#thalwegreplicadamaged
           - exp_labels: {severity: warning, job: thalweg, instance: new}
             exp_annotations:
               summary: A replica on new is damaged or has stopped.
-              runbook: docs/operations/alerts.md#thalwegreplicadamaged
+              runbook: docs/operations/monitoring.md#thalwegreplicadamaged
 
   - interval: 1m
     input_series:
@@ -104,11 +104,11 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 quarantined records after a recovery.
-              runbook: docs/operations/alerts.md#thalwegrecordsquarantined
+              runbook: docs/operations/monitoring.md#thalwegrecordsquarantined
           - exp_labels: {severity: critical, job: thalweg, instance: new}
             exp_annotations:
               summary: new quarantined records after a recovery.
-              runbook: docs/operations/alerts.md#thalwegrecordsquarantined
+              runbook: docs/operations/monitoring.md#thalwegrecordsquarantined
 
   - interval: 1m
     input_series:
@@ -132,7 +132,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: Deleted records accumulate on the disk of b1.
-              runbook: docs/operations/alerts.md#thalweggarbagenotcollected
+              runbook: docs/operations/monitoring.md#thalweggarbagenotcollected
       - {alertname: ThalwegErasureOverdue, eval_time: 5m, exp_alerts: []}
       - alertname: ThalwegErasureOverdue
         eval_time: 6m
@@ -140,4 +140,4 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 keeps deleted records for longer than storage.erase.after.
-              runbook: docs/operations/alerts.md#thalwegerasureoverdue
+              runbook: docs/operations/monitoring.md#thalwegerasureoverdue

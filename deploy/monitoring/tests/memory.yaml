@@ -16,7 +16,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1, resource: heap}
             exp_annotations:
               summary: The heap of b1 stays nearly full after garbage collection.
-              runbook: docs/operations/alerts.md#thalwegheapnearlyfull
+              runbook: docs/operations/monitoring.md#thalwegheapnearlyfull
 
   - interval: 1m
     input_series:
@@ -32,5 +32,5 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 has closed connections for lack of direct memory.
-              runbook: docs/operations/alerts.md#thalwegdirectmemoryexhausted
+              runbook: docs/operations/monitoring.md#thalwegdirectmemoryexhausted
       - {alertname: ThalwegDirectMemoryExhausted, eval_time: 20m, exp_alerts: []}

@@ -21,11 +21,11 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: never-started}
             exp_annotations:
               summary: The mirror never-started is not running.
-              runbook: docs/operations/alerts.md#thalwegmirrordown
+              runbook: docs/operations/monitoring.md#thalwegmirrordown
           - exp_labels: {severity: critical, job: thalweg, instance: removed}
             exp_annotations:
               summary: The mirror removed is not running.
-              runbook: docs/operations/alerts.md#thalwegmirrordown
+              runbook: docs/operations/monitoring.md#thalwegmirrordown
       - {alertname: ThalwegBrokerDown, eval_time: 60m, exp_alerts: []}
   - interval: 1m
     input_series:
@@ -49,11 +49,11 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: stalled}
             exp_annotations:
               summary: The mirror stalled has no complete cut of the last minute.
-              runbook: docs/operations/alerts.md#thalwegmirrorbehind
+              runbook: docs/operations/monitoring.md#thalwegmirrorbehind
           - exp_labels: {severity: critical, job: thalweg, instance: crashing}
             exp_annotations:
               summary: The mirror crashing has no complete cut of the last minute.
-              runbook: docs/operations/alerts.md#thalwegmirrorbehind
+              runbook: docs/operations/monitoring.md#thalwegmirrorbehind
   - interval: 1m
     input_series:
       - series: thalweg_mirror_access_age_seconds{job="thalweg", instance="m", component="mirror"}
@@ -66,7 +66,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: m}
             exp_annotations:
               summary: The mirror m cannot follow users and ACLs.
-              runbook: docs/operations/alerts.md#thalwegmirroraccessstale
+              runbook: docs/operations/monitoring.md#thalwegmirroraccessstale
   - interval: 1m
     input_series:
       - series: thalweg_mirror_topics_behind{job="thalweg", instance="healthy", component="mirror"}
@@ -81,7 +81,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: m}
             exp_annotations:
               summary: The mirror m leaves topics out of its cuts.
-              runbook: docs/operations/alerts.md#thalwegmirrortopicbehind
+              runbook: docs/operations/monitoring.md#thalwegmirrortopicbehind
   - interval: 1m
     input_series:
       - series: thalweg_mirror_topics_keeping_more{job="thalweg", instance="healthy", component="mirror"}
@@ -96,4 +96,4 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: m}
             exp_annotations:
               summary: The mirror m has not copied a lower retention.
-              runbook: docs/operations/alerts.md#thalwegmirrorkeepsmore
+              runbook: docs/operations/monitoring.md#thalwegmirrorkeepsmore

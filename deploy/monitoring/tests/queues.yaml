@@ -16,7 +16,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, group: mail, topic: mails}
             exp_annotations:
               summary: A record of topic mails is overdue in queue mail.
-              runbook: docs/operations/alerts.md#thalwegqueuebacklogold
+              runbook: docs/operations/monitoring.md#thalwegqueuebacklogold
 
   - interval: 1m
     input_series:
@@ -32,7 +32,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, group: mail, topic: mails}
             exp_annotations:
               summary: Queue mail has too many unfinished records of topic mails.
-              runbook: docs/operations/alerts.md#thalwegqueuestalled
+              runbook: docs/operations/monitoring.md#thalwegqueuestalled
 
   - interval: 1m
     input_series:
@@ -48,7 +48,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
               summary: Records were deleted before a queue had finished them.
-              runbook: docs/operations/alerts.md#thalwegqueuerecordsexpired
+              runbook: docs/operations/monitoring.md#thalwegqueuerecordsexpired
 
   - interval: 1m
     input_series:
@@ -68,4 +68,4 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 cannot write the dead letters of a queue.
-              runbook: docs/operations/alerts.md#thalwegdeadlettersblocked
+              runbook: docs/operations/monitoring.md#thalwegdeadlettersblocked

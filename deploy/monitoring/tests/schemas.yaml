@@ -15,4 +15,4 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: The schema registry is nearly full.
-              runbook: docs/operations/alerts.md#thalwegschemaregistrynearlyfull
+              runbook: docs/operations/monitoring.md#thalwegschemaregistrynearlyfull

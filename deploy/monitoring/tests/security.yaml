@@ -20,11 +20,11 @@ tests:
           - exp_labels: {severity: warning, job: thalweg}
             exp_annotations:
               summary: The cluster does not enforce ACLs.
-              runbook: docs/operations/alerts.md#thalwegnotsecured
+              runbook: docs/operations/monitoring.md#thalwegnotsecured
           - exp_labels: {severity: warning, job: thalweg-2}
             exp_annotations:
               summary: The cluster does not enforce ACLs.
-              runbook: docs/operations/alerts.md#thalwegnotsecured
+              runbook: docs/operations/monitoring.md#thalwegnotsecured
 
   - interval: 1m
     input_series:
@@ -40,11 +40,11 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1, certificate: tls.certificate}
             exp_annotations:
               summary: tls.certificate of b1 expires soon.
-              runbook: docs/operations/alerts.md#thalwegcertificateexpires
+              runbook: docs/operations/monitoring.md#thalwegcertificateexpires
           - exp_labels: {severity: warning, job: thalweg, instance: b1, certificate: tls.authorities}
             exp_annotations:
               summary: tls.authorities of b1 expires soon.
-              runbook: docs/operations/alerts.md#thalwegcertificateexpires
+              runbook: docs/operations/monitoring.md#thalwegcertificateexpires
 
   - interval: 1m
     input_series:
@@ -58,7 +58,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 cannot use its new TLS files.
-              runbook: docs/operations/alerts.md#thalwegcertificatenottaken
+              runbook: docs/operations/monitoring.md#thalwegcertificatenottaken
 
   - interval: 1m
     input_series:
@@ -74,11 +74,11 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 cannot load the keys of the OIDC issuer.
-              runbook: docs/operations/alerts.md#thalwegoidckeysstale
+              runbook: docs/operations/monitoring.md#thalwegoidckeysstale
           - exp_labels: {severity: warning, job: thalweg, instance: b2}
             exp_annotations:
               summary: b2 cannot load the keys of the OIDC issuer.
-              runbook: docs/operations/alerts.md#thalwegoidckeysstale
+              runbook: docs/operations/monitoring.md#thalwegoidckeysstale
 
   - interval: 1m
     input_series:
@@ -94,11 +94,11 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 cannot load the keys of the OIDC issuer.
-              runbook: docs/operations/alerts.md#thalwegoidckeysstale
+              runbook: docs/operations/monitoring.md#thalwegoidckeysstale
           - exp_labels: {severity: warning, job: thalweg, instance: b2}
             exp_annotations:
               summary: b2 cannot load the keys of the OIDC issuer.
-              runbook: docs/operations/alerts.md#thalwegoidckeysstale
+              runbook: docs/operations/monitoring.md#thalwegoidckeysstale
 
   - interval: 1m
     input_series:
@@ -114,11 +114,11 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 cannot load the keys of the OIDC issuer.
-              runbook: docs/operations/alerts.md#thalwegoidckeysstale
+              runbook: docs/operations/monitoring.md#thalwegoidckeysstale
           - exp_labels: {severity: warning, job: thalweg, instance: b2}
             exp_annotations:
               summary: b2 cannot load the keys of the OIDC issuer.
-              runbook: docs/operations/alerts.md#thalwegoidckeysstale
+              runbook: docs/operations/monitoring.md#thalwegoidckeysstale
 
   - interval: 1m
     input_series:
@@ -134,7 +134,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: The audit log of b1 has dropped events.
-              runbook: docs/operations/alerts.md#thalwegauditlineslost
+              runbook: docs/operations/monitoring.md#thalwegauditlineslost
 
   - interval: 1m
     input_series:
@@ -152,4 +152,4 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1, status: "503"}
             exp_annotations:
               summary: The REST port of b1 keeps responding with status 503.
-              runbook: docs/operations/alerts.md#thalweghttprequestsrejected
+              runbook: docs/operations/monitoring.md#thalweghttprequestsrejected

@@ -16,7 +16,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 cannot upload to the bucket.
-              runbook: docs/operations/alerts.md#thalwegtieruploadsfailing
+              runbook: docs/operations/monitoring.md#thalwegtieruploadsfailing
 
   - interval: 1m
     input_series:
@@ -32,7 +32,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1, operation: get}
             exp_annotations:
               summary: Reads of b1 from the bucket keep failing.
-              runbook: docs/operations/alerts.md#thalwegtierreadsfailing
+              runbook: docs/operations/monitoring.md#thalwegtierreadsfailing
 
   - interval: 1m
     input_series:
@@ -48,7 +48,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 found a missing or corrupt object in the bucket.
-              runbook: docs/operations/alerts.md#thalwegtierobjectdamaged
+              runbook: docs/operations/monitoring.md#thalwegtierobjectdamaged
 
   - interval: 1m
     input_series:
@@ -62,7 +62,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 found a missing or corrupt object in the bucket.
-              runbook: docs/operations/alerts.md#thalwegtierobjectdamaged
+              runbook: docs/operations/monitoring.md#thalwegtierobjectdamaged
 
   - interval: 1m
     input_series:
@@ -78,7 +78,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 cannot write the catalog of the tier.
-              runbook: docs/operations/alerts.md#thalwegtiercatalogstale
+              runbook: docs/operations/monitoring.md#thalwegtiercatalogstale
 
   - interval: 1m
     input_series:
@@ -94,7 +94,7 @@ tests:
           - exp_labels: {severity: warning, job: thalweg, instance: b1}
             exp_annotations:
               summary: b1 cannot delete objects from the bucket.
-              runbook: docs/operations/alerts.md#thalwegtierdeletionsfailing
+              runbook: docs/operations/monitoring.md#thalwegtierdeletionsfailing
 
   # With tiering, a disk normally fills to 70%.
   - interval: 1m
@@ -113,7 +113,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg, instance: b1}
             exp_annotations:
               summary: The disk of b1 is nearly full, or will be within a day.
-              runbook: docs/operations/alerts.md#thalwegdisknearlyfull
+              runbook: docs/operations/monitoring.md#thalwegdisknearlyfull
 
   # b2 is cut off from the metadata, and b3 has not received any yet.
   - interval: 1m
@@ -138,7 +138,7 @@ tests:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
               summary: The continuous backup lacks the last 3m 20s.
-              runbook: docs/operations/alerts.md#thalwegcontinuousbackupbehind
+              runbook: docs/operations/monitoring.md#thalwegcontinuousbackupbehind
 
   # The writer repairs the first loss with its next cut.
   - interval: 1m
@@ -153,4 +153,4 @@ tests:
           - exp_labels: {severity: critical, job: thalweg}
             exp_annotations:
               summary: The bucket lacks objects of the continuous backup.
-              runbook: docs/operations/alerts.md#thalwegcontinuousbackupdamaged
+              runbook: docs/operations/monitoring.md#thalwegcontinuousbackupdamaged

@@ -1,4 +1,4 @@
-// This client's driver for the scenarios of docs/client-contract.md.
+// This client's driver for the scenarios of docs/other-languages.md#the-client-contract.
 import { createInterface } from 'node:readline';
 import { Serdes, ThalwegClient, type ThalwegError } from '../../src/index.ts';
 

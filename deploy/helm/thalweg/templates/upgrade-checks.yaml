@@ -20,7 +20,7 @@
 {{- $problems = append $problems $askForPolicy }}
 {{- end }}
 {{- if $problems }}
-{{- fail (print "Argo CD, `helm template` and `--dry-run=client` cannot see an existing cluster, so the chart creates no secrets or ID. See docs/operations/kubernetes-helm.md#argo-cd-and-helm-template.\n- " (join "\n- " $problems)) }}
+{{- fail (print "Argo CD, `helm template` and `--dry-run=client` cannot see an existing cluster, so the chart creates no secrets or ID. See docs/operations/kubernetes.md#argo-cd-and-helm-template.\n- " (join "\n- " $problems)) }}
 {{- end }}
 
 {{- else if $installed.hasData }}

@@ -1,4 +1,4 @@
-# Serves the schema registry's REST API at thalweg.NAMESPACE.svc:8081. See docs/schema-registry-api.md.
+# Serves the schema registry's REST API at thalweg.NAMESPACE.svc:8081. See docs/schemas.md#the-rest-api.
 # If the same overlay lists the component network-policy, list this one after it.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component

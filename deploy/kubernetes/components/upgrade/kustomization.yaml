@@ -1,4 +1,4 @@
-# Upgrades data below format 6. First stop all brokers: docs/operations/kubernetes-operations.md#older-data.
+# Upgrades data below format 6. First stop all brokers: docs/operations/kubernetes.md#older-data.
 apiVersion: kustomize.config.k8s.io/v1alpha1
 kind: Component
 patches:

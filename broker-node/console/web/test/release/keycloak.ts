@@ -1,4 +1,4 @@
-// A copy of the Keycloak on the PATH, with the realm that docs/operations/single-sign-on.md describes.
+// A copy of the Keycloak on the PATH, with the realm that docs/operations/security.md#single-sign-on describes.
 import assert from "node:assert/strict";
 import { cpSync, existsSync, realpathSync } from "node:fs";
 import { delimiter, join } from "node:path";

@@ -92,7 +92,7 @@ final class CloneCheck {
                             + ". If a clone meets its original later, the original can lose data.",
                     "If the voters have moved, or if this network can never reach the original, set"
                             + " metadata.moved.from=" + former.get(0) + " on each broker for this start. Otherwise"
-                            + " restore a backup into a new cluster. See docs/operations/voters.md.");
+                            + " restore a backup into a new cluster. See docs/operations/scale.md#voters.");
         }
     }
 
@@ -167,6 +167,6 @@ final class CloneCheck {
                         + " list. A copy of a data directory would join that cluster and replace its original.",
                 "Start a copy only in a network that cannot reach the original, or restore a backup into a new"
                         + " cluster. To move brokers, stop each one before you change its entry in metadata.voters."
-                        + " See docs/operations/voters.md.");
+                        + " See docs/operations/scale.md#voters.");
     }
 }

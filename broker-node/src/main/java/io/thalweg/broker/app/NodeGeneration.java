@@ -132,7 +132,8 @@ final class NodeGeneration implements GenerationFence.Observer {
         long minute = TimeUnit.NANOSECONDS.toMinutes(System.nanoTime());
         if (warnedMinute.getAndSet(minute) != minute) {
             LOG.warn(
-                    "Ignoring a broker of a second cluster with this cluster's id. Either cluster was recovered, or was formed from empty disks. Stop the wrong one; see docs/operations/voters.md.");
+                    "Ignoring a broker of a second cluster with this cluster's id. Either cluster was recovered, or was formed from empty disks. Stop the wrong one;"
+                            + " see docs/operations/scale.md#voters.");
         }
     }
 
@@ -164,6 +165,7 @@ final class NodeGeneration implements GenerationFence.Observer {
         return new StartRefusal(
                 "The data directory " + directory + " was superseded by a recovery of the cluster",
                 "`thalweg server recover` has continued the cluster from another broker.",
-                "Move the directory aside and start empty, or run `thalweg server recover --rejoin` to keep its records. See docs/operations/voters.md.");
+                "Move the directory aside and start empty, or run `thalweg server recover --rejoin` to keep its records."
+                        + " See docs/operations/scale.md#voters.");
     }
 }

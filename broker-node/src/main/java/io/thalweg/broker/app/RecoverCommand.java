@@ -39,13 +39,13 @@ import java.util.concurrent.ThreadLocalRandom;
 import java.util.stream.Collectors;
 import java.util.stream.Stream;
 
-/** {@code thalweg server recover}. See docs/design/quorum-recovery.md. */
+/** {@code thalweg server recover}. See docs/design/metadata.md#quorum-recovery. */
 final class RecoverCommand {
     static final String USAGE = """
             Usage: thalweg server recover [--config FILE] [--set KEY=VALUE]... [--broker-id-from-hostname]
                                           [--dry-run] [--yes] [--reuse-offsets] [--rejoin] [--upgrade]
             Continues the cluster from this stopped voter after a majority of the voters is lost for good.
-            Takes the broker's own settings, shows what may be lost, and asks. See docs/operations/voters.md.
+            Takes the broker's own settings, shows what may be lost, and asks. See docs/operations/scale.md#voters.
               --dry-run   only show what may be lost
               --yes       do not ask
               --reuse-offsets

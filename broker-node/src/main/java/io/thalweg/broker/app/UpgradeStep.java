@@ -31,7 +31,8 @@ final class UpgradeStep {
 
     static final String REMEDY =
             "Stop all brokers of earlier releases, then start each broker once with `thalweg server"
-                    + " --upgrade` (or THALWEG_UPGRADE=true). That cannot be undone; see docs/operations/upgrade.md#older-data.";
+                    + " --upgrade` (or THALWEG_UPGRADE=true). That cannot be undone;"
+                    + " see docs/operations/upgrade.md#older-data.";
 
     private static final Logger LOG = LoggerFactory.getLogger(UpgradeStep.class);
 
@@ -47,7 +48,8 @@ final class UpgradeStep {
                 : DataFolder.open(node.dataDirectory(), node.clusterId(), self, bootId, ids);
         if (begins) {
             LOG.warn(
-                    "Upgrading the data directory {} to feature level {}; there is no rollback. Unless you have configured otherwise, the cluster then fences a broker after 2 s (session.timeout), demotes slow brokers (demotion.automatic), replaces the replicas and the vote of a broker that is down for 15 min (rereplication.after, rereplication.voters), limits the memory and connections of clients, and relies on Kafka's Java consumers to verify checksums (kafka.sendfile). See docs/operations/upgrade.md#what-the-step-turns-on",
+                    "Upgrading the data directory {} to feature level {}; there is no rollback. Unless you have configured otherwise, the cluster then fences a broker after 2 s (session.timeout), demotes slow brokers (demotion.automatic), replaces the replicas and the vote of a broker that is down for 15 min (rereplication.after, rereplication.voters), limits the memory and connections of clients, and relies on Kafka's Java consumers to verify checksums (kafka.sendfile)."
+                            + " See docs/operations/upgrade.md#what-the-step-turns-on",
                     node.dataDirectory(),
                     FeatureLevel.OLDEST_SERVED);
         }
@@ -103,7 +105,8 @@ final class UpgradeStep {
             throw new StartRefusal(
                     "Cannot check the metadata in " + folder.metadata(),
                     e.toString(),
-                    "Keep the data directory, check its disk, and start again. See docs/operations/damage.md.");
+                    "Keep the data directory, check its disk, and start again."
+                            + " See docs/operations/troubleshooting.md#damaged-data-directories.");
         }
     }
 }

@@ -131,7 +131,8 @@ final class VoterStart {
                 "The metadata voter of this broker cannot start",
                 String.valueOf(problem.getMessage()),
                 problem instanceof StartRefused
-                        ? "Keep the data directory; the other voters continue to run. See docs/operations/damage.md."
+                        ? "Keep the data directory; the other voters continue to run."
+                                + " See docs/operations/troubleshooting.md#damaged-data-directories."
                         : "Check metadata.voters, listener.raft.bind and the data directory; see the log for details.");
     }
 }

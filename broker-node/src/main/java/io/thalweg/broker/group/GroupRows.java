@@ -22,7 +22,7 @@ import org.jspecify.annotations.Nullable;
 /**
  * The coordinator's table as bytes. Key: kind (1 member, 2 offset, 7 consumer type, 19 idle time), group, then member
  * id, (topic id, partition) or nothing. Value: a version byte, then the fields in order. Strings are length-prefixed
- * modified UTF-8, numbers big-endian. docs/design/groups.md has the layout; a stored version is read for ever.
+ * modified UTF-8, numbers big-endian. docs/design/coordinator.md has the layout; a stored version is read for ever.
  */
 final class GroupRows {
     private static final int VERSION = 1;

@@ -9,7 +9,7 @@ import java.io.ByteArrayInputStream;
 import java.io.DataInputStream;
 import java.io.IOException;
 
-/** The rows of {@link PendingOffsets}, encoded like {@link GroupRows}. docs/design/transactions.md has the layout. */
+/** The rows of {@link PendingOffsets}, encoded like {@link GroupRows}. docs/design/coordinator.md has the layout. */
 final class PendingOffsetRows {
     private static final int VERSION = 1;
 

@@ -1,5 +1,5 @@
 /**
- * The index of a partition's keys, and the lookups that use it (docs/design/key-index.md). Pure: it reads and writes
+ * The index of a partition's keys, and the lookups that use it (docs/design/storage.md). Pure: it reads and writes
  * through the ports {@code LogStore} and {@code KeyStore}.
  */
 @NullMarked

@@ -36,7 +36,7 @@ public final class GenerationFence implements ClientInterceptor, ServerIntercept
     private static final String NEW = "new";
     private static final Pattern NUMBER = Pattern.compile("\\d{1,18}");
     private static final Status REJECTION = Status.UNAVAILABLE.withDescription(
-            "the two brokers belong to different generations of the cluster; see docs/operations/voters.md");
+            "the two brokers belong to different generations of the cluster; see docs/operations/scale.md#voters");
 
     private final String prefix;
     private final Observer observer;

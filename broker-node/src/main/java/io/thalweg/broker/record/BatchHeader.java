@@ -1,6 +1,6 @@
 package io.thalweg.broker.record;
 
-/** Byte positions and flag bits of the batch header; docs/design/batch-format.md is the specification. */
+/** Byte positions and flag bits of the batch header; docs/design/protocols.md#batch-format is the specification. */
 final class BatchHeader {
     static final int MAGIC_OFFSET = 0;
     static final int ATTRIBUTES_OFFSET = 1;

@@ -5,7 +5,7 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The control batches with which a leader compacts and trims its log. See docs/design/compaction.md.
+ * The control batches with which a leader compacts and trims its log. See docs/design/storage.md.
  *
  * <p>Numbers are big-endian, and times are milliseconds since 1970.
  * Their values follow a version byte:

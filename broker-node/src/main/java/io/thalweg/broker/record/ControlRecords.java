@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 import java.util.Optional;
 
-/** Control batches: messages of the brokers to each other inside the log. Layouts: docs/design/batch-format.md. */
+/** Control batches: messages of the brokers to each other inside the log. Layouts: docs/design/protocols.md. */
 public final class ControlRecords {
     private static final short EPOCH_START = 1;
     private static final short PRODUCER_EXPIRY = 2;

@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 
 /**
  * Makes the batches of a log that is a copy of another one. They have no producer, as its id means somebody else in
- * this cluster. In place of the sequence they tell their offset in the source. Layout: docs/design/batch-format.md.
+ * this cluster. In place of the sequence they tell their offset in the source. Layout: docs/design/protocols.md.
  */
 public final class CopiedBatches {
 

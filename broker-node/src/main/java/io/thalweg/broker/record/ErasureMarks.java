@@ -5,7 +5,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The batches that erase a key. A <i>mark</i> has one tombstone, and a flag in its header. Consumers ignore the flag,
- * copies keep it, and no producer can set it. Layout: docs/design/batch-format.md.
+ * copies keep it, and no producer can set it. Layout: docs/design/protocols.md#batch-format.
  */
 public final class ErasureMarks {
     private ErasureMarks() {}

@@ -4,7 +4,7 @@ import java.nio.ByteBuffer;
 import java.util.zip.CRC32C;
 import org.jspecify.annotations.Nullable;
 
-/** The header of a batch in Kafka's format 2, and how it follows from ours: docs/design/batch-format.md. */
+/** The header of a batch in Kafka's format 2, and how it follows from ours: docs/design/protocols.md#batch-format. */
 public final class KafkaHeader {
     /** Its size. The record section follows. */
     public static final int BYTES = 61;

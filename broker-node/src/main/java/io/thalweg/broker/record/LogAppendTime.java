@@ -5,7 +5,7 @@ import java.nio.ByteBuffer;
 /**
  * Batches whose records have the leader's append time as their timestamp. Such a batch is marked on arrival, and
  * {@link RecordBatch#stamp} then writes the append time into its base and max create time. The partition loop does not
- * read the record section for that, because CRCs are linear. Layout: docs/design/batch-format.md.
+ * read the record section for that, because CRCs are linear. Layout: docs/design/protocols.md#batch-format.
  */
 public final class LogAppendTime {
 

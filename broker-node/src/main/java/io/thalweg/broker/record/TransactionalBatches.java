@@ -5,7 +5,7 @@ import java.util.zip.CRC32C;
 
 /**
  * Changes the transaction fields of a batch. The checksums are corrected from the header alone, because CRCs are
- * linear. Layout: docs/design/batch-format.md.
+ * linear. Layout: docs/design/protocols.md#batch-format.
  */
 public final class TransactionalBatches {
     private TransactionalBatches() {}

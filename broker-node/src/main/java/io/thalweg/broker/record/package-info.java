@@ -1,5 +1,5 @@
 /**
- * The batch: its bytes, checksum, compression and positions, as docs/design/batch-format.md specifies them. Pure; every
+ * The batch: its bytes, checksum, compression and positions, as docs/design/protocols.md specifies them. Pure; every
  * package of the broker may import it, it imports only the shared codecs.
  */
 @NullMarked

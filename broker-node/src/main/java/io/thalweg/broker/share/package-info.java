@@ -1,4 +1,4 @@
-/** The rules and terms of share groups. Pure; see docs/design/queues.md. */
+/** The rules and terms of share groups. Pure; see docs/design/coordinator.md#queues. */
 @NullMarked
 package io.thalweg.broker.share;
 

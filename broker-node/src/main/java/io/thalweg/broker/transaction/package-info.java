@@ -1,4 +1,4 @@
-/** The terms that partition leaders and transaction coordinators share. Pure; see docs/design/transactions.md. */
+/** The terms that partition leaders and transaction coordinators share. Pure; see docs/design/coordinator.md. */
 @NullMarked
 package io.thalweg.broker.transaction;
 

@@ -99,7 +99,7 @@ record RawTransactions(IntFunction<Channel> brokers, int bootstrap, String id) {
         });
     }
 
-    /** Sets the attribute, the number and the checksum as docs/design/batch-format.md specifies them. */
+    /** Sets the attribute, the number and the checksum as docs/design/protocols.md#batch-format specifies them. */
     private static ByteString batch(
             TransactionRef transaction, ByteString topicId, int partition, long sequence, String value) {
         ByteBuffer uuid = topicId.asReadOnlyByteBuffer();

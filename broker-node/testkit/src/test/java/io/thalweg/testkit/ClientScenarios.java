@@ -34,7 +34,7 @@ import org.junit.jupiter.api.TestInstance;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * The behavior that all clients share, as listed in {@code docs/client-contract.md}. A scenario operates the client
+ * The behavior that all clients share, as listed in {@code docs/other-languages.md}. A scenario operates the client
  * through a {@link ContractDriver}, and uses the test's own client to prepare and inspect the cluster. The values of
  * the records are consecutive numbers.
  */

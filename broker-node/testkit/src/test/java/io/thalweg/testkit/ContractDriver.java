@@ -11,7 +11,7 @@ import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.TimeUnit;
 
-/** A process that operates one client. {@code docs/client-contract.md} specifies its commands and events. */
+/** A process that operates one client. {@code docs/other-languages.md} specifies its commands and events. */
 final class ContractDriver implements AutoCloseable {
     static final Duration TIMEOUT = Duration.ofSeconds(90);
 

@@ -124,7 +124,7 @@ final class ImageWatch implements AutoCloseable {
         if (check.vote() == DigestVote.DISPUTED && lastVote != DigestVote.DISPUTED) {
             LOG.error(
                     "The metadata of two voters differs at entry {}, and no majority decides which is right: start or"
-                            + " upgrade the other voters. See docs/operations/damage.md#voters-that-differ",
+                            + " upgrade the other voters. See docs/operations/troubleshooting.md#voters-that-differ",
                     check.own().imageIndex());
         }
         lastVote = check.vote();

@@ -166,7 +166,7 @@ public final class RaftVoter implements MetadataQuorum, VoterGroup, AutoCloseabl
         if (content.peerId().isEmpty()) {
             throw new ConsensusRefusal("the Raft directory " + settings.groupDirectory()
                     + " has lost the file that identifies its voter: move the directory away, start this"
-                    + " broker, and replace the voter (docs/operations/voters.md)");
+                    + " broker, and replace the voter (docs/operations/scale.md#voters)");
         }
         leaving = false;
         VoteCopy votes = new VoteCopy(settings.groupDirectory().resolve("current"), forcing);

@@ -76,7 +76,7 @@ final class VoterFile {
             throw new ConsensusRefusal(
                     "cannot read " + file
                             + ": move this file and the Raft directory next to it away, start this broker, and replace"
-                            + " the voter (docs/operations/voters.md)",
+                            + " the voter (docs/operations/scale.md#voters)",
                     e);
         }
     }

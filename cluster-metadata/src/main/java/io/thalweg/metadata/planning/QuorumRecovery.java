@@ -29,7 +29,7 @@ import java.util.TreeMap;
 import java.util.function.UnaryOperator;
 import java.util.stream.Stream;
 
-/** Computes the first image of a cluster that continues from one voter. See docs/design/quorum-recovery.md. Pure. */
+/** Computes the first image of a cluster that continues from one voter. See docs/design/metadata.md. Pure. */
 public final class QuorumRecovery {
     /** Kafka's leader epochs have 31 bits, so a much larger step would end their use. */
     private static final long SKIPPED_INDEXES = 1L << 26;

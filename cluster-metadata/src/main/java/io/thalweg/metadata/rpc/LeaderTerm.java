@@ -148,7 +148,8 @@ final class LeaderTerm {
                 stream.fail(StatusMapper.toException(new CommandReply.Rejected(
                         RejectionReason.BROKER_ID_IN_USE,
                         "broker " + known.id() + " is already running at " + known.listener("peer")
-                                + ", and this process has a copy of its data directory (see docs/operations/voters.md)",
+                                + ", and this process has a copy of its data directory"
+                                + " (see docs/operations/scale.md#voters)",
                         Map.of("broker", known.id().toString()))));
                 return;
             }

@@ -177,7 +177,9 @@ final class LauncherIT {
         return new String(builder.start().getInputStream().readAllBytes(), StandardCharsets.UTF_8);
     }
 
-    /** The collector that docs/operations/jvm.md shows, and what operators give a server: none of it is a command's. */
+    /**
+     * The collector that docs/operations/install.md shows, and what operators give a server: none of it is a command's.
+     */
     @Test
     void shouldRunCommandsWithTheOptionsOfAServer() throws Exception {
         String options = "-XX:-UseG1GC -XX:+UseZGC -XX:+UseParallelGC -Xms300m -Dcom.sun.management.jmxremote.port=1"

@@ -1,6 +1,6 @@
 package io.thalweg.broker.group.classic;
 
-/** The bounds and waiting times of classic groups; docs/design/groups.md lists them. */
+/** The bounds and waiting times of classic groups; docs/design/coordinator.md lists them. */
 final class ClassicLimits {
     static final int MIN_SESSION_MILLIS = 1_000;
     /** Kafka's: static members use long sessions to outlast a restart. */

@@ -17,8 +17,8 @@ import java.util.List;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Classic groups in the coordinator's table, written like the other rows there. docs/design/groups.md has the layout;
- * a stored version is read for ever.
+ * Classic groups in the coordinator's table, written like the other rows there. docs/design/coordinator.md has the
+ * layout; a stored version is read for ever.
  */
 final class ClassicRows {
     private static final int VERSION = 1;

@@ -1,4 +1,4 @@
-/** Offsets that are committed in transactions (KIP-447). Pure; see docs/design/transactions.md. */
+/** Offsets that are committed in transactions (KIP-447). Pure; see docs/design/coordinator.md#transactions. */
 @NullMarked
 package io.thalweg.broker.group.transactional;
 

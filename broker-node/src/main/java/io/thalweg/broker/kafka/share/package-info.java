@@ -1,4 +1,4 @@
-/** Kafka's share groups (KIP-932); see docs/design/kafka-port.md. */
+/** Kafka's share groups (KIP-932); see docs/design/protocols.md#the-kafka-port. */
 @NullMarked
 package io.thalweg.broker.kafka.share;
 

@@ -34,7 +34,7 @@ import java.util.function.Predicate;
 
 /**
  * Takes one cut for one caller, or reads one further page of its offsets. The order of the rounds in {@link #take} is
- * explained in docs/design/cuts.md. Never blocks; all steps run on one thread.
+ * explained in docs/design/copies.md#cuts. Never blocks; all steps run on one thread.
  */
 public final class CutCensus {
     /**

@@ -1,4 +1,4 @@
-/** Takes cuts with whole transactions, for backups and mirrors; see docs/design/cuts.md. */
+/** Takes cuts with whole transactions, for backups and mirrors; see docs/design/copies.md#cuts. */
 @NullMarked
 package io.thalweg.broker.rpc.cut;
 

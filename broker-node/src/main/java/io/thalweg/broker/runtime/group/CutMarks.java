@@ -20,9 +20,9 @@ import java.util.Set;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The part of a coordinator partition in cuts, for one term; see docs/design/cuts.md. A barrier calls {@link #mark},
- * and then {@link #release} or {@link #cancel}. In between, later decisions have no effects. Only a released mark can
- * be {@linkplain #read read}. Nothing is stored. Used on the partition's loop.
+ * The part of a coordinator partition in cuts, for one term; see docs/design/copies.md#cuts. A barrier calls {@link
+ * #mark}, and then {@link #release} or {@link #cancel}. In between, later decisions have no effects. Only a released
+ * mark can be {@linkplain #read read}. Nothing is stored. Used on the partition's loop.
  */
 public final class CutMarks implements Shard {
     /** After this time, a barrier fails instead of delaying commits any longer. */

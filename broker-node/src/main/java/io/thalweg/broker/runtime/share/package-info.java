@@ -1,4 +1,4 @@
-/** Runs share groups on the leaders of the partitions that they read; see docs/design/queues.md. */
+/** Runs share groups on the leaders of the partitions that they read; see docs/design/coordinator.md#queues. */
 @NullMarked
 package io.thalweg.broker.runtime.share;
 

@@ -17,9 +17,9 @@ import java.util.List;
 import java.util.Map;
 
 /**
- * The rows of share groups as bytes; docs/design/groups.md has the layout. A value starts with a version byte. Strings
- * are length-prefixed modified UTF-8, and numbers are big-endian. In key order, each row follows the rows that it
- * belongs to.
+ * The rows of share groups as bytes; docs/design/coordinator.md has the layout. A value starts with a version byte.
+ * Strings are length-prefixed modified UTF-8, and numbers are big-endian. In key order, each row follows the rows that
+ * it belongs to.
  */
 final class ShareRows {
     /** In place of a head's page count, while a write that needs several batches is incomplete. */

@@ -1,4 +1,4 @@
-/** The share groups of one coordinator partition, and their rows. Pure; see docs/design/groups.md. */
+/** The share groups of one coordinator partition, and their rows. Pure; see docs/design/coordinator.md. */
 @NullMarked
 package io.thalweg.broker.share.coordinator;
 

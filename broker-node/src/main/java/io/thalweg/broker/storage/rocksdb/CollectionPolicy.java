@@ -8,7 +8,7 @@ import java.util.function.Predicate;
 import java.util.stream.Collectors;
 
 /**
- * Chooses the tables whose live batches are copied next. See docs/design/garbage-collection.md.
+ * Chooses the tables whose live batches are copied next. See docs/design/storage.md#garbage-collection.
  *
  * <p>Tables are copied for these reasons:
  *

@@ -13,7 +13,7 @@ import java.util.function.LongSupplier;
 
 /**
  * Runs the passes of garbage collection: deletes dead tables, copies the live batches out of others, and scrubs. The
- * parts are described in docs/design/garbage-collection.md. For one thread at a time, except {@link #stop} and
+ * parts are described in docs/design/storage.md#garbage-collection. For one thread at a time, except {@link #stop} and
  * {@link #usage}.
  *
  * <p>No pass or job visits all tables. {@link TableCatalog} counts the tables that may have changed, and jobs choose

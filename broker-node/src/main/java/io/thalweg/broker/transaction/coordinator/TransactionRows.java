@@ -12,7 +12,7 @@ import java.nio.ByteBuffer;
 import java.util.List;
 
 /**
- * The rows of ids, transactions and participants, encoded like the rows of groups. docs/design/transactions.md has the
+ * The rows of ids, transactions and participants, encoded like the rows of groups. docs/design/coordinator.md has the
  * layout. The kinds sort so that a row comes after the row that it refers to.
  */
 final class TransactionRows {

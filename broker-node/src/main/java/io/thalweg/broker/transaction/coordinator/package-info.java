@@ -1,5 +1,5 @@
 /**
- * The transaction coordinator: ids, epochs, participants and outcomes. Pure; see docs/design/transactions.md. Start at
+ * The transaction coordinator: ids, epochs, participants and outcomes. Pure; see docs/design/coordinator.md. Start at
  * {@code TransactionShard}.
  */
 @NullMarked

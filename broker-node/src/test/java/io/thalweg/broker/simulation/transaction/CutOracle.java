@@ -14,7 +14,7 @@ import java.util.Objects;
 import java.util.Set;
 import java.util.TreeSet;
 
-/** Compares cuts with the final logs and with what the producers did: C1 to C5 of docs/design/cuts.md. */
+/** Compares cuts with the final logs and with what the producers did: C1 to C5 of docs/design/copies.md#cuts. */
 final class CutOracle {
     enum Reached {
         EXCLUDED_BELOW_END,

@@ -27,7 +27,7 @@ import org.rocksdb.RocksDBException;
 /**
  * Appends a week of batches to the logs of a closed store, in {@link SparseTable}s, with their index rows, extent lists
  * and time marks. The logs take turns, and each batch has one record. The result is a valid store, in which every
- * record can be read. docs/large-store.md describes what it does not model.
+ * record can be read. docs/testing.md#a-large-store describes what it does not model.
  */
 final class LargeStore {
     private static final long HISTORY_MILLIS = Duration.ofDays(7).toMillis();

@@ -20,7 +20,8 @@ final class Remedies {
                 cause.equals("wrong_protocol") ? "specify a broker's client port with --bootstrap" : failure.remedy();
             case OFFSET_NOT_YET_AVAILABLE ->
                 cause.equals("OBJECT_STORAGE")
-                        ? "check the bucket with `thalweg cluster tiering status`; see docs/operations/tiering.md#outages"
+                        ? "check the bucket with `thalweg cluster tiering status`;"
+                                + " see docs/operations/tiering.md#outages"
                         : failure.remedy();
             case OFFSET_OUT_OF_RANGE ->
                 failure.details().containsKey("completeFrom")
@@ -38,7 +39,7 @@ final class Remedies {
             case KEY_INDEX_BUILDING ->
                 "retry later, or with a longer --timeout; `thalweg cluster health` shows the progress";
             case KEY_INDEX_UNUSABLE ->
-                "see docs/operations/key-index.md#index-an-existing-topic; `thalweg consume TOPIC --key KEY` needs no index";
+                "see docs/keys.md#index-an-existing-topic; `thalweg consume TOPIC --key KEY` needs no index";
             default -> failure.remedy();
         };
     }

@@ -1,4 +1,4 @@
-/** The wallet of docs/keys-in-transactions.md. */
+/** The wallet of docs/keys.md#keys-in-transactions. */
 @NullMarked
 package io.thalweg.example.wallet;
 

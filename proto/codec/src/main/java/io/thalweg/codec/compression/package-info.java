@@ -1,4 +1,4 @@
-/** Compression of record sections, as docs/design/batch-format.md specifies it. Pure; for clients and brokers. */
+/** Compression of record sections, as docs/design/protocols.md specifies it. Pure; for clients and brokers. */
 @NullMarked
 package io.thalweg.codec.compression;
 

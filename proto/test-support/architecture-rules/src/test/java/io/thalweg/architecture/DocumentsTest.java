@@ -10,6 +10,7 @@ import java.util.HashSet;
 import java.util.List;
 import java.util.Locale;
 import java.util.Set;
+import java.util.regex.MatchResult;
 import java.util.regex.Matcher;
 import java.util.regex.Pattern;
 import org.junit.jupiter.api.Test;
@@ -19,6 +20,7 @@ final class DocumentsTest {
     private static final Pattern LINK = Pattern.compile("]\\(([^)\\s]+)\\)");
     private static final Pattern ELSEWHERE = Pattern.compile("[a-z]+:.*");
     private static final Pattern HEADING = Pattern.compile("#+ (.*)");
+    private static final Pattern PAGE = Pattern.compile("docs/[\\w/-]+\\.md(#[\\w-]+)?");
     private static final int LINE = 100;
 
     private final List<String> faults = new ArrayList<>();
@@ -38,6 +40,22 @@ final class DocumentsTest {
                 String target = links.group(1);
                 if (!ELSEWHERE.matcher(target).matches() && !leadsSomewhere(line.page(), target)) {
                     faults.add(line.fault(target));
+                }
+            }
+        }
+
+        assertThat(faults).isEmpty();
+    }
+
+    @Test
+    void shouldNameOnlyExistingPagesInMessagesAndComments() throws IOException {
+        for (String suffix : List.of(".java", ".proto", ".ts", ".yaml", ".sh", ".template")) {
+            for (Path source : Checkout.filesEndingIn(suffix)) {
+                for (MatchResult page :
+                        PAGE.matcher(Files.readString(source)).results().toList()) {
+                    if (!leadsSomewhere(Checkout.ROOT.resolve("README.md"), page.group())) {
+                        faults.add(Checkout.ROOT.relativize(source) + " " + page.group());
+                    }
                 }
             }
         }

@@ -1,4 +1,4 @@
-/** Writes and deletes the cuts of the continuous backup. Design: docs/design/continuous-backup.md. */
+/** Writes and deletes the cuts of the continuous backup. Design: docs/design/copies.md#continuous-backup. */
 @NullMarked
 package io.thalweg.cli.backup.continuous;
 

@@ -27,7 +27,7 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * Packs records from Kafka into batches for {@code CopyBatches}. Kafka's library encodes the record section, which
- * therefore keeps null header values; the header is that of docs/design/batch-format.md. Pure.
+ * therefore keeps null header values; the header is that of docs/design/protocols.md#batch-format. Pure.
  */
 final class KafkaBatches {
     private static final int HEADER_BYTES = 92;

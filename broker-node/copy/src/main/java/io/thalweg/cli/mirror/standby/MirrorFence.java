@@ -62,7 +62,7 @@ public final class MirrorFence {
                 ExitCode.REFUSED,
                 "TARGET_PROMOTED",
                 "the target has been promoted, and accepts no changes from a mirror",
-                "remove this mirror, or make the target a standby again (docs/operations/disaster-recovery.md)");
+                "remove this mirror, or make the target a standby again (docs/operations/backup.md)");
     }
 
     private static boolean succeeds(CompletableFuture<?> call, ErrorReason... expected) {

@@ -1,4 +1,4 @@
-/** The administration of share groups; see docs/design/queues.md. */
+/** The administration of share groups; see docs/design/coordinator.md#queues. */
 @NullMarked
 package io.thalweg.broker.rpc.queue.admin;
 

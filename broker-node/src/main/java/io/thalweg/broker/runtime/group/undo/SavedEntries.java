@@ -25,8 +25,8 @@ import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
 
 /**
- * The entries of one coordinator partition, and their rows; docs/design/groups.md has the layout. A head is written
- * after its parts and removed before them, so any prefix of a decision leaves whole entries and orphaned parts.
+ * The entries of one coordinator partition, and their rows; docs/design/coordinator.md has the layout. A head is
+ * written after its parts and removed before them, so any prefix of a decision leaves whole entries and orphaned parts.
  */
 final class SavedEntries {
     /** Beyond this, a group's oldest commit goes first, so that consumers displace no reset or deletion. */

@@ -1,6 +1,6 @@
 package io.thalweg.client.internal.batching;
 
-/** Where the fields of the batch header lie; the meaning of each is in docs/design/batch-format.md. */
+/** Where the fields of the batch header lie; the meaning of each is in docs/design/protocols.md#batch-format. */
 final class BatchHeader {
     static final int MAGIC = 0;
     static final int ATTRIBUTES = 1;

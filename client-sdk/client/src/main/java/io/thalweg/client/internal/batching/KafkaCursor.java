@@ -5,7 +5,7 @@ import java.io.IOException;
 import java.nio.charset.StandardCharsets;
 
 /**
- * Reads records in Kafka's encoding (docs/design/batch-format.md). It yields the records that a broker's conversion
+ * Reads records in Kafka's encoding (docs/design/protocols.md). It yields the records that a broker's conversion
  * yields for older clients: a null header value is empty, and only a sparse batch takes offsets from its records.
  */
 final class KafkaCursor extends RecordCursor {

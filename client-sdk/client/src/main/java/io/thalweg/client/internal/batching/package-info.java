@@ -1,6 +1,6 @@
 /**
  * Pure code around batches: choosing partitions, encoding and decoding, and checksums, exactly as
- * docs/design/batch-format.md says. Imports {@code api} and the shared codecs; imported by {@code internal.runtime},
+ * docs/design/protocols.md says. Imports {@code api} and the shared codecs; imported by {@code internal.runtime},
  * {@code internal.rpc} and {@code client}.
  */
 @NullMarked

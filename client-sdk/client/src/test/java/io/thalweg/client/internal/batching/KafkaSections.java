@@ -6,7 +6,7 @@ import java.io.ByteArrayOutputStream;
 import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 
-/** Builds Kafka records, valid or not, as docs/design/batch-format.md specifies them. */
+/** Builds Kafka records, valid or not, as docs/design/protocols.md#batch-format specifies them. */
 public final class KafkaSections {
     static final long BASE_OFFSET = 100;
     static final long BASE_TIME = 5_000;

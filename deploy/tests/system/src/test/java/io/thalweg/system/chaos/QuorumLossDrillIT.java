@@ -31,7 +31,7 @@ import java.util.stream.Stream;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.io.TempDir;
 
-/** The drill "loss of two brokers", with the commands of docs/operations/voters.md. One client runs throughout. */
+/** The drill "loss of two brokers", with the commands of docs/operations/scale.md. One client runs throughout. */
 final class QuorumLossDrillIT {
     private static final Path HOME = Path.of("../../..").toAbsolutePath().normalize();
     private static final String FAST_TIER = "-Dthalweg.tier.segment.bytes=65536 -Dthalweg.tier.pass.millis=50";

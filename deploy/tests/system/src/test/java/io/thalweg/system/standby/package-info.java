@@ -1,4 +1,4 @@
-/** Failovers to a standby, with the commands of docs/operations/disaster-recovery.md. */
+/** Failovers to a standby, with the commands of docs/operations/backup.md. */
 @NullMarked
 package io.thalweg.system.standby;
 

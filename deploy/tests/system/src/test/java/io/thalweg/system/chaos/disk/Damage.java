@@ -12,8 +12,8 @@ import java.util.List;
 import java.util.stream.Stream;
 
 /**
- * One wrong byte in a file of a data folder, and what the broker does about it. docs/operations/damage.md says the
- * same.
+ * One wrong byte in a file of a data folder, and what the broker does about it. docs/operations/troubleshooting.md says
+ * the same.
  */
 public enum Damage {
     IDENTITY("node.json", Reaction.SERVES, ""),

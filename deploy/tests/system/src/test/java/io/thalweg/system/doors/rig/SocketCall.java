@@ -16,7 +16,7 @@ import java.net.SocketTimeoutException;
 import java.nio.ByteBuffer;
 import org.jspecify.annotations.Nullable;
 
-/** A direct stream as docs/design/wire-protocol.md lays it out. Unlike the SDK's, it never falls back to gRPC. */
+/** A direct stream as docs/design/protocols.md lays it out. Unlike the SDK's, it never falls back to gRPC. */
 final class SocketCall extends Call {
     private static final byte[] GREETING = "THALWEG1".getBytes(UTF_8);
     private static final int CONTROL = Integer.MIN_VALUE;
