@@ -170,9 +170,9 @@ public final class SettingCatalogue {
                     "2s",
                     DURATION + "2s to 60s",
                     "The time without a heartbeat after which the metadata leader fences this broker and elects new"
-                            + " leaders for its partitions. If you do not set it, it is longer than 2s in two"
-                            + " cases. It is 10s while a broker is short of CPU time. If"
-                            + " you raise metadata.election.timeout, it is three times that timeout, up to 6s."),
+                            + " leaders for its partitions. If you do not set it, it is 10s while a broker is short of"
+                            + " CPU time, and up to 6s during a change of the metadata leader, for a voter that still"
+                            + " responds to Raft, or with a raised metadata.election.timeout."),
             new Setting(
                     ELECTION_TIMEOUT,
                     "600ms",
