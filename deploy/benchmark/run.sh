@@ -6,6 +6,8 @@
 #   run.sh --scenarios latency,large-1kb-* --tries 5   selected scenarios; --list prints their names, and all take hours
 #   run.sh --systems thalweg,nats --scenarios produce  against NATS JetStream; needs nats-server on the PATH
 #   run.sh --systems thalweg,indexed,nats --scenarios 'key-*'          calls by key, and the cost of the key index
+#   run.sh interfaces                                  Node.js, commands, copies and single calls; needs kcat, nats-server
+#                                                      and `npm ci` in deploy/benchmark/node
 #   run.sh --systems thalweg,secured --scenarios produce-1kb-12p,large-1kb-12p      the cost of TLS and ACLs
 #   run.sh --systems secured,kafka-tls --scenarios large-1kb-12p       both systems with TLS
 #   run.sh --systems kafka-port,kafka --scenarios produce-1kb-12p      Kafka's client against both systems
@@ -16,7 +18,7 @@
 #   run.sh --java /path/to/jdk-25,/path/to/jdk-26      compares JDKs
 #   run.sh compare ../old '. NAME=VALUE'               compares two builds or settings of Thalweg in alternating pairs
 #   run.sh cloud --report docs/performance.md          cloud volumes and distant links; needs root, takes 35 minutes
-#   run.sh regression                                  compares this build with the latest release; takes ten minutes
+#   run.sh regression                                  compares this build with the latest release; takes an hour
 #   run.sh --micro [PATTERN] [JMH OPTIONS]             microbenchmarks
 # To resume a stopped run, repeat it with --results FILE. To only report its figures, also add --no-run.
 # Builds first, unless BENCHMARK_BUILD=no. Maven downloads Kafka's jars. --help lists all options.
@@ -27,10 +29,20 @@ modules=$home/deploy/tests
 kafka=$(sed -n 's/.*<kafka.version>\(.*\)<\/kafka.version>.*/\1/p' "$home/pom.xml")
 maven=(mvn -B -ntp -Dstyle.color=never -Dorg.slf4j.simpleLogger.defaultLogLevel=warn)
 
+build_node_client() { (cd "$1/client-sdk/node" && npm ci --silent && npm run --silent build); }
+
+if [ "${1:-}" = interfaces ]; then
+  shift
+  [[ " $* " = *" --systems"* ]] || set -- "$@" --systems thalweg,kafkajs,confluent,kcat,nats
+  [[ " $* " = *" --scenarios"* ]] || set -- "$@" --scenarios key_calls,node,commands,copies,calls,busy
+  without_kafka=yes
+fi
+
 if [ "${BENCHMARK_BUILD:-yes}" != no ]; then
   echo "building"
   (cd "$home" && "${maven[@]}" -DskipTests -Pbenchmark \
     -pl deploy/cli,deploy/tests/benchmarks/core,deploy/tests/benchmarks/kafka,deploy/tests/benchmarks/nats,deploy/tests/benchmarks/jmh -am package)
+  build_node_client "$home"
 fi
 
 java=${THALWEG_JAVA_HOME:-${JAVA_HOME:-}}
@@ -49,10 +61,12 @@ fi
 if [[ " $* " = *" regression "* && " $* " != *" --release"* && " $* " != *" --help "* ]]; then
   read -r version _ < <(tail -n1 "$home/deploy/compatibility/releases.txt")
   "$home/deploy/compatibility.sh" --prepare "$version"
-  set -- "$@" --release "$("$home/deploy/compatibility.sh" --directory "$version")"
+  release=$("$home/deploy/compatibility.sh" --directory "$version")
+  [ -e "$release/client-sdk/node/target/src/index.js" ] || build_node_client "$release"
+  set -- "$@" --release "$release"
 fi
 
-[[ " $* " = *" regression "* ]] || "$home/deploy/benchmark/get-kafka.sh" "$kafka"
+[[ " $* " = *" regression "* || -n ${without_kafka:-} ]] || "$home/deploy/benchmark/get-kafka.sh" "$kafka"
 
 exec "$java" -Xmx256m -XX:TieredStopAtLevel=1 -Dfile.encoding=UTF-8 -cp "$modules/benchmarks/core/target/classes:$modules/benchmarks/core/target/lib/*" \
   io.thalweg.benchmark.app.BenchmarkCommand --home "$home" --kafka "$kafka" "$@"

@@ -4,6 +4,7 @@ import io.thalweg.benchmark.cluster.IndexedSystem;
 import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
 import io.thalweg.benchmark.cluster.NatsSystem;
+import io.thalweg.benchmark.cluster.PeerSystem;
 import io.thalweg.benchmark.cluster.RequestSystem;
 import io.thalweg.benchmark.cluster.SchemaSystem;
 import io.thalweg.benchmark.cluster.SecuredKafkaSystem;
@@ -49,7 +50,7 @@ final class BenchmarkCommand implements Callable<Integer> {
             paramLabel = "S",
             split = ",",
             description = "any of thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered, tiered-small,"
-                    + " validated, full-registry, indexed, http, unary"
+                    + " validated, full-registry, indexed, http, unary, kafkajs, confluent, kcat"
                     + " (default: thalweg,kafka)")
     private @Nullable List<String> systems;
 
@@ -95,6 +96,13 @@ final class BenchmarkCommand implements Callable<Integer> {
         Results results = noRun ? options.existingResults() : options.results();
         boolean succeeded = noRun || options.run(plan, results);
         System.out.println("\n" + new Tables(results, catalogue.all()).text());
+        if (!noRun) {
+            plan.stream()
+                    .map(Step::system)
+                    .distinct()
+                    .flatMap(system -> system.notes().stream())
+                    .forEach(System.out::println);
+        }
         if (report != null) {
             Page page = new Page(results, catalogue.all());
             page.write(report, caveat);
@@ -141,10 +149,14 @@ final class BenchmarkCommand implements Callable<Integer> {
                     case "indexed" -> new IndexedSystem(thalweg);
                     case "http" -> RequestSystem.HTTP;
                     case "unary" -> RequestSystem.UNARY;
+                    case "kafkajs" -> PeerSystem.kafkaJs(thalweg, options.home());
+                    case "confluent" -> PeerSystem.confluent(thalweg, options.home());
+                    case "kcat" -> PeerSystem.kcat(thalweg);
                     default ->
-                        throw new IllegalArgumentException("unknown system " + name
-                                + "; the systems are thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered,"
-                                + " tiered-small, validated, full-registry, indexed, http and unary");
+                        throw new IllegalArgumentException(
+                                "unknown system " + name
+                                        + "; the systems are thalweg, kafka, kafka-port, nats, secured, kafka-tls, tiered,"
+                                        + " tiered-small, validated, full-registry, indexed, http, unary, kafkajs, confluent and kcat");
                 })
                 .toList();
     }

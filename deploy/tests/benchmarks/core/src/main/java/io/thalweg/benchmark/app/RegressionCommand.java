@@ -8,6 +8,7 @@ import io.thalweg.benchmark.regression.Regression;
 import io.thalweg.benchmark.report.Results;
 import java.io.IOException;
 import java.nio.file.Path;
+import java.util.ArrayList;
 import java.util.List;
 import java.util.Objects;
 import java.util.concurrent.Callable;
@@ -38,7 +39,9 @@ final class RegressionCommand implements Callable<Integer> {
         }
         ThalwegSystem build = new ThalwegSystem();
         ThalwegSystem released = new ThalwegSystem("Release", Variant.release(release));
-        List<Step> plan = Plan.of(options.catalogue(), Regression.SCENARIOS, List.of(build, released), options.tries());
+        List<Step> plan = new ArrayList<>(
+                Plan.of(options.catalogue(), Regression.SCENARIOS, List.of(build, released), options.tries()));
+        plan.addAll(Plan.of(options.catalogue(), Regression.UNRELEASED, List.of(build), 1));
         Results results = options.results();
         boolean complete = options.run(plan, results);
         boolean passes = Regression.passes(figures(results, build), figures(results, released), System.out::println);

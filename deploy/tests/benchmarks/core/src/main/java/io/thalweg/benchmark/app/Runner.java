@@ -184,7 +184,8 @@ final class Runner {
             throws IOException, InterruptedException {
         SteadyState state = new SteadyState();
         // Connecting hundreds of producers or writing all keys takes seconds, so they get fewer and longer rounds.
-        boolean startsSlowly = scenario.section() == Section.SINGLE || scenario.kind() == Workload.Kind.LOOKUP;
+        boolean startsSlowly =
+                scenario.section() == Section.SINGLE || scenario.kind().isLookup();
         Span round = timing.round(startsSlowly ? 2 : 1);
         try {
             for (int seconds = 0; seconds < timing.warmUp(); seconds += round.seconds()) {

@@ -42,6 +42,7 @@ public final class Fleet implements AutoCloseable {
     private final Map<BrokerSetup, Cluster> clusters = new HashMap<>();
     private final Map<List<String>, LoadGenerator> generators = new HashMap<>();
     private final Set<BrokerSetup> failed = new HashSet<>();
+    private final BrokerSetup mirrorTarget = new ThalwegSystem();
     private final Thread hook = new Thread(this::stopOnExit, "fleet-shutdown");
     private long freeBytes;
     private boolean closed;
@@ -114,12 +115,18 @@ public final class Fleet implements AutoCloseable {
             throws IOException, InterruptedException {
         awaitDiskSpace();
         List<Long> active = start(system);
+        String other = otherBootstrap(system, workload);
         List<Long> standby =
                 pids().stream().filter(pid -> !active.contains(pid)).toList();
         Cluster cluster = cluster(system.brokers());
         LoadGenerator generator = generator(system, cluster);
         Job job = new Job(
-                workload, cluster.bootstrap(system.clientPort()), cluster.site().folder(), cluster.pids(), standby);
+                workload,
+                cluster.bootstrap(system.clientPort()),
+                cluster.site().folder(),
+                cluster.pids(),
+                standby,
+                system.programs(site, other));
         try {
             generator.run(job, cluster, limit(workload), results);
             if (cluster.hasCrashed()) {
@@ -140,6 +147,14 @@ public final class Fleet implements AutoCloseable {
                 stop(system.brokers());
             }
         }
+    }
+
+    /** No system uses the target of a mirror, so {@link #retain} stops it before the next step. */
+    private String otherBootstrap(SystemUnderTest system, Workload workload) throws IOException, InterruptedException {
+        if (workload.kind() == Workload.Kind.MIRROR) {
+            return cluster(mirrorTarget).bootstrap(0);
+        }
+        return system instanceof PeerSystem ? cluster(system.brokers()).bootstrap(ThalwegSystem.KAFKA) : "";
     }
 
     /** Brokers delete the topics of earlier jobs in the background, and a fast writer could fill the disk first. */

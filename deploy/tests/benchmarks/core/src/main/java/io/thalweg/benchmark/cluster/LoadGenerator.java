@@ -55,7 +55,7 @@ final class LoadGenerator implements AutoCloseable {
         finished.completeOnTimeout(false, limit.toMillis(), TimeUnit.MILLISECONDS)
                 .thenAccept(inTime -> {
                     if (!inTime) {
-                        process.toHandle().destroyForcibly();
+                        kill();
                     }
                 });
         try {
@@ -112,6 +112,13 @@ final class LoadGenerator implements AutoCloseable {
 
     @Override
     public void close() {
+        kill();
         process.destroyForcibly().onExit().join();
+    }
+
+    /** Also ends a program that the job has started. */
+    private void kill() {
+        process.descendants().forEach(ProcessHandle::destroyForcibly);
+        process.toHandle().destroyForcibly();
     }
 }

@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Durability;
+import io.thalweg.benchmark.load.Programs;
 import io.thalweg.benchmark.load.Workload;
 import java.util.List;
 import java.util.Optional;
@@ -41,6 +42,11 @@ public interface SystemUnderTest {
     /** Returns the index of the broker port to which its client connects. */
     default int clientPort() {
         return 0;
+    }
+
+    /** Returns the programs that its load generator may start. */
+    default Programs programs(Site site, String otherBootstrap) {
+        return Variant.DEFAULT.programs(site, otherBootstrap);
     }
 
     /** Returns the class path and main class of its load generator. Systems with equal values share one process. */

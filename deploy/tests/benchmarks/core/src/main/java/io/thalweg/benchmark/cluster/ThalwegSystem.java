@@ -1,6 +1,7 @@
 package io.thalweg.benchmark.cluster;
 
 import io.thalweg.benchmark.driver.Durability;
+import io.thalweg.benchmark.load.Programs;
 import java.io.IOException;
 import java.nio.file.Files;
 import java.nio.file.StandardOpenOption;
@@ -109,6 +110,11 @@ public final class ThalwegSystem implements SystemUnderTest, BrokerSetup {
         command.add("--config");
         command.add(site.broker(id).resolve("broker.properties").toString());
         return command;
+    }
+
+    @Override
+    public Programs programs(Site site, String otherBootstrap) {
+        return variant.programs(site, otherBootstrap);
     }
 
     @Override

@@ -1,5 +1,6 @@
 package io.thalweg.benchmark.cluster;
 
+import io.thalweg.benchmark.load.Programs;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -20,9 +21,11 @@ public record Variant(@Nullable Path build, boolean ownClient, Map<String, Strin
     /** This checkout with its defaults. */
     public static final Variant DEFAULT = new Variant(null, false, Map.of(), List.of());
 
+    static final String NODE_LOAD = "deploy/benchmark/node";
+
     private static final String LIBRARIES = "cli/target/thalweg/lib";
 
-    /** The brokers of a release, with the client of this checkout. */
+    /** The brokers of a release, with the Java client of this checkout. */
     public static Variant release(Path build) {
         return new Variant(build.toAbsolutePath(), false, Map.of(), List.of());
     }
@@ -67,6 +70,11 @@ public record Variant(@Nullable Path build, boolean ownClient, Map<String, Strin
 
     Path launcher(Site site) {
         return (build == null ? site.home() : build).resolve("deploy/bin/thalweg");
+    }
+
+    Programs programs(Site site, String otherBootstrap) {
+        Path script = site.home().resolve(NODE_LOAD).resolve("load.js");
+        return new Programs(Programs.THALWEG, build == null ? site.home() : build, script, otherBootstrap);
     }
 
     String loadClassPath(Site site) {

@@ -65,6 +65,16 @@ public interface Driver extends AutoCloseable {
         throw new UnsupportedOperationException("this system has no share groups");
     }
 
+    /** Returns a transactional producer. */
+    default LoadTransactions transactions(String transactionalId) {
+        throw new UnsupportedOperationException("this driver has no transactional producer");
+    }
+
+    /** Returns a driver with its own client, for this cluster or another. Thread-safe. */
+    default Driver connect(String bootstrap) {
+        throw new UnsupportedOperationException("this driver has only one client");
+    }
+
     /** Returns the calls by key for a topic, in a system that has them. */
     default LoadKeys keys(TopicSpec topic) {
         throw new UnsupportedOperationException("this system has no reads by key");

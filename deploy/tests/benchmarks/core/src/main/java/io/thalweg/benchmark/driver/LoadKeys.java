@@ -1,6 +1,8 @@
 package io.thalweg.benchmark.driver;
 
+import java.util.List;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /** Reads and conditional appends by key, for one topic. Calls wait until they are done. Thread-safe. */
 public interface LoadKeys extends AutoCloseable {
@@ -12,6 +14,12 @@ public interface LoadKeys extends AutoCloseable {
 
     /** Returns the key's new version, or empty if it did not have the expected one. */
     OptionalLong append(byte[] key, long expectedVersion, byte[] value);
+
+    /** Returns the latest values of distinct keys, in their order. */
+    List<byte[]> latestAll(List<byte[]> keys);
+
+    /** Like {@link #append}, without waiting. A conflict may also fail the future. */
+    CompletableFuture<OptionalLong> appendAsync(byte[] key, long expectedVersion, byte[] value);
 
     /** Returns a producer whose records {@link #latest} finds. */
     LoadProducer producer(ProducerSpec spec);

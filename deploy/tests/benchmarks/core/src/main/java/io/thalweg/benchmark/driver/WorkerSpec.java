@@ -9,8 +9,9 @@ import java.util.concurrent.locks.LockSupport;
  * @param group a share group that does not exist yet
  * @param workers how many records may be processed at the same time
  * @param workMillis how long a worker waits for each record
+ * @param prefetches whether Thalweg's listener may hold more records than it has workers
  */
-public record WorkerSpec(String topic, String group, int workers, int workMillis) {
+public record WorkerSpec(String topic, String group, int workers, int workMillis, boolean prefetches) {
     /** Stands for the processing of one record, such as a call to another service. */
     public void work() {
         long end = System.nanoTime() + TimeUnit.MILLISECONDS.toNanos(workMillis);

@@ -26,6 +26,11 @@ public final class CpuTime {
         return stat.isEmpty() ? 0 : ProcFormat.processTicks(stat);
     }
 
+    /** Returns the CPU time of the children of this process that have ended. */
+    static long childTicks() {
+        return ProcFormat.childTicks(ProcessSet.read(Path.of("/proc/self/stat")));
+    }
+
     /** Waits until these processes together use little CPU time, or until the limit has passed. */
     public static void awaitIdle(Collection<Long> pids, Duration limit) throws InterruptedException {
         long deadline = System.nanoTime() + limit.toNanos();

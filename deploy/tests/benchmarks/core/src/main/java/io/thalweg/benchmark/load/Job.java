@@ -17,8 +17,15 @@ import java.util.stream.Stream;
  * @param directory where the brokers keep their data
  * @param brokers the process id of each broker, by broker id
  * @param standby the process ids of the other brokers and load generators, which are idle during the job
+ * @param programs for a workload that runs another process
  */
-public record Job(Workload workload, String bootstrap, Path directory, Map<Integer, Long> brokers, List<Long> standby) {
+public record Job(
+        Workload workload,
+        String bootstrap,
+        Path directory,
+        Map<Integer, Long> brokers,
+        List<Long> standby,
+        Programs programs) {
     private static final String SEPARATOR = "\t";
 
     /** Returns the line that {@link #of} reads. */
@@ -31,6 +38,10 @@ public record Job(Workload workload, String bootstrap, Path directory, Map<Integ
                         .map(broker -> broker.getKey() + ":" + broker.getValue())
                         .collect(Collectors.joining(",")));
         words.add("standby=" + standby.stream().map(String::valueOf).collect(Collectors.joining(",")));
+        words.add("client=" + programs.client());
+        words.add("build=" + programs.build());
+        words.add("script=" + programs.script());
+        words.add("other=" + programs.otherBootstrap());
         return String.join(SEPARATOR, words);
     }
 
@@ -43,7 +54,12 @@ public record Job(Workload workload, String bootstrap, Path directory, Map<Integ
                 items(value(settings, "brokers"))
                         .map(broker -> broker.split(":", 2))
                         .collect(Collectors.toMap(parts -> Integer.valueOf(parts[0]), parts -> Long.valueOf(parts[1]))),
-                items(value(settings, "standby")).map(Long::valueOf).toList());
+                items(value(settings, "standby")).map(Long::valueOf).toList(),
+                new Programs(
+                        value(settings, "client"),
+                        Path.of(value(settings, "build")),
+                        Path.of(value(settings, "script")),
+                        value(settings, "other")));
     }
 
     private static String value(Map<String, String> settings, String name) {

@@ -9,8 +9,9 @@ import java.util.List;
 import java.util.Map;
 
 /** Creates the topics of a workload, measures it, and deletes the topics. */
-record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults faults) {
+record JobRun(Driver driver, Job job, ProcessSet processes, Faults faults) {
     Map<Metric, Double> run() throws InterruptedException {
+        Workload workload = job.workload();
         driver.awaitBrokers(processes.brokers().size());
         TopicSpec topic = workload.kind().needsKeyIndex() ? workload.topic().indexed() : workload.topic();
         List<String> created = new ArrayList<>();
@@ -45,6 +46,7 @@ record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults fau
     }
 
     private Map<Metric, Double> measure() throws InterruptedException {
+        Workload workload = job.workload();
         return switch (workload.kind()) {
             case PRODUCE, SINGLE, MIXED_RETENTION, UNINDEXED_PRODUCE, INDEXED_PRODUCE ->
                 new ProduceRun(driver, workload, processes).run();
@@ -60,13 +62,28 @@ record JobRun(Driver driver, Workload workload, ProcessSet processes, Faults fau
             case TRANSACTIONS -> new LoopRun(driver, workload, processes, Mode.TRANSACTIONS).run();
             case LISTEN_EXACTLY_ONCE -> new LoopRun(driver, workload, processes, Mode.EXACTLY_ONCE).run();
             case LISTEN_AT_LEAST_ONCE -> new LoopRun(driver, workload, processes, Mode.AT_LEAST_ONCE).run();
-            case QUEUE -> new QueueRun(driver, workload, processes, 0).run();
+            case QUEUE, QUEUE_CALLS -> new QueueRun(driver, workload, processes, 0).run();
             case QUEUE_WITH_WORK -> new QueueRun(driver, workload, processes, 5).run();
             case STORED -> new StoredRun(driver, workload, processes).run();
             case SCALE -> new ScaleRun(driver, workload, processes, faults).run();
             case TIER_TRANSFER, TIER_SEGMENTS -> new TierRun(driver, workload, processes, faults).run();
-            case LOOKUP -> new KeyRun(driver, workload, processes).lookups();
-            case CONDITIONAL_APPEND -> new KeyRun(driver, workload, processes).appends();
+            case LOOKUP -> new KeyRun(driver, workload, processes).lookups(1);
+            case MULTI_LOOKUP -> new KeyRun(driver, workload, processes).lookups(100);
+            case CONDITIONAL_APPEND -> new KeyRun(driver, workload, processes).appends(1);
+            case ASYNC_APPEND -> new KeyRun(driver, workload, processes).appends(20);
+            case SINGLE_TRANSACTIONS -> new TransactionRun(driver, workload, processes).run();
+            case BUSY_LATENCY -> new BusyRun(driver, job, processes).run();
+            case NODE_SEND,
+                    NODE_SEND_BULK,
+                    NODE_CONSUME,
+                    NODE_WORK,
+                    COMMAND_PRODUCE,
+                    COMMAND_PRODUCE_JSON,
+                    COMMAND_CONSUME,
+                    COMMAND_CONSUME_JSON,
+                    BACKUP,
+                    MIRROR,
+                    TOPIC_COPY -> new ProgramRun(driver, job, processes).run();
             case IDLE -> new IdleRun(workload, processes).run();
         };
     }

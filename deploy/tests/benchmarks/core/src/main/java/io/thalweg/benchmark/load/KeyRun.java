@@ -9,8 +9,10 @@ import java.util.Arrays;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ThreadLocalRandom;
-import java.util.concurrent.TimeUnit;
+import java.util.stream.LongStream;
 
 /**
  * Measures callers that share a client, and each wait for one call by key at a time. Every value begins with a number
@@ -22,25 +24,17 @@ final class KeyRun {
     private final ProcessSet processes;
     private final Payloads payloads;
     private final int keyCount;
-    private final int callers;
-    private volatile boolean over;
-
-    private interface Call {
-        /** @param number differs in every call, and its remainder by the number of callers identifies the caller */
-        void run(long number);
-    }
 
     KeyRun(Driver driver, Workload workload, ProcessSet processes) {
         this.driver = driver;
         this.workload = workload;
         this.processes = processes;
         this.keyCount = workload.records().keys();
-        this.callers = workload.records().producers();
         this.payloads = new Payloads(workload.records().bytes(), keyCount);
     }
 
     /** Reads random keys. A tenth of the keys also have an older value. */
-    Map<Metric, Double> lookups() throws InterruptedException {
+    Map<Metric, Double> lookups(int keysPerCall) throws InterruptedException {
         try (LoadKeys keys = driver.keys(workload.topic())) {
             Failure failure = new Failure();
             int overwritten = keyCount / 10;
@@ -54,22 +48,47 @@ final class KeyRun {
             failure.check();
             // A follower of NATS may serve stale values until it has caught up.
             processes.awaitIdle(Duration.ofSeconds(2));
-            return measure(number ->
-                    expect(keys, overwritten + ThreadLocalRandom.current().nextInt(keyCount)));
+            return new Callers(workload, processes).measure(keysPerCall, number -> {
+                long first = ThreadLocalRandom.current().nextInt(keyCount);
+                if (keysPerCall == 1) {
+                    expect(keys, overwritten + first);
+                } else {
+                    // The step spreads the keys over the log, and repeats none.
+                    int step = keyCount / keysPerCall;
+                    expectAll(
+                            keys,
+                            LongStream.range(0, keysPerCall)
+                                    .map(each -> overwritten + (first + each * step) % keyCount)
+                                    .toArray());
+                }
+            });
         }
     }
 
-    /** Each caller updates its own keys in turn, so the number of keys must be a multiple of that of the callers. */
-    Map<Metric, Double> appends() throws InterruptedException {
+    /** Each caller updates its own keys in turn, so the number of keys must be a multiple of the calls in flight. */
+    Map<Metric, Double> appends(int perCaller) throws InterruptedException {
         long[] versions = new long[keyCount];
         long[] lastRecords = new long[keyCount];
         Arrays.fill(versions, LoadKeys.ABSENT);
         try (LoadKeys keys = driver.keys(workload.topic())) {
-            Map<Metric, Double> results = measure(record -> {
-                int index = (int) (record % keyCount);
-                versions[index] = keys.append(key(record), versions[index], payloads.stamped(record, record))
-                        .orElseThrow(() -> new IllegalStateException("record " + record + " had a conflict"));
-                lastRecords[index] = record;
+            Map<Metric, Double> results = new Callers(workload, processes).measure(perCaller, number -> {
+                List<CompletableFuture<OptionalLong>> calls = new ArrayList<>();
+                for (long record = number * perCaller; calls.size() < perCaller; record++) {
+                    long version = versions[(int) (record % keyCount)];
+                    byte[] value = payloads.stamped(record, record);
+                    calls.add(
+                            perCaller == 1
+                                    ? CompletableFuture.completedFuture(keys.append(key(record), version, value))
+                                    : keys.appendAsync(key(record), version, value));
+                }
+                for (int call = 0; call < perCaller; call++) {
+                    long record = number * perCaller + call;
+                    int index = (int) (record % keyCount);
+                    versions[index] = calls.get(call)
+                            .join()
+                            .orElseThrow(() -> new IllegalStateException("record " + record + " had a conflict"));
+                    lastRecords[index] = record;
+                }
             });
             for (int index = 0; index < keyCount; index++) {
                 if (versions[index] != LoadKeys.ABSENT) {
@@ -89,54 +108,21 @@ final class KeyRun {
     }
 
     private void expect(LoadKeys keys, long record) {
-        long found = Payloads.stamp(keys.latest(key(record)));
+        expect(keys.latest(key(record)), record);
+    }
+
+    private void expectAll(LoadKeys keys, long[] records) {
+        List<byte[]> values =
+                keys.latestAll(Arrays.stream(records).mapToObj(this::key).toList());
+        for (int index = 0; index < records.length; index++) {
+            expect(values.get(index), records[index]);
+        }
+    }
+
+    private static void expect(byte[] value, long record) {
+        long found = Payloads.stamp(value);
         if (found != record) {
             throw new IllegalStateException("a lookup returned record " + found + " instead of " + record);
-        }
-    }
-
-    private Map<Metric, Double> measure(Call call) throws InterruptedException {
-        Meter meter = new Meter();
-        Failure failure = new Failure();
-        List<Thread> threads = new ArrayList<>();
-        for (int caller = 0; caller < callers; caller++) {
-            int first = caller;
-            threads.add(new Thread(() -> repeat(call, first, meter, failure), "load-caller"));
-        }
-        threads.forEach(Thread::start);
-        Meter window = new Meter();
-        Usage used;
-        try {
-            TimeUnit.SECONDS.sleep(workload.span().leadInSeconds());
-            Usage begin = processes.usage();
-            meter.restart();
-            TimeUnit.SECONDS.sleep(workload.span().seconds());
-            window.add(meter);
-            used = processes.since(begin);
-        } finally {
-            over = true;
-            for (Thread thread : threads) {
-                thread.join();
-            }
-        }
-        failure.check();
-        Map<Metric, Double> results =
-                Throughput.of(window.records(), workload.records().bytes(), used);
-        results.put(Metric.CALL_P50, window.millis(50));
-        results.put(Metric.CALL_P99, window.millis(99));
-        results.put(Metric.BROKER_MEGABYTES, processes.brokerMegabytes());
-        return results;
-    }
-
-    private void repeat(Call call, int first, Meter meter, Failure failure) {
-        try {
-            for (long number = first; !over; number += callers) {
-                long began = System.nanoTime();
-                call.run(number);
-                meter.complete(System.nanoTime() - began);
-            }
-        } catch (RuntimeException e) {
-            failure.done(e);
         }
     }
 }

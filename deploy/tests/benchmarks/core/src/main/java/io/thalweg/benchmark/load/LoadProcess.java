@@ -38,7 +38,7 @@ public final class LoadProcess {
             Job job = Job.of(line);
             String outcome = DONE;
             try (Driver driver = connect.apply(job.bootstrap())) {
-                report(new JobRun(driver, job.workload(), new ProcessSet(job), faults).run());
+                report(new JobRun(driver, job, new ProcessSet(job), faults).run());
             } catch (RuntimeException e) {
                 e.printStackTrace(System.out);
                 outcome = FAILED;

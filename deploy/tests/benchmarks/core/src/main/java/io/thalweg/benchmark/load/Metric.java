@@ -12,6 +12,13 @@ public enum Metric {
     /** Of all brokers and the load generator. */
     CPU_SECONDS_PER_GIGABYTE("CPU-s/GB", false),
     RECORDS_PER_CPU_SECOND("records per CPU-s", true),
+    /** Of a whole process, including its start. */
+    PROGRAM_SECONDS("program s", false),
+    PROGRAM_CPU_SECONDS("program CPU-s", false),
+    PROGRAM_CPU("program CPU-s/GB", false),
+    CREATE_CPU("create CPU-s/GB", false),
+    VERIFY_CPU("verify CPU-s/GB", false),
+    RESTORE_CPU("restore CPU-s/GB", false),
     BROKER_CPU_MICROS("broker CPU microseconds per record", false),
     /** The part of all CPU time that the store used after the last write. */
     DEFERRED_SHARE("share of CPU time after the last write", false),

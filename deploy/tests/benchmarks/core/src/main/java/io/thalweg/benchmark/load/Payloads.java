@@ -12,7 +12,9 @@ import org.jspecify.annotations.Nullable;
  * run.
  */
 public final class Payloads {
-    private static final int POOL = 1_024;
+    /** The values repeat after this many records. */
+    static final int POOL = 1_024;
+
     private static final long SEED = 7;
     private static final String[] WORDS = {
         "checkout", "search", "payment", "session", "catalogue", "shipment", "refund", "login", "basket", "invoice"

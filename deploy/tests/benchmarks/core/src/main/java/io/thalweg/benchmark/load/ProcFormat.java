@@ -21,8 +21,17 @@ final class ProcFormat {
 
     /** User and system time of a process, all its threads, by its {@code stat}. */
     static long processTicks(String stat) {
+        return ticks(stat, 0);
+    }
+
+    /** The same for the children whose end the process has awaited. */
+    static long childTicks(String stat) {
+        return ticks(stat, 2);
+    }
+
+    private static long ticks(String stat, int shift) {
         String[] fields = stat.substring(stat.lastIndexOf(')') + 2).split(" ", -1);
-        return Long.parseLong(fields[USER_TICKS]) + Long.parseLong(fields[SYSTEM_TICKS]);
+        return Long.parseLong(fields[USER_TICKS + shift]) + Long.parseLong(fields[SYSTEM_TICKS + shift]);
     }
 
     /** Whether a thread belongs to a JIT compiler of the JVM, by its {@code comm}. */

@@ -28,7 +28,11 @@ record QueueRun(Driver driver, Workload workload, ProcessSet processes, int work
         long records = 0;
         for (int round = 0; used.nanos() < spanNanos; round++) {
             WorkerSpec spec = new WorkerSpec(
-                    topic, topic + "-" + round, workload.records().producers(), workMillis);
+                    topic,
+                    topic + "-" + round,
+                    workload.records().producers(),
+                    workMillis,
+                    workload.kind() != Workload.Kind.QUEUE_CALLS);
             try (LoadLoop workers = driver.workers(spec)) {
                 if (!await(workers, 1, TimeUnit.SECONDS.toNanos(MAX_START_SECONDS))) {
                     throw new IllegalStateException("the workers processed no record in " + MAX_START_SECONDS + " s");
@@ -52,7 +56,7 @@ record QueueRun(Driver driver, Workload workload, ProcessSet processes, int work
 
     /** Returns the records per second of workers that need no broker. Waking their threads costs CPU time too. */
     private double ceiling() throws InterruptedException {
-        WorkerSpec spec = new WorkerSpec("", "", workload.records().producers(), workMillis);
+        WorkerSpec spec = new WorkerSpec("", "", workload.records().producers(), workMillis, true);
         long begin = System.nanoTime() + TimeUnit.SECONDS.toNanos(1);
         long end = begin + TimeUnit.SECONDS.toNanos(CEILING_SECONDS);
         LongAdder records = new LongAdder();

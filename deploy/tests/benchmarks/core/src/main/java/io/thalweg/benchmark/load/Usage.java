@@ -24,6 +24,10 @@ record Usage(long nanos, long brokers, long own, long compilers, long standby, l
         return new Usage(nanos, brokers + ticks, own, compilers, standby, machine + ticks);
     }
 
+    Usage withOwnTicks(long ticks) {
+        return new Usage(nanos, brokers, ticks, compilers, standby, machine);
+    }
+
     Usage minus(Usage other) {
         return plus(other, -1);
     }

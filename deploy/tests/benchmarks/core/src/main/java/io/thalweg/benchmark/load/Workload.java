@@ -75,12 +75,48 @@ public record Workload(Kind kind, TopicSpec topic, ProducerSpec producer, Record
         UNINDEXED_PRODUCE,
         /** Like {@link #PRODUCE}, until the key index has all records. */
         INDEXED_PRODUCE,
+        /** Like {@link #LOOKUP}, with 100 keys in each call. */
+        MULTI_LOOKUP,
+        /** Like {@link #CONDITIONAL_APPEND}, with 20 calls of each thread in flight. */
+        ASYNC_APPEND,
+        /** Commit transactions of one record. */
+        SINGLE_TRANSACTIONS,
+        /** Like {@link #QUEUE}, without prefetching. */
+        QUEUE_CALLS,
+        /** Like {@link #LATENCY}, beside consumers that read as fast as they can. */
+        BUSY_LATENCY,
+        /** In Node.js, wait for each record before the next is sent. */
+        NODE_SEND,
+        /** The same with 1,000 records at a time. */
+        NODE_SEND_BULK,
+        NODE_CONSUME,
+        NODE_WORK,
+        COMMAND_PRODUCE,
+        COMMAND_PRODUCE_JSON,
+        COMMAND_CONSUME,
+        COMMAND_CONSUME_JSON,
+        /** Create a backup in a directory, verify it, and restore it. */
+        BACKUP,
+        MIRROR,
+        TOPIC_COPY,
         /** Do nothing. */
         IDLE;
 
         /** Whether its topic must find records by key. */
         public boolean needsKeyIndex() {
-            return this == LOOKUP || this == CONDITIONAL_APPEND || this == INDEXED_PRODUCE;
+            return isLookup() || this == CONDITIONAL_APPEND || this == ASYNC_APPEND || this == INDEXED_PRODUCE;
+        }
+
+        public boolean isLookup() {
+            return this == LOOKUP || this == MULTI_LOOKUP;
+        }
+
+        public boolean isNode() {
+            return name().startsWith("NODE_");
+        }
+
+        public boolean isRecordCommand() {
+            return name().startsWith("COMMAND_");
         }
 
         /** Whether it needs Thalweg's client. */

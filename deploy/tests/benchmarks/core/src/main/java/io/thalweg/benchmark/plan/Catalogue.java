@@ -20,6 +20,7 @@ public final class Catalogue {
 
     private static final String SINGLE = "single-100b";
     private static final String APPEND = "key-append";
+    private static final String HOT_LOOKUP = "key-lookup-hot";
 
     private static final int KB = 1_000;
     private static final int SMALL = 100;
@@ -53,7 +54,8 @@ public final class Catalogue {
         consume();
         transactions();
         queues();
-        byKey();
+        byKey(quick);
+        scenarios.addAll(Interfaces.scenarios(quick));
         mixedRetention();
         day();
         others();
@@ -195,12 +197,21 @@ public final class Catalogue {
         scenarios.add(new Scenario(name, title, Section.QUEUES, kind, topic(3, 3), DEFAULT, records, null));
     }
 
-    private void byKey() {
+    private void byKey(boolean quick) {
         int callers = 16;
         int keys = 100_000;
         byKey("key-lookup", "the latest record of 100,000 keys", Kind.LOOKUP, KB, keys, callers);
+        byKey(HOT_LOOKUP, "the latest record of 1,000 keys", Kind.LOOKUP, KB, MANY, callers);
+        int uncached = quick ? keys : 3 * keys;
+        String title = String.format(Locale.ROOT, "the latest record of %,d keys, in the page cache", uncached);
+        byKey("key-lookup-page-cache", title, Kind.LOOKUP, KB, uncached, callers);
+        byKey("key-lookup-100-hot", "100 of 1,000 keys per call", Kind.MULTI_LOOKUP, KB, MANY, callers);
+        byKey("key-lookup-100", "100 of 100,000 keys per call", Kind.MULTI_LOOKUP, KB, keys, callers);
         byKey(APPEND, "conditional appends to 1,600 keys", Kind.CONDITIONAL_APPEND, KB, 100 * callers, callers);
         scenarios.add(scenarios.get(scenarios.size() - 1).with(Durability.PAGE_CACHE));
+        byKey(APPEND + "-100b", "conditional appends of 100 B", Kind.CONDITIONAL_APPEND, SMALL, 100 * callers, callers);
+        byKey(APPEND + "-async", "320 conditional appends in flight", Kind.ASYNC_APPEND, KB, 100 * callers, callers);
+        byKey(APPEND + "-async-100b", "the same with 100 B", Kind.ASYNC_APPEND, SMALL, 100 * callers, callers);
         byKey("key-index-1kb", "1 KB, 12 partitions", Kind.UNINDEXED_PRODUCE, KB, keys, 1);
         byKey("key-index-100b", "100 B, 12 partitions", Kind.UNINDEXED_PRODUCE, SMALL, keys, 1);
     }
@@ -350,8 +361,8 @@ public final class Catalogue {
     public List<Scenario> warmUps(Step step) {
         Scenario measured = step.scenario();
         List<String> names = switch (measured.section()) {
-            case SUSTAINED, IDLE, RESTART, START, STORED, SCALE, TIER_TRANSFER, TIER_SEGMENTS -> List.of();
-            case FAILOVER, IDLE_CONSUMER, LATENCY -> List.of(PACED);
+            case SUSTAINED, IDLE, RESTART, START, STORED, SCALE, TIER_TRANSFER, TIER_SEGMENTS, COPIES -> List.of();
+            case FAILOVER, IDLE_CONSUMER, LATENCY, BUSY -> List.of(PACED);
             case SINGLE ->
                 named(List.of(PACED)).get(0).runsOn(step.system())
                         ? List.of(PACED, measured.name())
@@ -364,7 +375,17 @@ public final class Catalogue {
                         ? List.of(measured.name())
                         : List.of(measured.records().bytes() == SMALL ? "consume-hot-100b" : "consume-hot-1kb");
             case TRANSACTIONS -> List.of(measured.kind().needsListener() ? "listener-exactly-once" : "transactions-32");
-            case KEY_CALLS -> List.of(measured.kind() == Kind.LOOKUP ? measured.name() : APPEND);
+            case KEY_CALLS ->
+                List.of(
+                        switch (measured.kind()) {
+                            case LOOKUP -> "key-lookup".equals(measured.name()) ? measured.name() : HOT_LOOKUP;
+                            case MULTI_LOOKUP -> "key-lookup-100-hot";
+                            case ASYNC_APPEND -> APPEND + "-async";
+                            default -> APPEND;
+                        });
+            // Each program starts cold, so this only warms up the brokers.
+            case NODE, COMMANDS -> List.of(measured.name().replace("-large", "-small"));
+            case CALLS -> List.of(measured.kind() == Kind.QUEUE_CALLS ? "one-job-16" : "one-transaction-16");
             case PRODUCE, PRODUCE_LARGE, QUEUES, KEY_INDEX -> List.of(measured.name());
         };
         return names.stream()

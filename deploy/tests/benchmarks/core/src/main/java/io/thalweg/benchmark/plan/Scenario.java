@@ -1,6 +1,8 @@
 package io.thalweg.benchmark.plan;
 
+import io.thalweg.benchmark.cluster.PeerSystem;
 import io.thalweg.benchmark.cluster.SystemUnderTest;
+import io.thalweg.benchmark.cluster.ThalwegSystem;
 import io.thalweg.benchmark.cluster.TieredSystem;
 import io.thalweg.benchmark.driver.Codec;
 import io.thalweg.benchmark.driver.Durability;
@@ -48,6 +50,7 @@ public record Scenario(
 
     boolean runsOn(SystemUnderTest system) {
         return (!kind.needsTiering() || system instanceof TieredSystem)
+                && (!section.needsThalweg() || system instanceof ThalwegSystem || system instanceof PeerSystem)
                 && system.can(workload(system, name, new Span(0, 0)));
     }
 

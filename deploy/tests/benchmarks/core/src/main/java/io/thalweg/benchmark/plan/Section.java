@@ -14,8 +14,13 @@ public enum Section {
     CONSUME("Consume with one consumer"),
     TRANSACTIONS("Consume, transform and produce, with records of 100 B"),
     QUEUES("Share groups without order, with a backlog of records of 100 B in 3 partitions"),
-    KEY_CALLS("Calls by key from 16 threads, with records of 1 KB"),
+    KEY_CALLS("Calls by key from 16 threads, with records of 1 KB unless noted"),
     KEY_INDEX("Produce with 100,000 keys, with and without the key index (16 KB, linger 5 ms)"),
+    NODE("A Node.js process, with records of 100 B; the rate excludes its start"),
+    COMMANDS("The commands produce and consume, with lines of 100 B"),
+    COPIES("Commands that copy a topic with one replica and records of 1 KB; a mirror's target has just started"),
+    CALLS("One record of 100 B per transaction, or per call of a queue"),
+    BUSY("Latency of 100 records/s beside saturated consumers in the same process, linger 0"),
     RETENTION("Produce with 256 KB batches while retention deletes records"),
     DAY("A long write with 256 KB batches to 12 partitions that keep 200 MB each"),
     IDLE_CONSUMER("A consumer of partitions without writes"),
@@ -78,6 +83,15 @@ public enum Section {
             Metric.BROKER_CPU_MICROS,
             Metric.DISK_BYTES,
             Metric.INDEX_CATCH_UP);
+    private static final List<Metric> PROGRAM_METRICS = List.of(
+            Metric.PROGRAM_CPU_SECONDS, Metric.PROGRAM_SECONDS, Metric.RECORDS_PER_SECOND, Metric.BROKER_CPU_MICROS);
+    private static final List<Metric> COPY_METRICS = List.of(
+            Metric.PROGRAM_CPU,
+            Metric.CREATE_CPU,
+            Metric.VERIFY_CPU,
+            Metric.RESTORE_CPU,
+            Metric.PROGRAM_SECONDS,
+            Metric.BROKER_CPU_MICROS);
     private static final List<Metric> TIER_METRICS = List.of(
             Metric.RECORDS_PER_SECOND,
             Metric.SHARE_OF_UNTIERED,
@@ -110,7 +124,7 @@ public enum Section {
                         Metric.CPU_SECONDS_PER_GIGABYTE,
                         Metric.BROKER_MEGABYTES,
                         Metric.CREATE_TOPIC);
-            case LATENCY -> LATENCY_METRICS;
+            case LATENCY, BUSY -> LATENCY_METRICS;
             case CONSUME ->
                 List.of(
                         Metric.RECORDS_PER_SECOND,
@@ -129,7 +143,9 @@ public enum Section {
                         Metric.SHARE_OF_CEILING,
                         Metric.RECORDS_PER_CPU_SECOND,
                         Metric.BUSY_CORES);
-            case KEY_CALLS -> KEY_CALL_METRICS;
+            case KEY_CALLS, CALLS -> KEY_CALL_METRICS;
+            case NODE, COMMANDS -> PROGRAM_METRICS;
+            case COPIES -> COPY_METRICS;
             case KEY_INDEX -> KEY_INDEX_METRICS;
             case DAY ->
                 List.of(
@@ -153,6 +169,14 @@ public enum Section {
                 List.of(Metric.BROKER_MEGABYTES, Metric.IDLE_CORES, Metric.BROKER_CPU_MILLIS, Metric.CREATE_TOPIC);
             case FAILOVER -> List.of(Metric.WORST_GAP, Metric.MEDIAN_GAP);
             case RESTART -> List.of(Metric.RESTART);
+        };
+    }
+
+    /** Whether its scenarios use calls or programs that only Thalweg's load generator has. */
+    boolean needsThalweg() {
+        return switch (this) {
+            case NODE, COMMANDS, COPIES, CALLS, BUSY -> true;
+            default -> false;
         };
     }
 

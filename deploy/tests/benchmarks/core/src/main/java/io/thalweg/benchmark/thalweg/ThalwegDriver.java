@@ -6,6 +6,7 @@ import io.thalweg.benchmark.driver.LoadConsumer;
 import io.thalweg.benchmark.driver.LoadKeys;
 import io.thalweg.benchmark.driver.LoadLoop;
 import io.thalweg.benchmark.driver.LoadProducer;
+import io.thalweg.benchmark.driver.LoadTransactions;
 import io.thalweg.benchmark.driver.LoopSpec;
 import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.Tiers;
@@ -24,6 +25,7 @@ import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.producer.BufferFull;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.Producer;
+import io.thalweg.client.api.producer.TransactionalProducer;
 import io.thalweg.client.api.serde.Serdes;
 import java.time.Duration;
 import java.util.List;
@@ -186,6 +188,29 @@ class ThalwegDriver implements Driver {
     @Override
     public LoadLoop workers(WorkerSpec spec) {
         return new ThalwegWorkers(client, spec);
+    }
+
+    @Override
+    public LoadTransactions transactions(String transactionalId) {
+        TransactionalProducer<byte[], byte[]> producer =
+                client.<byte[], byte[]>producer(Serdes.bytes(), Serdes.bytes()).transactional(transactionalId);
+        return new LoadTransactions() {
+            @Override
+            @SuppressWarnings("FutureReturnValueIgnored") // A failed send fails the commit.
+            public void commit(String topic, byte[] value) {
+                producer.inTransaction(transaction -> transaction.send(topic, null, value));
+            }
+
+            @Override
+            public void close() {
+                producer.close();
+            }
+        };
+    }
+
+    @Override
+    public Driver connect(String bootstrap) {
+        return new ThalwegDriver(() -> builder(bootstrap).connect());
     }
 
     @Override

@@ -7,8 +7,10 @@ import io.thalweg.client.api.KeyConflictException;
 import io.thalweg.client.api.keys.Expected;
 import io.thalweg.client.api.keys.Keys;
 import io.thalweg.client.api.serde.Serdes;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 
 /** Calls by key on the driver's client. */
 final class ThalwegKeys implements LoadKeys {
@@ -27,12 +29,30 @@ final class ThalwegKeys implements LoadKeys {
 
     @Override
     public OptionalLong append(byte[] key, long expectedVersion, byte[] value) {
-        Expected expected = expectedVersion == ABSENT ? Expected.absent() : Expected.last(expectedVersion);
         try {
-            return OptionalLong.of(keys.append(key, expected, value).offset());
+            return OptionalLong.of(
+                    keys.append(key, expected(expectedVersion), value).offset());
         } catch (KeyConflictException conflict) {
             return OptionalLong.empty();
         }
+    }
+
+    private static Expected expected(long version) {
+        return version == ABSENT ? Expected.absent() : Expected.last(version);
+    }
+
+    @Override
+    public List<byte[]> latestAll(List<byte[]> wanted) {
+        return keys.latestAll(wanted).values().stream()
+                .map(record -> Objects.requireNonNull(record.value()))
+                .toList();
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> appendAsync(byte[] key, long expectedVersion, byte[] value) {
+        return keys.async()
+                .append(key, expected(expectedVersion), value)
+                .thenApply(stored -> OptionalLong.of(stored.offset()));
     }
 
     @Override

@@ -4,6 +4,7 @@ import io.thalweg.benchmark.driver.LoadLoop;
 import io.thalweg.benchmark.driver.WorkerSpec;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.listener.Listener;
+import io.thalweg.client.api.listener.ListenerBuilder;
 import io.thalweg.client.api.listener.Ordering;
 import io.thalweg.client.api.serde.Serdes;
 import java.util.ArrayList;
@@ -19,16 +20,17 @@ final class ThalwegWorkers implements LoadLoop {
 
     ThalwegWorkers(ThalwegClient client, WorkerSpec spec) {
         for (int left = spec.workers(); left > 0; left -= WORKERS_PER_LISTENER) {
-            listeners.add(client.<byte[], byte[]>listener(Serdes.bytes(), Serdes.bytes())
+            int workers = Math.min(left, WORKERS_PER_LISTENER);
+            ListenerBuilder<byte[], byte[]> builder = client.<byte[], byte[]>listener(Serdes.bytes(), Serdes.bytes())
                     .group(spec.group())
                     .topics(spec.topic())
                     .queue()
                     .ordered(Ordering.NONE)
-                    .concurrency(Math.min(left, WORKERS_PER_LISTENER))
-                    .start((record, out) -> {
-                        spec.work();
-                        records.increment();
-                    }));
+                    .concurrency(workers);
+            listeners.add((spec.prefetches() ? builder : builder.maxInFlight(workers)).start((record, out) -> {
+                spec.work();
+                records.increment();
+            }));
         }
     }
 

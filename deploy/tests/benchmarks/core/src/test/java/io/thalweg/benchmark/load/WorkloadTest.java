@@ -22,7 +22,13 @@ final class WorkloadTest {
 
     @Test
     void shouldReachTheLoadGeneratorAsItWas() {
-        Job job = new Job(workload, "a:1,b:2", Path.of("/a b=c"), Map.of(1, 10L, 2, 20L), List.of());
+        Job job = new Job(
+                workload,
+                "a:1,b:2",
+                Path.of("/a b=c"),
+                Map.of(1, 10L, 2, 20L),
+                List.of(),
+                new Programs("kcat", Path.of("/d"), Path.of("/e"), "f:3"));
 
         assertThat(Job.of(job.line())).isEqualTo(job);
     }

@@ -7,9 +7,11 @@ import io.thalweg.benchmark.cluster.IndexedSystem;
 import io.thalweg.benchmark.cluster.KafkaPortSystem;
 import io.thalweg.benchmark.cluster.KafkaSystem;
 import io.thalweg.benchmark.cluster.NatsSystem;
+import io.thalweg.benchmark.cluster.PeerSystem;
 import io.thalweg.benchmark.cluster.ThalwegSystem;
 import io.thalweg.benchmark.load.Metric;
 import io.thalweg.benchmark.load.Workload.Span;
+import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
 import org.junit.jupiter.api.Test;
@@ -64,6 +66,26 @@ final class PlanTest {
                         "Thalweg UNINDEXED_PRODUCE",
                         "Key index INDEXED_PRODUCE",
                         "Kafka UNINDEXED_PRODUCE");
+    }
+
+    @Test
+    void shouldCompareEachProgramOnlyWithItsPeers() {
+        List<Step> steps = Plan.of(
+                catalogue,
+                List.of("node-consume-small", "node-work-small", "command-consume-small", "backup-small", "one-job-1"),
+                List.of(
+                        thalweg,
+                        PeerSystem.kafkaJs(thalweg, Path.of(".")),
+                        PeerSystem.kcat(thalweg),
+                        new NatsSystem(),
+                        kafka),
+                1);
+
+        assertThat(steps)
+                .filteredOn(step -> !step.system().equals(thalweg))
+                .extracting(Step::toString)
+                .containsExactly("node-consume-small on KafkaJS, try 1", "command-consume-small on kcat, try 1");
+        assertThat(steps).hasSize(7);
     }
 
     @Test

@@ -1,10 +1,13 @@
 package io.thalweg.benchmark.nats;
 
 import io.nats.client.Connection;
+import io.nats.client.JetStream;
 import io.nats.client.JetStreamApiException;
 import io.nats.client.KeyValue;
 import io.nats.client.KeyValueManagement;
 import io.nats.client.KeyValueOptions;
+import io.nats.client.Message;
+import io.nats.client.PublishOptions;
 import io.nats.client.api.KeyValueConfiguration;
 import io.nats.client.api.StorageType;
 import io.thalweg.benchmark.driver.LoadKeys;
@@ -13,8 +16,10 @@ import io.thalweg.benchmark.driver.ProducerSpec;
 import io.thalweg.benchmark.driver.TopicSpec;
 import io.thalweg.benchmark.nats.NatsDriver.Calls;
 import java.nio.charset.StandardCharsets;
+import java.util.List;
 import java.util.Objects;
 import java.util.OptionalLong;
+import java.util.concurrent.CompletableFuture;
 import java.util.function.Supplier;
 
 /** A key-value bucket with the library's defaults: one value per key, and direct gets, which any replica may serve. */
@@ -22,6 +27,8 @@ final class NatsKeys implements LoadKeys {
     private static final int WRONG_LAST_SEQUENCE = 10_071;
 
     private final Supplier<Connection> connect;
+    private final Connection connection;
+    private final JetStream stream;
     private final String name;
     private final KeyValueManagement management;
     private final KeyValue bucket;
@@ -29,6 +36,8 @@ final class NatsKeys implements LoadKeys {
     /** Creates the bucket, which {@link #close} deletes. */
     NatsKeys(Connection connection, KeyValueOptions options, Supplier<Connection> connect, TopicSpec topic) {
         this.connect = connect;
+        this.connection = connection;
+        stream = Calls.get(connection::jetStream);
         name = topic.name();
         management = Calls.get(() -> connection.keyValueManagement(options));
         KeyValueConfiguration wanted = KeyValueConfiguration.builder()
@@ -69,10 +78,31 @@ final class NatsKeys implements LoadKeys {
         });
     }
 
+    /** The bucket's interface waits for each key, so this sends its direct gets all at once. */
+    @Override
+    public List<byte[]> latestAll(List<byte[]> keys) {
+        List<CompletableFuture<Message>> responses = keys.stream()
+                .map(key -> connection.request("$JS.API.DIRECT.GET.KV_" + name + "." + subject(key), new byte[0]))
+                .toList();
+        return responses.stream().map(response -> response.join().getData()).toList();
+    }
+
+    @Override
+    public CompletableFuture<OptionalLong> appendAsync(byte[] key, long expectedVersion, byte[] value) {
+        PublishOptions condition = PublishOptions.builder()
+                .expectedLastSubjectSequence(expectedVersion == ABSENT ? 0 : expectedVersion)
+                .build();
+        return stream.publishAsync(subject(key), value, condition).thenApply(ack -> OptionalLong.of(ack.getSeqno()));
+    }
+
+    private String subject(byte[] key) {
+        return "$KV." + name + "." + text(key);
+    }
+
     /** Publishes to the bucket's subjects, because its {@code put} waits for each value. */
     @Override
     public LoadProducer producer(ProducerSpec spec) {
-        return new NatsLoadProducer(connect.get(), key -> "$KV." + name + "." + text(key), topic -> 1);
+        return new NatsLoadProducer(connect.get(), this::subject, topic -> 1);
     }
 
     @Override
