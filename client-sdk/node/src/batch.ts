@@ -2,7 +2,7 @@
 import zlib from 'node:zlib';
 import { CODECS, compress, decompress, type Compression } from './compression.ts';
 import { ThalwegError } from './errors.ts';
-import { v1 } from './protocol.ts';
+import { storedRecords, v1 } from './protocol.ts';
 import type { ConsumerRecord, Partition, Position, RecordContent } from './records.ts';
 
 // @types/node does not declare it yet.
@@ -13,6 +13,9 @@ const MAGIC = 1;
 const HEADER_BYTES = 92;
 const CODEC_BITS = 0b111;
 const CONTROL_BIT = 1 << 5;
+/** The records of a whole batch would survive garbage collections while they wait for the handler. */
+const PART_RECORDS = 64;
+const RECORD_TAG = 0x0a;
 const AT = {
   attributes: 1,
   length: 4,
@@ -35,6 +38,7 @@ export interface Sequence {
   readonly base: bigint;
 }
 
+/** A batch, or consecutive records of a large one. */
 export interface Batch {
   /** None in a control batch. */
   readonly records: ConsumerRecord[];
@@ -67,44 +71,68 @@ export function encodeBatch(to: Partition, records: RecordContent[], sequence: S
   return batch;
 }
 
-/** Unpacks one batch at a time, so that those before a corrupt one are delivered. */
+/** Unpacks one part of a batch at a time, so that the batches before a corrupt one are delivered. */
 export function* decodeBatches(from: Partition, bytes: Buffer): Generator<Batch> {
   let rest = bytes;
   while (rest.length > 0) {
     const length = rest.length < HEADER_BYTES ? 0 : rest.readInt32BE(AT.length);
     if (length < HEADER_BYTES || length > rest.length) throw corrupt(from, 'a batch is truncated');
     const batch = rest.subarray(0, length);
-    const baseOffset = batch.readBigInt64BE(AT.baseOffset);
-    let records: ConsumerRecord[];
     try {
-      records = decodeRecords(from, batch, baseOffset);
+      yield* decodeParts(from, batch);
     } catch (error) {
-      throw corrupt(from, `the batch at offset ${baseOffset} cannot be read: ${error}`);
+      throw corrupt(from, `the batch at offset ${batch.readBigInt64BE(AT.baseOffset)} cannot be read: ${error}`);
     }
-    const offset = baseOffset + BigInt(batch.readInt32BE(AT.lastOffsetDelta) + 1);
-    yield { records, end: { offset, epoch: batch.readBigInt64BE(AT.leaderEpoch) } };
     rest = rest.subarray(length);
   }
 }
 
-function decodeRecords(from: Partition, batch: Buffer, baseOffset: bigint): ConsumerRecord[] {
+function* decodeParts(from: Partition, batch: Buffer): Generator<Batch> {
   if (batch[0] !== MAGIC) throw new RangeError(`format ${batch[0]} is unknown`);
   if (batch.readUInt32BE(AT.crc) !== checksum(from, batch)) throw new RangeError('wrong checksum');
   const attributes = batch.readUInt16BE(AT.attributes);
-  if (attributes & CONTROL_BIT) return [];
+  const epoch = batch.readBigInt64BE(AT.leaderEpoch);
+  let offset = batch.readBigInt64BE(AT.baseOffset);
+  const end = { offset: offset + BigInt(batch.readInt32BE(AT.lastOffsetDelta) + 1), epoch };
+  if (attributes & CONTROL_BIT) return yield { records: [], end };
   const count = batch.readInt32BE(AT.count);
   const baseTime = Number(batch.readBigInt64BE(AT.baseTime));
-  const { records } = v1.RecordSet.deserialize(decompress(attributes & CODEC_BITS, batch.subarray(HEADER_BYTES)));
-  if (records.length < count) throw new RangeError(`${records.length} of ${count} records`);
-  return records.slice(0, count).map((record, place) => ({
-    topic: from.topic,
-    partition: from.partition,
-    offset: baseOffset + BigInt(place),
-    key: record.key ?? null,
-    value: record.value ?? null,
-    headers: record.headers,
-    timestamp: baseTime + Number(record.createTimeDeltaMillis),
-  }));
+  let section = decompress(attributes & CODEC_BITS, batch.subarray(HEADER_BYTES));
+  let left = count;
+  while (true) {
+    const part = section.subarray(0, partLength(section));
+    section = section.subarray(part.length);
+    const stored = storedRecords.deserialize(part).records.slice(0, left);
+    left -= stored.length;
+    if (left > 0 && section.length === 0) throw new RangeError(`${count - left} of ${count} records`);
+    const records = stored.map(({ key, value, headers, createTimeDeltaMillis }) => ({
+      topic: from.topic,
+      partition: from.partition,
+      offset: offset++,
+      key: key ?? null,
+      value: value ?? null,
+      headers: headers.map(({ name = '', value = Buffer.alloc(0) }) => ({ name, value })),
+      timestamp: baseTime + (createTimeDeltaMillis ?? 0),
+    }));
+    if (left <= 0) return yield { records, end };
+    yield { records, end: { offset, epoch } };
+  }
+}
+
+/** The bytes of the first records of a `RecordSet`, which are a `RecordSet` too. All bytes if it has another field. */
+function partLength(section: Buffer): number {
+  let at = 0;
+  for (let records = 0; records < PART_RECORDS && at < section.length; records++) {
+    if (section[at++] !== RECORD_TAG) return section.length;
+    let length = 0;
+    for (let factor = 1, byte = 0x80; byte & 0x80; factor *= 0x80) {
+      if (factor > section.length) return section.length;
+      byte = section[at++] ?? 0;
+      length += (byte & 0x7f) * factor;
+    }
+    at += length;
+  }
+  return at;
 }
 
 function checksum({ topicId, partition }: Partition, batch: Buffer): number {

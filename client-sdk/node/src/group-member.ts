@@ -264,12 +264,15 @@ export class GroupMember<K, V> {
   async #handle(record: ConsumerRecord, abort: AbortController): Promise<boolean> {
     if (this.#stopping.aborted) return false;
     const assignment = this.#assignment;
+    const run = this.#monitor.begin(record, abort);
     try {
-      await this.#monitor.run(record, abort, () => this.#call(deserialize(record, this.options), abort.signal));
+      await this.#monitor.call(run, () => this.#call(deserialize(record, this.options), abort.signal));
       return !abort.signal.aborted;
     } catch (error) {
       if (!assignment.isLost) this.#failed.abort(error);
       return false;
+    } finally {
+      this.#monitor.end(run);
     }
   }
 

@@ -45,16 +45,30 @@ export class HandlerMonitor {
 
   /** Calls the handler at once. After a timeout it aborts `abort` and rejects, although the handler may still run. */
   async run(record: RecordMetadata, abort: AbortController, handler: () => unknown): Promise<void> {
-    const { handlerTimeoutMillis } = this.options;
+    const run = this.begin(record, abort);
+    try {
+      await this.call(run, handler);
+    } finally {
+      this.end(run);
+    }
+  }
+
+  /** With `call` and `end`, the steps of `run`, for a caller that saves a promise for each record. */
+  begin(record: RecordMetadata, abort: AbortController): Run {
     const run = { record, startMillis: performance.now(), abort, index: this.#runs.length, isStalled: false };
     this.#runs.push(run);
     this.#timer ??= this.#checkIn(this.#stallMillis);
-    try {
-      await (handlerTimeoutMillis ? this.#limit(run, handlerTimeoutMillis, handler) : handler());
-    } finally {
-      const last = this.#runs.pop() ?? run;
-      if (last !== run) this.#runs[(last.index = run.index)] = last;
-    }
+    return run;
+  }
+
+  call(run: Run, handler: () => unknown): unknown {
+    const { handlerTimeoutMillis } = this.options;
+    return handlerTimeoutMillis ? this.#limit(run, handlerTimeoutMillis, handler) : handler();
+  }
+
+  end(run: Run): void {
+    const last = this.#runs.pop() ?? run;
+    if (last !== run) this.#runs[(last.index = run.index)] = last;
   }
 
   async #limit({ record, abort }: Run, millis: number, handler: () => unknown): Promise<void> {

@@ -139,7 +139,7 @@ export class PartitionReader {
         if (!this.#isForOtherGroup(record)) yield record;
         this.position = { offset: record.offset + 1n, epoch: end.epoch };
       }
-      this.position = end;
+      if (end.offset >= this.position.offset) this.position = end;
       yield undefined;
     }
   }
