@@ -1,3 +1,5 @@
+// The global `performance` is a getter, which costs time for each record.
+import { performance } from 'node:perf_hooks';
 import { setImmediate as nextTurn } from 'node:timers/promises';
 
 const SLICE_MILLIS = 5;

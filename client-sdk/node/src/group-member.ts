@@ -34,6 +34,8 @@ export class GroupMember<K, V> {
   readonly #left = new AbortController();
   readonly #stopping = AbortSignal.any([this.#stopped.signal, this.#failed.signal]);
   readonly #monitor: HandlerMonitor;
+  /** In a handler such as `(record, attempt = 1)`, the signal must not replace the default value. */
+  readonly #takesSignal: boolean;
   #assignment: Assignment;
   #isPaused = false;
   #hasJoined = false;
@@ -52,6 +54,7 @@ export class GroupMember<K, V> {
     this.cluster = cluster;
     this.options = options;
     this.handler = handler;
+    this.#takesSignal = typeof handler === 'function' && handler.length !== 1;
     this.#monitor = new HandlerMonitor(options, (error) => this.#failed.abort(error));
     this.#assignment = this.#newAssignment();
   }
@@ -274,11 +277,6 @@ export class GroupMember<K, V> {
     } finally {
       this.#monitor.end(run);
     }
-  }
-
-  /** In a handler such as `(record, attempt = 1)`, the signal must not replace the default value. */
-  get #takesSignal(): boolean {
-    return this.handler.length !== 1;
   }
 
   #call(record: ConsumerRecord<K, V>, signal: AbortSignal): unknown {

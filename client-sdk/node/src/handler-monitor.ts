@@ -1,3 +1,5 @@
+// The global `performance` is a getter, which costs time for each record.
+import { performance } from 'node:perf_hooks';
 import { requireInt32, requireType, typeOf } from './checks.ts';
 import { ThalwegError, warn } from './errors.ts';
 import type { MemberStall } from './generated/thalweg/v1/MemberStall.ts';
