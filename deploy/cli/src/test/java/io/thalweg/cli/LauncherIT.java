@@ -6,6 +6,7 @@ import static org.junit.jupiter.api.Assumptions.assumeTrue;
 import io.thalweg.harness.ReleaseOnly;
 import java.io.File;
 import java.io.IOException;
+import java.io.RandomAccessFile;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Files;
 import java.nio.file.Path;
@@ -168,6 +169,19 @@ final class LauncherIT {
     })
     void shouldChooseTheCompilerOfACommand(String line, String wish, int level) throws Exception {
         assertThat(withCompiler(wish, line.split(" "))).containsPattern("TieredStopAtLevel += " + level + " ");
+    }
+
+    @ParameterizedTest
+    @CsvSource({"json, 33, 4", "json, 31, 1", "lines, 33, 1"})
+    void shouldOptimizeProduceOnlyForALargeJsonFile(String format, long mebibytes, int level, @TempDir Path directory)
+            throws Exception {
+        Path input = directory.resolve("an input");
+        try (var file = new RandomAccessFile(input.toFile(), "rw")) {
+            file.setLength(mebibytes << 20);
+        }
+
+        assertThat(withCompiler("", "produce", "a", "--input", format, "--file", input.toString()))
+                .containsPattern("TieredStopAtLevel += " + level + " ");
     }
 
     private static String withCompiler(String wish, String... arguments) throws IOException {
