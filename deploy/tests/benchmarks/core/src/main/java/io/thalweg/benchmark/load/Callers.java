@@ -3,6 +3,7 @@ package io.thalweg.benchmark.load;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CountDownLatch;
 import java.util.concurrent.TimeUnit;
 
 /** Measures threads that each wait for one call at a time. Used once. */
@@ -10,6 +11,7 @@ final class Callers {
     private final Workload workload;
     private final ProcessSet processes;
     private final int callers;
+    private final CountDownLatch started;
     private volatile boolean over;
 
     interface Call {
@@ -21,6 +23,7 @@ final class Callers {
         this.workload = workload;
         this.processes = processes;
         this.callers = workload.records().producers();
+        this.started = new CountDownLatch(callers);
     }
 
     Map<Metric, Double> measure(int recordsPerCall, Call call) throws InterruptedException {
@@ -35,6 +38,8 @@ final class Callers {
         Meter window = new Meter();
         Usage used;
         try {
+            // A first call connects, and may wait for a coordinator.
+            started.await();
             TimeUnit.SECONDS.sleep(workload.span().leadInSeconds());
             Usage begin = processes.usage();
             meter.restart();
@@ -62,9 +67,14 @@ final class Callers {
                 long began = System.nanoTime();
                 call.run(number);
                 meter.complete(System.nanoTime() - began);
+                if (number == first) {
+                    started.countDown();
+                }
             }
         } catch (RuntimeException e) {
             failure.done(e);
+        } finally {
+            started.countDown();
         }
     }
 }

@@ -6,6 +6,7 @@ import io.thalweg.benchmark.driver.Driver;
 import io.thalweg.benchmark.driver.TopicSpec;
 import java.io.IOException;
 import java.io.UncheckedIOException;
+import java.io.Writer;
 import java.nio.file.Files;
 import java.nio.file.Path;
 import java.util.ArrayList;
@@ -13,7 +14,6 @@ import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
 import java.util.function.UnaryOperator;
-import java.util.stream.LongStream;
 import java.util.stream.Stream;
 
 /** Measures a whole process that moves a fixed number of records, and then checks that they have arrived. */
@@ -120,10 +120,13 @@ final class ProgramRun {
     }
 
     private String input(long lines, UnaryOperator<String> format) throws IOException {
-        Stream<String> text = LongStream.range(0, lines)
-                .mapToObj(record -> format.apply(new String(payloads.value(record), US_ASCII)));
-        return Files.write(directory.resolve("input"), (Iterable<String>) text::iterator)
-                .toString();
+        Path file = directory.resolve("input");
+        try (Writer out = Files.newBufferedWriter(file)) {
+            for (long record = 0; record < lines; record++) {
+                out.write(format.apply(new String(payloads.value(record), US_ASCII)) + "\n");
+            }
+        }
+        return file.toString();
     }
 
     private Map<Metric, Double> consume(boolean json) throws IOException, InterruptedException {
