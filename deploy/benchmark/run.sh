@@ -59,10 +59,13 @@ if [ "${1:-}" = --micro ]; then
 fi
 
 if [[ " $* " = *" regression "* && " $* " != *" --release"* && " $* " != *" --help "* ]]; then
-  read -r version _ < <(tail -n1 "$home/deploy/compatibility/releases.txt")
+  read -r version commit _ < <(tail -n1 "$home/deploy/compatibility/releases.txt")
   "$home/deploy/compatibility.sh" --prepare "$version"
   release=$("$home/deploy/compatibility.sh" --directory "$version")
-  [ -e "$release/client-sdk/node/target/src/index.js" ] || build_node_client "$release"
+  if [ ! -e "$release/client-sdk/node/target/src/index.js" ]; then
+    git -C "$home" archive "$commit" client-sdk/node proto/src/main/proto | tar -x -C "$release"
+    build_node_client "$release"
+  fi
   set -- "$@" --release "$release"
 fi
 
