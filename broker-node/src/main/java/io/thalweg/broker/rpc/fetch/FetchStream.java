@@ -355,8 +355,11 @@ final class FetchStream implements StreamObserver<FetchCommand> {
         return credit.upTo(throttle.portion(responses.portion(maxBytes)));
     }
 
+    /** Most of the cost is per response, so the last one of a grant overdraws the credit rather than being small. */
     private int filePortion(FileReads reads) {
-        return portion(responses.hasAmpleRoom() ? reads.preferredBytes(MESSAGE_BYTES) : MESSAGE_BYTES);
+        return responses.hasAmpleRoom()
+                ? credit.roundedUpTo(throttle.portion(responses.portion(reads.preferredBytes(MESSAGE_BYTES))))
+                : portion(MESSAGE_BYTES);
     }
 
     private void push(FetchSubscription subscription) {

@@ -22,7 +22,9 @@ final class FileReads {
     private final FetchParts parts;
     private int nextSkip;
     private int toSkip;
-    private int lastBytes;
+
+    /** The largest response since the last failure. */
+    private int largestBytes;
 
     FileReads(FetchParts parts) {
         this.parts = parts;
@@ -33,7 +35,7 @@ final class FileReads {
      * while the reads succeed. The first one stays small, so that it arrives early, and is cheap if it fails.
      */
     int preferredBytes(int minBytes) {
-        return (int) Math.max(minBytes, Math.min(MAX_BYTES, 4L * lastBytes));
+        return (int) Math.max(minBytes, Math.min(MAX_BYTES, 4L * largestBytes));
     }
 
     /** Returns the next batches, or null if they must be read into memory. */
@@ -47,7 +49,8 @@ final class FileReads {
                 .openFiles(from.partition(), from.offset(), from.positionEpoch(), maxBytes, from.mode());
         toSkip = files == null ? nextSkip : 0;
         nextSkip = files == null ? Math.min(MAX_SKIPPED, nextSkip + 1) : 0;
-        lastBytes = files == null ? 0 : files.batches().bytes();
+        largestBytes =
+                files == null ? 0 : Math.max(largestBytes, files.batches().bytes());
         return files;
     }
 

@@ -33,6 +33,17 @@ final class ByteCreditTest {
     }
 
     @Test
+    void shouldRoundARemainderUpToAQuarterOfTheWindow() {
+        credit.grant(400);
+        assertThat(credit.roundedUpTo(1_000)).isEqualTo(400);
+
+        credit.spend(399);
+
+        assertThat(credit.roundedUpTo(1_000)).isEqualTo(100);
+        assertThat(credit.roundedUpTo(50)).isEqualTo(50);
+    }
+
+    @Test
     void shouldOweWhatAWholeBatchTookMore() {
         // given
         credit.grant(10);

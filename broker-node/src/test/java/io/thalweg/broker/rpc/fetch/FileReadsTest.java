@@ -20,9 +20,12 @@ final class FileReadsTest {
     void shouldPreferLargerResponsesOnlyWhileReadsSucceed() {
         int small = 512 << 10;
         ClassLoader loader = getClass().getClassLoader();
-        var files = (BatchFiles)
-                Proxy.newProxyInstance(loader, new Class<?>[] {BatchFiles.class}, (proxy, method, arguments) -> small);
-        var found = new ArrayDeque<>(List.of(new CommittedFiles(files, new CommittedBatches(List.of(), 1, 1, 0, 1))));
+        var found = new ArrayDeque<CommittedFiles>();
+        for (int bytes : List.of(small, 100)) {
+            var files = (BatchFiles) Proxy.newProxyInstance(
+                    loader, new Class<?>[] {BatchFiles.class}, (proxy, method, arguments) -> bytes);
+            found.add(new CommittedFiles(files, new CommittedBatches(List.of(), 1, 1, 0, 1)));
+        }
         var partitions = (PartitionAccess) Proxy.newProxyInstance(
                 loader, new Class<?>[] {PartitionAccess.class}, (proxy, method, arguments) -> found.poll());
         var reads = new FileReads(new FetchParts(null, partitions, null, null, null, null, null, null));
@@ -30,6 +33,8 @@ final class FileReadsTest {
 
         assertThat(reads.preferredBytes(small)).isEqualTo(small);
         assertThat(reads.open(subscription, small)).isNotNull();
+        assertThat(reads.preferredBytes(small)).isEqualTo(FileReads.MAX_BYTES);
+        assertThat(reads.open(subscription, 100)).isNotNull();
         assertThat(reads.preferredBytes(small)).isEqualTo(FileReads.MAX_BYTES);
         assertThat(reads.open(subscription, small)).isNull();
         assertThat(reads.preferredBytes(small)).isEqualTo(small);
