@@ -2,11 +2,15 @@ package io.thalweg.client;
 
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
+import static org.awaitility.Awaitility.await;
 
 import io.thalweg.client.api.FatalException;
+import io.thalweg.client.api.Position;
+import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.observe.ClientState;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.client.fake.FakeCluster;
+import io.thalweg.proto.v1.ErrorReason;
 import java.time.Duration;
 import java.util.List;
 import java.util.concurrent.BlockingQueue;
@@ -67,6 +71,29 @@ final class StartTest {
             assertThat(states.take()).isEqualTo(ClientState.DISCONNECTED);
         }
         assertThat(states.take()).isEqualTo(ClientState.CLOSED);
+    }
+
+    @Test
+    void shouldConnectAConsumerWhileItLooksUpItsPosition() {
+        var partition = new TopicPartition("orders", 0);
+        var broker = cluster.broker(1);
+        broker.refuseLookups(Integer.MAX_VALUE, ErrorReason.ERROR_REASON_OVERLOADED);
+        try (var client = builder().connect()) {
+            client.producer(Serdes.string(), Serdes.string())
+                    .build()
+                    .send("orders", "k", "v")
+                    .join();
+            var consumer = client.consumer(Serdes.string(), Serdes.string()).build();
+            consumer.assign(List.of(partition));
+            consumer.seek(partition, Position.earliest());
+
+            assertThat(consumer.poll(Duration.ZERO)).isEmpty();
+            await().atMost(Duration.ofSeconds(20)).until(() -> broker.fetchStreams() > 0);
+            assertThat(broker.opens()).isEmpty();
+
+            broker.refuseLookups(0, ErrorReason.ERROR_REASON_OVERLOADED);
+            assertThat(consumer.poll(LONG)).hasSize(1);
+        }
     }
 
     @Test

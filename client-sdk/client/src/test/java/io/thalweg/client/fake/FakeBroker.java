@@ -36,6 +36,7 @@ public final class FakeBroker {
     }
 
     private final AtomicInteger producerStreams = new AtomicInteger();
+    private final AtomicInteger fetchStreams = new AtomicInteger();
     private final FakeCluster cluster;
     private volatile MemberStall lastStall = MemberStall.getDefaultInstance();
     private final int id;
@@ -184,6 +185,14 @@ public final class FakeBroker {
     /** How many streams of appends were opened here. */
     public int producerStreams() {
         return producerStreams.get();
+    }
+
+    void fetchStreamOpened() {
+        fetchStreams.incrementAndGet();
+    }
+
+    public int fetchStreams() {
+        return fetchStreams.get();
     }
 
     void opened(StreamObserver<?> stream) {

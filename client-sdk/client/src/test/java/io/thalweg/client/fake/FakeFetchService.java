@@ -49,6 +49,7 @@ final class FakeFetchService extends FetchServiceGrpc.FetchServiceImplBase {
     public StreamObserver<FetchCommand> fetchStream(StreamObserver<FetchEvent> client) {
         var out = new SharedStream<>(client);
         broker.opened(out);
+        broker.fetchStreamOpened();
         return new Session(out);
     }
 

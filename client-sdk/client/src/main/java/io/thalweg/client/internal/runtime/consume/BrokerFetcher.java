@@ -55,8 +55,8 @@ final class BrokerFetcher {
         return buffered > 0;
     }
 
-    /** Opens a partition; returns its subscription. */
-    int open(PartitionFetch fetch, OpenOffset at, ReplicaChoice replica) {
+    /** Opens the stream, unless it is open. */
+    FetchStream connect() {
         Connection now = connection;
         if (now == null) {
             network.connectNow(broker);
@@ -64,9 +64,15 @@ final class BrokerFetcher {
             connection = now;
             granted = 0;
         }
+        return now.stream;
+    }
+
+    /** Opens a partition; returns its subscription. */
+    int open(PartitionFetch fetch, OpenOffset at, ReplicaChoice replica) {
+        FetchStream stream = connect();
         int subscription = nextSubscription++;
         subscriptions.put(subscription, fetch);
-        now.stream.open(new OpenCommand(
+        stream.open(new OpenCommand(
                 subscription,
                 at.topicId(),
                 at.partition(),

@@ -12,6 +12,7 @@ import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.internal.batching.CodecProbe;
 import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.routing.ClusterView;
+import io.thalweg.client.internal.routing.PartitionRoute;
 import io.thalweg.client.internal.routing.TopicRoute;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
 import io.thalweg.client.internal.runtime.cluster.Loop;
@@ -33,8 +34,8 @@ import org.jspecify.annotations.Nullable;
  */
 final class FetchSession {
     private static final long SMALLEST_WINDOW = 64 << 10;
-    /** How long a stream without partitions stays open after a seek, while the new position is looked up. */
-    private static final long SEEK_GRACE_MILLIS = 5_000;
+    /** How long a stream without partitions stays open while a position is looked up. */
+    private static final long LOOKUP_GRACE_MILLIS = 5_000;
 
     private final ClientCore core;
     private final FetchSettings settings;
@@ -178,8 +179,21 @@ final class FetchSession {
         } finally {
             seeking = false;
         }
+        releaseLater();
+    }
+
+    /** Connects to the leader during the lookup of a position, so that the first records need not wait for that. */
+    private void connectEarly(TopicPartition partition) {
+        PartitionRoute route = view().route(partition);
+        if (route != null && route.address() != null) {
+            fetcher(route.address()).connect();
+            releaseLater();
+        }
+    }
+
+    private void releaseLater() {
         if (!releaseScheduled) {
-            releaseScheduled = core.loop().after(SEEK_GRACE_MILLIS, () -> {
+            releaseScheduled = core.loop().after(LOOKUP_GRACE_MILLIS, () -> {
                 releaseScheduled = false;
                 List.copyOf(fetchers.values()).forEach(this::release);
             });
@@ -246,12 +260,14 @@ final class FetchSession {
     }
 
     CompletableFuture<ListedOffset> locate(TopicPartition partition, UUID topicId, Position position) {
+        connectEarly(partition);
         return core.onLeader(
                 partition, leader -> core.network().reads().locate(leader, topicId, partition, position, isolation));
     }
 
     /** The group's offset, or null if it has none or there is no group. */
     CompletableFuture<@Nullable CommittedOffset> committed(TopicPartition partition, UUID topicId) {
+        connectEarly(partition);
         return group == null ? CompletableFuture.completedFuture(null) : group.committed(partition, topicId);
     }
 
