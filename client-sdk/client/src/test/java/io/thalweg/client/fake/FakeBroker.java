@@ -349,8 +349,8 @@ public final class FakeBroker {
                 throw new Refused(ErrorReason.ERROR_REASON_RECORD_TOO_LARGE, batch.length + " bytes");
             }
             long base = (batch[2] & FakePartition.TRANSACTIONAL_BIT) == 0
-                    ? partition.append(batch)
-                    : cluster.transactions().append(topic.name(), partition, batch);
+                    ? partition.append(batch, request.getPartitionCount())
+                    : cluster.transactions().append(topic.name(), partition, batch, request.getPartitionCount());
             answer.setBaseOffset(base).setLeaderEpoch(partition.leaderEpoch());
             appends.incrementAndGet();
         } catch (Refused e) {

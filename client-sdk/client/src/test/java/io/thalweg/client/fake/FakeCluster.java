@@ -83,6 +83,11 @@ public final class FakeCluster implements AutoCloseable {
         changed();
     }
 
+    /** Adds partitions. Clients learn of them with the next change. */
+    public synchronized void growSilently(String topic, int partitions) {
+        Objects.requireNonNull(topics.get(topic)).grow(partitions, brokers.size());
+    }
+
     /** Replaces all settings of the topic. */
     public void configure(String topic, Map<String, String> config) {
         synchronized (this) {

@@ -45,6 +45,7 @@ public final class FakePartition {
     private int leader;
     private boolean damagedFile;
     private int kafkaCodec;
+    private int fencedCount;
     private long leaderEpoch = 1;
 
     private static final class ProducerState {
@@ -127,20 +128,25 @@ public final class FakePartition {
 
     /** Appends and returns the base offset. */
     long append(byte[] batch) throws Refused {
-        long base = store(batch);
+        return append(batch, 0);
+    }
+
+    /** As {@link #append(byte[])}, for a batch whose keys were placed by this partition count. */
+    long append(byte[] batch, int partitionCount) throws Refused {
+        long base = store(batch, partitionCount);
         tellWatchers();
         return base;
     }
 
     /** Verifies a transactional batch, and stores it as the plain batch that a reader gets. */
-    long appendTransactional(byte[] batch) throws Refused {
+    long appendTransactional(byte[] batch, int partitionCount) throws Refused {
         ByteBuffer header = ByteBuffer.wrap(batch);
         if (header.getInt(32) != checksum(batch)) {
             throw new Refused(ErrorReason.ERROR_REASON_CORRUPT_BATCH, "wrong checksum");
         }
         header.put(2, (byte) (batch[2] & ~TRANSACTIONAL_BIT)).putLong(80, 0);
         header.putInt(32, checksum(batch));
-        return append(batch);
+        return append(batch, partitionCount);
     }
 
     private int checksum(byte[] batch) {
@@ -179,7 +185,8 @@ public final class FakePartition {
         return batches.get(batches.size() - 1)[2] & 0x07;
     }
 
-    private synchronized long store(byte[] batch) throws Refused {
+    private synchronized long store(byte[] batch, int partitionCount) throws Refused {
+        boolean stale = partitionCount > 0 && partitionCount < fencedCount;
         FetchedBatch read = FetchedBatch.at(batch, 0, batch.length, partition);
         try {
             read.records(seed, partition);
@@ -187,11 +194,12 @@ public final class FakePartition {
             throw new Refused(ErrorReason.ERROR_REASON_CORRUPT_BATCH, String.valueOf(e.getMessage()));
         }
         if (read.producerId() >= 0) {
-            Long known = check(read, ByteBuffer.wrap(batch).getInt(68));
+            Long known = check(read, ByteBuffer.wrap(batch).getInt(68), stale);
             if (known != null) {
                 return known;
             }
         }
+        rejectIf(stale);
         ByteBuffer header = ByteBuffer.wrap(batch);
         header.putLong(8, logEnd).putLong(16, leaderEpoch).putLong(24, 1_700_000_000_000L + logEnd);
         long base = logEnd;
@@ -200,7 +208,7 @@ public final class FakePartition {
         return base;
     }
 
-    private @Nullable Long check(FetchedBatch batch, int epoch) throws Refused {
+    private @Nullable Long check(FetchedBatch batch, int epoch, boolean stale) throws Refused {
         ProducerState state = producers.computeIfAbsent(batch.producerId() + "/" + epoch, id -> new ProducerState());
         Long known = state.offsets.get(batch.baseSequence());
         if (known != null) {
@@ -211,12 +219,28 @@ public final class FakePartition {
                     ErrorReason.ERROR_REASON_OUT_OF_ORDER_SEQUENCE,
                     "expected " + state.nextSequence + ", got " + batch.baseSequence());
         }
+        rejectIf(stale);
         state.nextSequence += batch.recordCount();
         state.offsets.put(batch.baseSequence(), logEnd);
         if (state.offsets.size() > REMEMBERED_BATCHES) {
             state.offsets.remove(state.offsets.keySet().iterator().next());
         }
         return null;
+    }
+
+    private static void rejectIf(boolean stale) throws Refused {
+        if (stale) {
+            throw new Refused(ErrorReason.ERROR_REASON_PARTITIONS_CHANGED, "the topic has grown");
+        }
+    }
+
+    /** Rejects new batches whose keys were placed by a lower partition count. */
+    public synchronized void fence(int partitionCount) {
+        fencedCount = partitionCount;
+    }
+
+    public synchronized List<String> values() {
+        return batches.stream().flatMap(batch -> valuesOf(batch).stream()).toList();
     }
 
     /** From here on, only a read that the broker verifies gets intact batches. */

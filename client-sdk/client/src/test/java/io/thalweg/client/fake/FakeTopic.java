@@ -5,25 +5,30 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.proto.v1.PartitionInfo;
 import io.thalweg.proto.v1.TopicInfo;
 import java.nio.ByteBuffer;
-import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
 import java.util.UUID;
+import java.util.concurrent.CopyOnWriteArrayList;
+import java.util.stream.IntStream;
 
 /** A topic of the fake cluster. */
 final class FakeTopic {
     private final String name;
     private final UUID id;
     private volatile Map<String, String> config;
-    private final List<FakePartition> partitions = new ArrayList<>();
+    private final List<FakePartition> partitions = new CopyOnWriteArrayList<>();
 
     FakeTopic(String name, UUID id, int partitions, int brokers, Map<String, String> config) {
         this.name = name;
         this.id = id;
         this.config = config;
-        for (int i = 0; i < partitions; i++) {
-            this.partitions.add(new FakePartition(new TopicPartition(name, i), id, i % brokers + 1));
-        }
+        grow(partitions, brokers);
+    }
+
+    void grow(int count, int brokers) {
+        partitions.addAll(IntStream.range(partitions.size(), count)
+                .mapToObj(i -> new FakePartition(new TopicPartition(name, i), id, i % brokers + 1))
+                .toList());
     }
 
     String name() {

@@ -200,14 +200,14 @@ public final class FakeTransactions {
     }
 
     /** Stores a transactional batch, and returns its base offset. */
-    synchronized long append(String topic, FakePartition partition, byte[] batch) throws Refused {
+    synchronized long append(String topic, FakePartition partition, byte[] batch, int partitionCount) throws Refused {
         ByteBuffer header = ByteBuffer.wrap(batch);
         Owner owner = requireCurrent(TransactionRef.newBuilder()
                 .setProducerId(header.getLong(60))
                 .setProducerEpoch(header.getInt(68))
                 .setNumber(header.getLong(80))
                 .build());
-        long base = partition.appendTransactional(batch);
+        long base = partition.appendTransactional(batch, partitionCount);
         owner.batches.put(
                 partition.name() + "@" + base,
                 partition.valuesOf(batch).stream()

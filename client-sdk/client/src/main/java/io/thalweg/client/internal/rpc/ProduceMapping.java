@@ -18,6 +18,8 @@ final class ProduceMapping {
                 .setPartition(command.partition())
                 .setAcks(toWire(command.acks()))
                 .setTimeoutMillis(command.timeoutMillis())
+                .setPartitionCount(command.partitionCount())
+                .setHasKeys(command.hasKeys())
                 .setBatch(UnsafeByteOperations.unsafeWrap(
                         command.batch().bytes(), 0, command.batch().length()))
                 .build();

@@ -13,6 +13,15 @@ import java.util.UUID;
  * @param acks what to wait for
  * @param timeoutMillis the broker answers within this time
  * @param batch the bytes
+ * @param partitionCount the count by which keys were placed, or 0 if no record was placed by its key
+ * @param hasKeys whether any record has a key
  */
 public record ProduceCommand(
-        long correlationId, UUID topicId, int partition, Acks acks, int timeoutMillis, SealedBatch batch) {}
+        long correlationId,
+        UUID topicId,
+        int partition,
+        Acks acks,
+        int timeoutMillis,
+        SealedBatch batch,
+        int partitionCount,
+        boolean hasKeys) {}

@@ -138,13 +138,14 @@ final class DeliveryErrors {
                 null);
     }
 
-    /** For records whose time is over before any broker has described their topic. */
-    static ThalwegException topicUnknown(String topic, Duration deliveryTimeout) {
+    /** For records whose time is over before they have a partition. */
+    static ThalwegException notPlaced(TopicQueue queue, Duration deliveryTimeout) {
+        String topic = queue.topic();
+        String cause = queue.isHeld()
+                ? "topic " + topic + " has grown, and earlier records were not acknowledged"
+                : "no metadata received for topic " + topic;
         return ThalwegException.of(
-                ErrorReason.DELIVERY_EXPIRED,
-                "no metadata received for topic " + topic + " within " + deliveryTimeout,
-                Map.of("topic", topic),
-                null);
+                ErrorReason.DELIVERY_EXPIRED, cause + " within " + deliveryTimeout, Map.of("topic", topic), null);
     }
 
     /** For records that are left when the producer closes. */

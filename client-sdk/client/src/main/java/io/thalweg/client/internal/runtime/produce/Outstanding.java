@@ -186,6 +186,22 @@ final class Outstanding {
         return takeAll();
     }
 
+    /**
+     * As {@link #recall}, if the leader has rejected the first batch as misplaced. It does so only for the sequence
+     * that it expects next, so no attempt of that batch or of a later one is stored.
+     */
+    List<ProducerBatch> recallMisplaced() {
+        if (batches.isEmpty() || !batches.element().isMisplaced() || awaitsAnswers()) {
+            return List.of();
+        }
+        long first = batches.element().stamp().baseSequence();
+        nextSequence = resealFrom == NO_RESEAL ? first : Math.min(first, resealFrom);
+        List<ProducerBatch> all = takeAll();
+        resealFrom = NO_RESEAL;
+        ended();
+        return all;
+    }
+
     /** Takes all batches out. */
     List<ProducerBatch> takeAll() {
         List<ProducerBatch> all = snapshot();

@@ -43,7 +43,6 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
     private static final Logger LOG = LoggerFactory.getLogger(PartitionSender.class);
 
     private final SendLoop loop;
-    private final PartitionQueue queue;
     private final TopicPartition partition;
     private final UUID topicId;
     private final Outstanding outstanding;
@@ -51,6 +50,11 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
     private final SequenceRecovery recovery;
     private final DeliveryDeadline deadline;
     private final ProducerMeters.OfTopic meters;
+    private PartitionQueue queue;
+    /** The number of partitions by which the keys of all batches were placed. */
+    private int partitionCount;
+    /** Set from the growth of the topic until no batch depends on the former count. */
+    private @Nullable Repartitioning repartitioning;
     /** Where the last batch went. */
     private @Nullable BrokerConnection connection;
     /** The broker that has too many partial batches in flight to get one of this partition now. */
@@ -125,12 +129,48 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
         pump();
     }
 
+    /** The topic has grown, and the queue is closed. Sends what is left, and returns what the leader rejects. */
+    void drainFor(Repartitioning growth) {
+        repartitioning = growth;
+        flush();
+    }
+
+    /** Continues the sequence with the queue for this partition count. No batch that is left was placed by key. */
+    void continueWith(PartitionQueue next, int count) {
+        if (!next.equals(queue)) {
+            next.putBack(takeWaiting());
+            queue = next;
+        }
+        partitionCount = count;
+    }
+
+    private void returnMisplaced(Repartitioning growth) {
+        List<ProducerBatch> unstored = new ArrayList<>(recovery.recallMisplaced());
+        if (!unstored.isEmpty()) {
+            unstored.addAll(takeWaiting());
+            growth.takeBack(unstored);
+        }
+    }
+
+    private void reportIfDrained() {
+        Repartitioning growth = repartitioning;
+        if (growth != null
+                && outstanding.snapshot().stream().noneMatch(ProducerBatch::isPlacedByKey)
+                && queue.snapshot().stream().noneMatch(ProducerBatch::isPlacedByKey)) {
+            repartitioning = null;
+            growth.drained();
+        }
+    }
+
     /** Sends whatever may be sent now. Called whenever something changed. */
     @Override
     public void pump() {
         BrokerConnection limitedBefore = limitedBy;
         limitedBy = null;
         try {
+            if (repartitioning != null) {
+                returnMisplaced(repartitioning);
+            }
             sendWhatMayGo();
         } catch (RuntimeException | Error e) {
             LOG.error("records for {} cannot be sent; this is a bug", partition, e);
@@ -139,6 +179,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
         if (limitedBefore != null && limitedBefore != limitedBy) {
             limitedBefore.partialBatches().stopWaiting(this);
         }
+        reportIfDrained();
         if (isObstructed()) {
             loop.checks().hurry();
         }
@@ -280,7 +321,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
 
     private void transmit(BrokerConnection leader, ProducerBatch batch) {
         connection = leader;
-        leader.send(this, batch, loop.command(topicId, partition.partition(), batch));
+        leader.send(this, batch, loop.command(topicId, partition.partition(), batch, partitionCount));
     }
 
     /**
@@ -330,6 +371,11 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
 
     private void failed(ProducerBatch batch, BrokerError error) {
         errors.attemptFailed(error);
+        if (error.reason() == ErrorReason.PARTITIONS_CHANGED) {
+            batch.markMisplaced(); // it is sent again until the metadata has the new count
+            recovery.failed();
+            return;
+        }
         switch (verdict(error)) {
             case GIVE_UP -> fail(batch, DeliveryErrors.failure(batch.maybeStored(), error.toException()));
             case SEQUENCE -> recovery.refusedSequence(batch, connection);
@@ -395,6 +441,7 @@ final class PartitionSender implements PartialBatchLimiter.Sender {
         List<ProducerBatch> waiting = takeWaiting();
         failInFlight(cause);
         waiting.forEach(batch -> loop.fail(batch, cause));
+        reportIfDrained();
     }
 
     private List<ProducerBatch> takeWaiting() {

@@ -2,7 +2,9 @@ package io.thalweg.client.internal.runtime.produce;
 
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.ProducerRecord;
+import io.thalweg.client.api.producer.ProducerSettings;
 import io.thalweg.client.api.producer.RecordMetadata;
 import io.thalweg.client.internal.batching.BatchEncoder;
 import io.thalweg.client.internal.batching.BatchSeed;
@@ -35,6 +37,9 @@ final class ProducerBatch {
     /** The partition that each record names, or {@link ProducerRecord#ANY_PARTITION}. */
     private int[] named = new int[16];
 
+    /** The settings that came with each record; null unless one came with its own. */
+    private @Nullable ProducerSettings<?, ?> @Nullable [] settings;
+
     private long reservedBytes;
     private long startedNanos;
 
@@ -43,6 +48,9 @@ final class ProducerBatch {
     private long attempt = -1;
     private boolean maybeStored;
     private boolean hasKeyless;
+    private boolean hasKeys;
+    private boolean placedByKey;
+    private boolean misplaced;
     private boolean full;
     private boolean frozen;
     private volatile boolean compressing;
@@ -121,6 +129,16 @@ final class ProducerBatch {
         named[index] = entry.partition();
         encoder.append(record);
         hasKeyless |= record.key() == null;
+        hasKeys |= record.key() != null;
+        placedByKey |= record.key() != null && entry.partition() == ProducerRecord.ANY_PARTITION;
+        if (entry.settings() != null) {
+            if (settings == null || settings.length < named.length) {
+                settings = settings == null
+                        ? new ProducerSettings<?, ?>[named.length]
+                        : Arrays.copyOf(settings, named.length);
+            }
+            settings[index] = entry.settings();
+        }
         futures.add(entry.future());
         awaited += entry.future() instanceof AwaitedFuture ? 1 : 0;
         reservedBytes += record.maxSize();
@@ -128,6 +146,24 @@ final class ProducerBatch {
 
     int count() {
         return encoder.count();
+    }
+
+    boolean hasKeys() {
+        return hasKeys;
+    }
+
+    /** Whether the partition of a record depends on its key and on the partition count. */
+    boolean isPlacedByKey() {
+        return placedByKey;
+    }
+
+    /** The leader rejected the last attempt, because the topic has grown. */
+    void markMisplaced() {
+        misplaced = true;
+    }
+
+    boolean isMisplaced() {
+        return misplaced;
     }
 
     /** The records that still wait for their outcome. */
@@ -178,7 +214,8 @@ final class ProducerBatch {
         List<RawRecord> records = encoder.records();
         List<TopicQueue.Waiting> entries = new ArrayList<>(records.size());
         for (int i = 0; i < records.size(); i++) {
-            entries.add(new TopicQueue.Waiting(records.get(i), named[i], futures.get(i), sentNanos[i]));
+            ProducerSettings<?, ?> own = settings != null && i < settings.length ? settings[i] : null;
+            entries.add(new TopicQueue.Waiting(records.get(i), named[i], futures.get(i), sentNanos[i], own));
         }
         return entries;
     }
@@ -245,6 +282,16 @@ final class ProducerBatch {
         }
     }
 
+    static Codec codecOf(Compression compression) {
+        return switch (compression) {
+            case NONE -> Codec.NONE;
+            case GZIP -> Codec.GZIP;
+            case SNAPPY -> Codec.SNAPPY;
+            case LZ4 -> Codec.LZ4;
+            case ZSTD -> Codec.ZSTD;
+        };
+    }
+
     SealedBatch sealed() {
         SealedBatch bytes = sealed;
         if (bytes == null) {
@@ -260,6 +307,7 @@ final class ProducerBatch {
     /** An answer to this attempt is awaited. */
     void sent(long correlationId) {
         attempt = correlationId;
+        misplaced = false;
     }
 
     /** No answer is awaited any more. */

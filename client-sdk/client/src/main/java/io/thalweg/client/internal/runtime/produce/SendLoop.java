@@ -3,6 +3,7 @@ package io.thalweg.client.internal.runtime.produce;
 import io.thalweg.client.api.BrokerAddress;
 import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.producer.Acks;
 import io.thalweg.client.api.producer.BatchingSettings;
 import io.thalweg.client.api.producer.Compression;
 import io.thalweg.client.api.producer.ProducerSettings;
@@ -296,11 +297,16 @@ final class SendLoop {
             return;
         }
         missingSince.remove(topic.topic());
-        boolean flush = flushedEarly.remove(topic.topic());
+        if (topic.isOutgrownBy(route)) {
+            new Repartitioning(topic, budget, () -> loop.execute(() -> topicChanged(topic)))
+                    .start(sendersOf(topic.topic()));
+        }
+        boolean flush = flushedEarly.remove(topic.topic()) || topic.isHeld();
         List<PartitionQueue> fresh = topic.known(route, this::refuse);
         for (PartitionQueue queue : fresh) {
-            PartitionSender sender = new PartitionSender(this, queue, route.id());
-            senders.put(queue.partition(), sender);
+            PartitionSender sender =
+                    senders.computeIfAbsent(queue.partition(), _ -> new PartitionSender(this, queue, route.id()));
+            sender.continueWith(queue, fresh.size());
             if (flush) {
                 sender.flush();
             } else {
@@ -309,13 +315,17 @@ final class SendLoop {
         }
     }
 
+    private List<PartitionSender> sendersOf(String topic) {
+        return senders.values().stream()
+                .filter(sender -> sender.queue().partition().topic().equals(topic))
+                .toList();
+    }
+
     private List<TopicQueue.Waiting> giveBack(String topic) {
         List<TopicQueue.Waiting> all = new ArrayList<>();
-        for (TopicPartition partition : List.copyOf(senders.keySet())) {
-            PartitionSender sender = partition.topic().equals(topic) ? senders.remove(partition) : null;
-            if (sender != null) {
-                all.addAll(sender.giveBack());
-            }
+        for (PartitionSender sender : sendersOf(topic)) {
+            senders.remove(sender.queue().partition());
+            all.addAll(sender.giveBack());
         }
         if (transaction != null) {
             // The transaction's acknowledged records are gone, so the rest must not go to a new topic of that name.
@@ -349,7 +359,7 @@ final class SendLoop {
             }
         }
         for (TopicQueue.Waiting entry : topic.takeOlderThan(sentBeforeDeadline())) {
-            refuse(entry, DeliveryErrors.topicUnknown(name, settings.delivery().deliveryTimeout()));
+            refuse(entry, DeliveryErrors.notPlaced(topic, settings.delivery().deliveryTimeout()));
         }
     }
 
@@ -374,7 +384,7 @@ final class SendLoop {
     }
 
     Codec codec(String topic) {
-        return codecOf(compression(topic));
+        return ProducerBatch.codecOf(compression(topic));
     }
 
     /** The identity of all batches if the producer is transactional, otherwise null. */
@@ -449,10 +459,12 @@ final class SendLoop {
         core.watch().doubt(maybeStale, () -> loop.execute(whenKnown));
     }
 
-    ProduceCommand command(UUID topicId, int partition, ProducerBatch batch) {
+    ProduceCommand command(UUID topicId, int partition, ProducerBatch batch, int partitionCount) {
         int timeoutMillis = (int) Math.min(Clocks.millisOf(core.settings().requestTimeout()), Integer.MAX_VALUE);
+        int count = batch.isPlacedByKey() ? partitionCount : 0;
+        Acks acks = settings.delivery().acks();
         return new ProduceCommand(
-                nextCorrelation++, topicId, partition, settings.delivery().acks(), timeoutMillis, batch.sealed());
+                nextCorrelation++, topicId, partition, acks, timeoutMillis, batch.sealed(), count, batch.hasKeys());
     }
 
     void succeed(ProducerBatch batch, TopicPartition partition, long baseOffset) {
@@ -477,15 +489,5 @@ final class SendLoop {
         } else {
             callbacks.run(() -> future.completeExceptionally(cause));
         }
-    }
-
-    private static Codec codecOf(Compression compression) {
-        return switch (compression) {
-            case NONE -> Codec.NONE;
-            case GZIP -> Codec.GZIP;
-            case SNAPPY -> Codec.SNAPPY;
-            case LZ4 -> Codec.LZ4;
-            case ZSTD -> Codec.ZSTD;
-        };
     }
 }

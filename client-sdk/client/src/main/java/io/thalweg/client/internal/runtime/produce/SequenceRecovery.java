@@ -171,6 +171,16 @@ final class SequenceRecovery {
         resealing &= !outstanding.isEmpty();
     }
 
+    /** Takes all batches in flight back if the leader has rejected the first as misplaced, else none. */
+    List<ProducerBatch> recallMisplaced() {
+        List<ProducerBatch> unstored = resealing ? List.of() : outstanding.recallMisplaced();
+        if (!unstored.isEmpty()) {
+            succeeded();
+            retryNow();
+        }
+        return unstored;
+    }
+
     /** Takes all batches in flight back if none of them can be stored, else none. */
     List<ProducerBatch> recall() {
         List<ProducerBatch> unstored = outstanding.recall();

@@ -25,7 +25,8 @@ import org.jspecify.annotations.Nullable;
 
 /**
  * The queues of one topic. Records that come before the topic is known wait here, in order, and move to their
- * partitions when it is. Thread-safe; once the topic is known, no lock of the topic is taken.
+ * partitions when it is. So do records during a {@link Repartitioning}. Thread-safe; once the topic is known, no
+ * lock of the topic is taken.
  */
 final class TopicQueue {
     private static final int PARTITIONS_COMPARED = 16;
@@ -39,6 +40,9 @@ final class TopicQueue {
     private List<Waiting> waiting = new ArrayList<>();
     private @Nullable ThalwegException closedFor;
     private volatile PartitionQueue @Nullable [] partitions;
+    /** Belongs to the send loop. */
+    private @Nullable Repartitioning growth;
+
     private volatile @Nullable UUID topicId;
     private final CompressionRatio compressed;
     private final CompressionBacklog backlog = new CompressionBacklog();
@@ -138,7 +142,7 @@ final class TopicQueue {
                 if (e.reason() != ErrorReason.CLOSED || partitions == known) {
                     throw e;
                 }
-                // The queues were those of a topic that is gone; another one may have its name.
+                // The queues were those of a topic that has grown, or that is gone; another one may have its name.
             }
         }
     }
@@ -245,8 +249,8 @@ final class TopicQueue {
     }
 
     /**
-     * The topic is known now, or has changed. Returns the queues that are new. The records that waited and cannot be
-     * placed are handed to {@code refused}.
+     * The topic is known now, or has changed. Returns the queues of all partitions if they are new, else none. The
+     * records that waited and cannot be placed are handed to {@code refused}.
      */
     List<PartitionQueue> known(TopicRoute route, Refusal refused) {
         mostBytes = Math.min(mostRoom, route.maxBatchBytes());
@@ -255,20 +259,14 @@ final class TopicQueue {
         routes = route.partitions();
         List<PartitionQueue> fresh = new ArrayList<>();
         synchronized (lock) {
-            PartitionQueue[] before = partitions;
-            int count = before == null ? 0 : before.length;
-            if (route.partitions().size() <= count || closedFor != null) {
+            if (partitions != null || closedFor != null || (growth != null && !growth.isDrained())) {
                 return fresh;
             }
-            PartitionQueue[] all = new PartitionQueue[route.partitions().size()];
-            for (int i = 0; i < all.length; i++) {
-                if (before != null && i < count) {
-                    all[i] = before[i];
-                } else {
-                    all[i] = new PartitionQueue(new TopicPartition(topic, i), compressed, backlog);
-                    fresh.add(all[i]);
-                }
+            growth = null;
+            for (int i = 0; i < route.partitions().size(); i++) {
+                fresh.add(new PartitionQueue(new TopicPartition(topic, i), compressed, backlog));
             }
+            PartitionQueue[] all = fresh.toArray(PartitionQueue[]::new);
             for (Waiting entry : waiting) {
                 try {
                     if (route.id().equals(entry.maybeStoredIn())) {
@@ -287,10 +285,33 @@ final class TopicQueue {
         return fresh;
     }
 
+    /** Whether the queues are for fewer partitions than the topic has. */
+    boolean isOutgrownBy(TopicRoute route) {
+        PartitionQueue[] known = partitions;
+        return known != null && known.length < route.partitions().size();
+    }
+
+    /** Closes the queues. New records wait until the partitions are drained. */
+    void hold(Repartitioning until) {
+        forget(List::of);
+        growth = until;
+    }
+
+    boolean isHeld() {
+        return growth != null;
+    }
+
+    /** Records that were in a queue wait again, ahead of all others. */
+    void putBack(List<Waiting> entries) {
+        synchronized (lock) {
+            waiting.addAll(0, entries);
+        }
+    }
+
     /** Whether the queues are those of a topic that is gone. */
     boolean isOutdated(ClusterView view) {
         TopicRoute route = view.topic(topic);
-        return partitions != null
+        return (partitions != null || growth != null)
                 && (route == null ? view.isMissing(topic) : !route.id().equals(topicId));
     }
 
@@ -304,6 +325,7 @@ final class TopicQueue {
         synchronized (lock) {
             PartitionQueue[] before = partitions;
             partitions = null;
+            growth = null;
             if (before != null) {
                 List.of(before).forEach(PartitionQueue::close);
             }
