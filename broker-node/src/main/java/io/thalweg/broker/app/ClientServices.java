@@ -31,6 +31,7 @@ import io.thalweg.broker.rpc.local.LocalCalls;
 import io.thalweg.broker.rpc.produce.AppendBudget;
 import io.thalweg.broker.rpc.produce.Batching;
 import io.thalweg.broker.rpc.produce.DueTimeCheck;
+import io.thalweg.broker.rpc.produce.KeyOrderGate;
 import io.thalweg.broker.rpc.produce.ProduceEndpoint;
 import io.thalweg.broker.rpc.produce.ProduceParts;
 import io.thalweg.broker.rpc.produce.ProducerIds;
@@ -164,6 +165,14 @@ final class ClientServices {
                 sources.schemaPool(),
                 readers,
                 authorization.audit());
+        var metadata = new MetadataChanges(sources.membership().proposer(), sources.view(), UUID::randomUUID);
+        var images = new FreshImages(metadata);
+        sources.rewrites()
+                .keepOrderWith(new KeyOrderGate(
+                        sources.view(),
+                        sources.partitions(),
+                        command -> metadata.propose(command, false).thenCompose(_ -> images.next()),
+                        clock.nanos()));
     }
 
     static int consumerSessionMillis(ServerSettings settings) {
@@ -191,13 +200,15 @@ final class ClientServices {
     }
 
     private TopicRules topicRules() {
-        return new TopicRules(planning(topicDefaults()), this::topicGuard, sources.undo());
+        return new TopicRules(
+                planning(topicDefaults()),
+                this::topicGuard,
+                sources.undo(),
+                () -> GrowthGuard.forCaller(view(), sources.membership().channels()));
     }
 
     private TopicRules.Guard topicGuard() {
-        return NodeQueueAdmin.guard(sources, queues)
-                .forCaller(() -> statistics.isAnyDiskFull(view().image()))
-                .andThen(GrowthGuard.forCaller(view(), sources.membership().channels()));
+        return NodeQueueAdmin.guard(sources, queues).forCaller(() -> statistics.isAnyDiskFull(view().image()));
     }
 
     /** Those in the brokers' configuration. */

@@ -203,6 +203,12 @@ public final class KafkaConnection {
         endIfDrained();
     }
 
+    /** Reads no further request, and ends after the responses to the open ones; from any thread. */
+    public void closeWhenAnswered() {
+        pauses.incrementAndGet();
+        transport.execute(this::drain);
+    }
+
     private void endIfDrained() {
         Open first = open.peek();
         if (draining && (first == null || WAITING_APIS.contains(first.api()))) {

@@ -12,6 +12,7 @@ import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.view.LeaseState;
 import io.thalweg.broker.replication.view.PartitionView;
 import io.thalweg.broker.transaction.TransactionError;
+import java.util.function.BooleanSupplier;
 import org.jspecify.annotations.Nullable;
 
 /**
@@ -26,14 +27,16 @@ final class Admission {
     private final ReplicaContext context;
     private final PendingAppends pending;
     private final FollowerSet followers;
+    private final BooleanSupplier established;
 
     /** Null until the first conditional append of this leader epoch. */
     private @Nullable RecentKeys recentKeys;
 
-    Admission(ReplicaContext context, PendingAppends pending, FollowerSet followers) {
+    Admission(ReplicaContext context, PendingAppends pending, FollowerSet followers, BooleanSupplier established) {
         this.context = context;
         this.pending = pending;
         this.followers = followers;
+        this.established = established;
     }
 
     /** Stores the batch, answers, or refuses. */
@@ -77,6 +80,11 @@ final class Admission {
     }
 
     private @Nullable Rejection refusal(ProducerAppend request) {
+        Rejection unlessStored = request.unlessStored();
+        if (unlessStored != null) {
+            // Until the holders have adopted this epoch, an election can bring back an uncommitted copy of the batch.
+            return established.getAsBoolean() ? sure(unlessStored) : new Rejection.Overloaded();
+        }
         long logEnd = context.log().logEnd();
         RecordBatch predecessor = request.predecessor();
         if ((request.expectedLogEnd() != ProducerAppend.ANY_LOG_END && request.expectedLogEnd() != logEnd)

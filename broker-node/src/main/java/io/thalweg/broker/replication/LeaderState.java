@@ -46,7 +46,7 @@ final class LeaderState implements ReplicaState {
         boolean dense = context.denseOffsets();
         this.beginning = new EpochBeginning(context.log().logEnd() + (dense ? 0 : 1), dense);
         this.followers = new FollowerSet(context, beginning);
-        this.admission = new Admission(context, pending, followers);
+        this.admission = new Admission(context, pending, followers, () -> established);
         this.proposals = new HolderProposals(context);
         this.handOff = new HandOff(context, admission::admit);
         this.change = new LeadershipChange(context, followers, proposals, handOff);

@@ -151,6 +151,16 @@ public final class RefusalMapper implements Refusal.Handler<Failure>, Rejection.
     }
 
     @Override
+    public Failure partitionsChanged(Rejection.PartitionsChanged rejection) {
+        return new Failure(
+                ErrorReason.ERROR_REASON_PARTITIONS_CHANGED,
+                "The topic has grown to " + rejection.partitions() + " partitions, and the batch was partitioned by"
+                        + " a former count. Send its records again. If the application chooses partitions itself,"
+                        + " set key.order=none on the topic.",
+                Map.of("partitions", Integer.toString(rejection.partitions())));
+    }
+
+    @Override
     public Failure overloaded(Rejection.Overloaded rejection) {
         return Failure.of(ErrorReason.ERROR_REASON_OVERLOADED, "Too many requests are pending for the partition.");
     }

@@ -182,14 +182,6 @@ final class TopicRisks {
             risks.add("Uploads to the tier stop, so the brokers' disks must hold new records for the whole retention."
                     + " To tier a topic that is not backed up, set " + TierConfig.ENABLE + "=true.");
         }
-        if (after.partitions().size() > before.partitions().size()) {
-            risks.add("New records of a key may go to a different partition than the earlier records of that key.");
-            if (after.config().cleanupPolicy().compacts()) {
-                risks.add("The old value of each moved key stays in its old partition, where no newer record or"
-                        + " tombstone reaches it: compaction and storage.erase.after never remove it. Write a tombstone"
-                        + " to that partition, or copy the records to a new topic instead.");
-            }
-        }
         if (after.config().keyIndex() && !before.config().keyIndex()) {
             risks.add("Lookups wait until the existing records are indexed. From now on, the topic rejects a record"
                     + " that is not in the murmur2 partition of its key. If it has such records, lookups fail.");
@@ -212,6 +204,17 @@ final class TopicRisks {
                         + " fewer than " + least + " in-sync replicas and " + (waiting == 1 ? "rejects" : "reject")
                         + " writes until more replicas have caught up.");
             }
+        }
+        return risks;
+    }
+
+    static List<String> ofUnorderedGrowth(Topic after) {
+        List<String> risks = new ArrayList<>();
+        risks.add("New records of a key may go to a different partition than the earlier records of that key.");
+        if (after.config().cleanupPolicy().compacts()) {
+            risks.add("The old value of each moved key stays in its old partition, where no newer record or"
+                    + " tombstone reaches it: compaction and storage.erase.after never remove it. Write a tombstone"
+                    + " to that partition, or copy the records to a new topic instead.");
         }
         return risks;
     }

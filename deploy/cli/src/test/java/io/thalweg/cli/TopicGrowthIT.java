@@ -37,15 +37,15 @@ final class TopicGrowthIT {
 
     @Test
     void shouldRejectATopicWithKeysUntilTheirOrderIsWaived() {
-        ok("topic create orders --partitions 1");
+        ok("topic create orders --partitions 3");
         writeKeys("orders", "1");
 
         cluster.run("topic alter orders --partitions 4")
-                .ended(4, "has records with keys", "topic copy", "key.order=none");
+                .ended(4, "has records with keys", "such as 6", "topic copy", "key.order=none");
         cluster.run("topic alter orders --partitions 4 --force --yes").ended(4, "has records with keys");
         piped("topics: [{name: orders, partitions: 4}]\n...", "apply -f - --yes")
                 .ended(2, "has records with keys");
-        assertThat(partitions("orders")).isEqualTo(1);
+        assertThat(partitions("orders")).isEqualTo(3);
 
         ok("topic alter orders --partitions 4 --config key.order=none");
         ok("topic alter orders --partitions 5");
@@ -77,43 +77,44 @@ final class TopicGrowthIT {
     @Test
     void shouldNotOverlookARareKeyInALargeLog() {
         String megabytes = ("x".repeat(500_000) + "\n").repeat(70);
-        ok("topic create large --partitions 1");
-        piped(megabytes, "produce large").ended(0);
-        ok("topic alter large --partitions 2 --dry-run");
+        ok("topic create large --partitions 2");
+        piped(megabytes, "produce large --partition 0").ended(0);
+        ok("topic alter large --partitions 3 --dry-run");
 
-        piped(megabytes, "produce large").ended(0);
-        piped("rare=1\n", "produce large --key-separator =").ended(0);
-        piped(megabytes.substring(0, 4 * 500_001), "produce large").ended(0);
+        piped(megabytes, "produce large --partition 0").ended(0);
+        piped("rare=1\n", "produce large --partition 0 --key-separator =").ended(0);
+        piped(megabytes.substring(0, 4 * 500_001), "produce large --partition 0")
+                .ended(0);
 
-        cluster.run("topic alter large --partitions 2").ended(4, "too large to check", "key.order=none");
-        ok("topic alter large --partitions 2 --config key.order=none");
+        cluster.run("topic alter large --partitions 3").ended(4, "too large to check", "key.order=none");
+        ok("topic alter large --partitions 3 --config key.order=none");
     }
 
     @Test
     void shouldCountTrimmedRecordsWhileTheyCanComeBack() {
-        ok("topic create trimmed --partitions 1");
+        ok("topic create trimmed --partitions 2");
         writeKeys("trimmed", "1");
         ok("topic trim trimmed --before latest --yes");
 
-        cluster.run("topic alter trimmed --partitions 2").ended(4, "an undo can bring back");
+        cluster.run("topic alter trimmed --partitions 3").ended(4, "an undo can bring back");
 
         var entry = cluster.client().admin().undo().list().join().entries().stream()
                 .filter(each -> each.description().contains("trimmed"))
                 .findAny()
                 .orElseThrow();
         cluster.client().admin().undo().purge(entry.id()).join();
-        ok("topic alter trimmed --partitions 2");
+        ok("topic alter trimmed --partitions 3");
     }
 
     @Test
     void shouldCountTheKeysOfAnOpenTransaction() {
-        ok("topic create pending --partitions 1");
+        ok("topic create pending --partitions 2");
         try (var producer =
                 cluster.client().producer(Serdes.string(), Serdes.string()).transactional("pending")) {
             producer.inTransaction(transaction -> {
                 transaction.send(ProducerRecord.of("pending", "key", "value")).join();
 
-                cluster.run("topic alter pending --partitions 2").ended(4, "has records with keys");
+                cluster.run("topic alter pending --partitions 3").ended(4, "has records with keys");
                 cluster.run("topic copy pending pending-2 --partitions 2").ended(4, "TOPIC_IN_USE");
             });
         }

@@ -1,7 +1,6 @@
 package io.thalweg.broker.kafka.produce;
 
 import io.thalweg.broker.kafka.KafkaCall;
-import io.thalweg.broker.kafka.KafkaConnection;
 import io.thalweg.broker.kafka.KafkaIds;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.record.KafkaHeader;
@@ -163,8 +162,8 @@ final class ProduceAnswer {
             this.sequence = sequence;
         }
 
-        KafkaConnection connection() {
-            return call.connection();
+        KafkaCall call() {
+            return call;
         }
 
         /**

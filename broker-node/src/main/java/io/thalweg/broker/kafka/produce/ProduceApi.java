@@ -1,14 +1,18 @@
 package io.thalweg.broker.kafka.produce;
 
+import io.thalweg.broker.kafka.ClientSoftware;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaParts;
 import io.thalweg.broker.producer.ProducerTable;
+import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.produce.AppendBudget;
 import io.thalweg.broker.rpc.produce.Appender;
 import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.runtime.access.KeyClaim;
 import io.thalweg.broker.security.quota.Direction;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
@@ -17,6 +21,7 @@ import thalweg.shaded.kafka.common.message.ProduceRequestData;
 import thalweg.shaded.kafka.common.message.ProduceRequestData.PartitionProduceData;
 import thalweg.shaded.kafka.common.message.ProduceRequestData.TopicProduceData;
 import thalweg.shaded.kafka.common.message.ProduceResponseData;
+import thalweg.shaded.kafka.common.protocol.Errors;
 import thalweg.shaded.kafka.common.record.internal.MemoryRecords;
 
 /**
@@ -31,11 +36,13 @@ final class ProduceApi {
     private final OpenAppends openAppends = new OpenAppends();
 
     private final StableLeaders leaders;
+    private final GrowthNotices notices;
 
     ProduceApi(KafkaParts parts) {
         this.parts = parts;
         this.invalidRecords = new InvalidRecords(parts.nanos());
         this.appender = Appender.of(parts.data().produce(), parts.wallMillis(), parts.nanos());
+        this.notices = new GrowthNotices(parts);
         this.leaders = new StableLeaders(parts.view()::image);
         parts.timer().scheduleWithFixedDelay(leaders::sample, 0, StableLeaders.SAMPLE_SECONDS, TimeUnit.SECONDS);
     }
@@ -112,11 +119,23 @@ final class ProduceApi {
 
     /** Returns whether the partition is at its limit. Runs {@code completed} on any thread. */
     boolean append(AppendRequest append, ProduceAnswer.Slot slot, Runnable completed) {
+        KafkaCall call = slot.call();
+        if (notices.onBatch(call, append.partition().topic())) {
+            completed.run();
+            slot.refuse(Errors.LEADER_NOT_AVAILABLE, "The topic has more partitions; reload its metadata.");
+            return false;
+        }
         if (slot.tryResume(leaders, append.partition())) {
             ProducerTable.allowAnySequence(append.batch());
         }
         boolean atLimit = openAppends.open(append);
-        appender.append(append, slot.connection(), outcome -> {
+        var claim = new KeyClaim(
+                KeyClaim.UNSTATED, false, ClientSoftware.of(call.connection()).usualHash(call.clientId()));
+        appender.append(append.with(claim), call.connection(), outcome -> {
+            Failure failure = outcome.failure();
+            if (failure != null && failure.reason() == ErrorReason.ERROR_REASON_PARTITIONS_CHANGED) {
+                notices.onStale(call, append.partition().topic());
+            }
             openAppends.close(append);
             completed.run();
             slot.answer(append.partition(), outcome);

@@ -15,6 +15,7 @@ import org.jspecify.annotations.Nullable;
  * @param predecessor the append is refused unless the log ends with this batch; null for no condition. The log end
  *     alone does not tell it from another batch with as many records, such as a new leader's EpochStart
  * @param keys for an indexed topic; null if they are unknown. A failed condition is a {@link Rejection.LogEndMismatch}
+ * @param unlessStored the outcome, unless the batch is the retry of a stored one; null to append it
  */
 public record ProducerAppend(
         long token,
@@ -23,9 +24,22 @@ public record ProducerAppend(
         long expectedLogEnd,
         long deadlineMillis,
         @Nullable RecordBatch predecessor,
-        @Nullable BatchKeys keys) {
+        @Nullable BatchKeys keys,
+        @Nullable Rejection unlessStored) {
     /** No condition on the log end. */
     public static final long ANY_LOG_END = -1;
+
+    /** For a partition that accepts the keys of the batch. */
+    public ProducerAppend(
+            long token,
+            RecordBatch batch,
+            Acks acks,
+            long expectedLogEnd,
+            long deadlineMillis,
+            @Nullable RecordBatch predecessor,
+            @Nullable BatchKeys keys) {
+        this(token, batch, acks, expectedLogEnd, deadlineMillis, predecessor, keys, null);
+    }
 
     /** For a topic without a key index. */
     public ProducerAppend(

@@ -30,6 +30,8 @@ public sealed interface Rejection {
 
         R logEndMismatch(LogEndMismatch rejection);
 
+        R partitionsChanged(PartitionsChanged rejection);
+
         R overloaded(Overloaded rejection);
 
         R leaseExpired(LeaseExpired rejection);
@@ -133,6 +135,19 @@ public sealed interface Rejection {
         @Override
         public <R> R dispatch(Handler<R> handler) {
             return handler.logEndMismatch(this);
+        }
+    }
+
+    /** The keys of the batch were placed by a former partition count. */
+    record PartitionsChanged(int partitions) implements Rejection {
+        @Override
+        public boolean definite() {
+            return true;
+        }
+
+        @Override
+        public <R> R dispatch(Handler<R> handler) {
+            return handler.partitionsChanged(this);
         }
     }
 

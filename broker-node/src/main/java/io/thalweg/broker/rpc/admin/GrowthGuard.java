@@ -6,19 +6,22 @@ import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.rpc.peer.PeerSettings;
+import io.thalweg.metadata.command.GrowthTerms;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Broker;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.FeatureLevel;
+import io.thalweg.metadata.model.KeyMark;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicNames;
+import io.thalweg.metadata.planning.AlterationPlan;
+import io.thalweg.metadata.planning.AlterationPlanner;
 import io.thalweg.proto.v1.DescribePartitionsRequest;
 import io.thalweg.proto.v1.DescribePartitionsResponse;
-import io.thalweg.proto.v1.DescribeTopicResponse;
 import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.KeySample;
 import io.thalweg.proto.v1.PartitionPositions;
@@ -30,29 +33,28 @@ import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.Executor;
 import java.util.concurrent.TimeUnit;
-import java.util.function.Supplier;
 import java.util.stream.IntStream;
 import org.jspecify.annotations.Nullable;
 
 /**
- * Rejects more partitions for a topic whose keys would move away from their records. The first matching row decides:
+ * Decides how a topic gets more partitions. The first matching row applies:
  *
  * <table>
  *   <caption>The rules</caption>
- *   <tr><td>a restore or a mirror, which must follow its source<td>accepted
- *   <tr><td>{@code key.order=none}, or force while the feature level lacks that setting<td>accepted
- *   <tr><td>a {@link KeySampler} finds a key, or any record of a compacted topic<td>rejected
- *   <tr><td>the sampler cannot read all records<td>rejected
- *   <tr><td>an undo can show records that no sample sees<td>rejected
- *   <tr><td>a partition has no sample after several attempts<td>rejected
- *   <tr><td>otherwise<td>accepted
+ *   <tr><td>copied splits, or a topic that is marked as keyless<td>accepted
+ *   <tr><td>{@code key.order=none} without an index, or force while the level lacks that setting<td>no order
+ *   <tr><td>a restore or a mirror, which must follow its source<td>no order
+ *   <tr><td>marked as keyed, and a split is possible<td>a split
+ *   <tr><td>a {@link KeySampler} reads all records and finds no key, and no undo can show others<td>accepted
+ *   <tr><td>a split is possible: a multiple of the count, unless compacted without an index<td>a split
+ *   <tr><td>otherwise<td>rejected
  * </table>
  *
  * @param pause delays the next attempt
  * @param clientId that of the caller
  */
 public record GrowthGuard(ImageView view, LeaderAsker leaders, Executor pause, String clientId)
-        implements TopicRules.Guard {
+        implements TopicRules.Growth {
 
     /** Every release sends these. The guard prevents a mistake; it is no permission, so they need no proof. */
     private static final Set<String> COPYING_CLIENTS = Set.of("thalweg-cli-mirror", "thalweg-cli-restore");
@@ -69,26 +71,42 @@ public record GrowthGuard(ImageView view, LeaderAsker leaders, Executor pause, S
     }
 
     @Override
-    public CompletableFuture<List<String>> check(
-            Topic before,
-            @Nullable Topic after,
-            boolean force,
-            Supplier<CompletableFuture<DescribeTopicResponse>> sizes) {
-        if (after == null
-                || after.partitions().size() == before.partitions().size()
-                || COPYING_CLIENTS.contains(clientId)
+    public CompletableFuture<GrowthTerms> terms(AlterationPlan.Planned plan, boolean force) {
+        Topic before = plan.before();
+        Topic after = plan.after();
+        GrowthTerms planned = plan.command().growth();
+        KeyMark mark = before.growth().mark();
+        if (plan.command().added().isEmpty() || planned.kind() == GrowthTerms.Kind.COPIED || mark == KeyMark.KEYLESS) {
+            return CompletableFuture.completedFuture(planned);
+        }
+        if (COPYING_CLIENTS.contains(clientId)
                 || TopicNames.isMirrorState(before.name())
-                || !after.config().keyOrder()
+                || (!after.config().keyOrder() && !after.config().keyIndex())
                 || (force && !hasSetting())) {
-            return CompletableFuture.completedFuture(List.of());
+            return CompletableFuture.completedFuture(GrowthTerms.PLAIN);
+        }
+        boolean splits = canSplit(after)
+                && after.partitions().size() % before.partitions().size() == 0;
+        if (splits && mark == KeyMark.KEYED) {
+            return CompletableFuture.completedFuture(GrowthTerms.FENCED);
         }
         Map<Integer, KeySample> samples = new ConcurrentHashMap<>();
         return sample(before, samples, ATTEMPTS).thenCompose(_ -> {
             String objection = objection(before, after, samples);
-            return objection == null
-                    ? CompletableFuture.completedFuture(List.of())
-                    : CompletableFuture.failedFuture(rejection(after, objection));
+            if (objection == null) {
+                return CompletableFuture.completedFuture(mark == KeyMark.KEYED ? GrowthTerms.PLAIN : planned);
+            }
+            return splits
+                    ? CompletableFuture.completedFuture(GrowthTerms.FENCED)
+                    : CompletableFuture.failedFuture(rejection(before, after, objection));
         });
+    }
+
+    /** Whether a multiple of the count keeps the order of keys. No other place accepts a split. */
+    private boolean canSplit(Topic after) {
+        return hasSetting()
+                && !after.config().keyIndex()
+                && !after.config().cleanupPolicy().compacts();
     }
 
     private boolean hasSetting() {
@@ -172,12 +190,24 @@ public record GrowthGuard(ImageView view, LeaderAsker leaders, Executor pause, S
                         + " when that partition is readable" + (hasSetting() ? "." : ", and its broker is upgraded.");
     }
 
-    private RejectedException rejection(Topic after, String objection) {
+    private String safeCounts(Topic before, Topic after) {
+        if (canSplit(after)) {
+            return " "
+                    + AlterationPlanner.nearestCounts(
+                            before.partitions().size(), after.partitions().size());
+        }
+        return hasSetting() && !after.config().keyIndex()
+                ? " With " + TopicConfig.KEY_INDEX + "=true, it can grow to a multiple of its partitions."
+                : "";
+    }
+
+    private RejectedException rejection(Topic before, Topic after, String objection) {
         String waiver = hasSetting()
                 ? "set " + TopicConfig.KEY_ORDER + "=none on the topic"
                 : "use `thalweg topic alter --force`; from feature level " + FeatureLevel.KEY_ORDER + ", set "
                         + TopicConfig.KEY_ORDER + "=none instead";
         String message = "Topic " + after.name() + " cannot get more partitions, because " + objection
+                + safeCounts(before, after)
                 + " To copy its records by key, use `thalweg topic copy TOPIC NEW_TOPIC --partitions "
                 + after.partitions().size() + "`. To give up the order of each key, " + waiver + ".";
         return new RejectedException(

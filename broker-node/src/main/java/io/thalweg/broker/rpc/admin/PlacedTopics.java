@@ -1,10 +1,14 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.Replies;
+import io.thalweg.metadata.codec.GrowthCodec;
 import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.GrowthTerms;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Split;
 import io.thalweg.metadata.model.TopicDefaults;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.planning.AlterationPlan;
@@ -71,7 +75,8 @@ public final class PlacedTopics implements TopicPlanning {
                 settings.config(),
                 settings.reset(),
                 request.getPartitions(),
-                placement(request.getPlacementList()));
+                placement(request.getPlacementList()),
+                copiedSplits(request));
         AlterationPlan plan = AlterationPlanner.plan(image, wanted, seeds.getAsLong());
         if (plan instanceof AlterationPlan.Planned planned) {
             return new AlterationPlan.Planned(
@@ -87,6 +92,15 @@ public final class PlacedTopics implements TopicPlanning {
      */
     public Plan planCoordinator(ClusterImage image, int replicas) throws RejectedException {
         return accepted(TopicPlanner.planCoordinator(image, replicas, new TopicId(ids.get()), seeds.getAsLong()));
+    }
+
+    private static List<Split> copiedSplits(AlterTopicRequest request) throws RejectedException {
+        try {
+            return GrowthTerms.copied(GrowthCodec.readSplits(request.getCopiedSplitsList()))
+                    .splits();
+        } catch (IllegalArgumentException e) {
+            throw new RejectedException(Failure.invalid("copied_splits is invalid: " + e.getMessage()));
+        }
     }
 
     private static List<List<BrokerId>> placement(List<ReplicaPlacement> wanted) throws RejectedException {

@@ -5,10 +5,12 @@ import io.grpc.Context;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.authentication.CallerPrincipal;
 import io.thalweg.broker.rpc.cluster.ImageAnswers;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.GrowthTerms;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.RecordLimits;
@@ -18,6 +20,7 @@ import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.undo.FormerState;
 import io.thalweg.metadata.model.undo.UndoEntry;
 import io.thalweg.metadata.planning.AlterationPlan;
+import io.thalweg.metadata.planning.AlterationPlanner;
 import io.thalweg.proto.v1.AlterTopicRequest;
 import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.CreateTopicRequest;
@@ -45,6 +48,7 @@ final class TopicChanges {
 
     private final TopicPlanning planning;
     private final Supplier<TopicRules.Guard> guards;
+    private final Supplier<TopicRules.Growth> growths;
     private final UndoPolicy undo;
     private final FreshImages images;
     private final MetadataChanges proposals;
@@ -57,6 +61,7 @@ final class TopicChanges {
             Function<DescribeTopicRequest, CompletableFuture<DescribeTopicResponse>> describer) {
         this.planning = rules.planning();
         this.guards = rules.guards();
+        this.growths = rules.growths();
         this.undo = rules.undo();
         this.images = images;
         this.proposals = proposals;
@@ -106,24 +111,45 @@ final class TopicChanges {
 
     CompletableFuture<AlterTopicResponse> alter(AlterTopicRequest request) {
         return alter(
-                new Caller(guards.get(), CallerPrincipal.of(Context.current()).name()), request, ALTER_ATTEMPTS);
+                new Caller(
+                        guards.get(),
+                        growths.get(),
+                        CallerPrincipal.of(Context.current()).name()),
+                request,
+                ALTER_ATTEMPTS);
     }
 
-    private record Caller(TopicRules.Guard guard, String user) {}
+    private record Caller(TopicRules.Guard guard, TopicRules.Growth growth, String user) {}
 
     private CompletableFuture<AlterTopicResponse> alter(Caller caller, AlterTopicRequest request, int attempts) {
         return images.next().thenCompose(image -> {
-            AlterationPlan.Planned plan;
+            AlterationPlan.Planned first;
             try {
-                plan = planning.plan(image, request);
+                first = planning.plan(image, request);
             } catch (RejectedException e) {
                 return CompletableFuture.failedFuture(e);
             }
-            return caller.guard()
-                    .check(plan.before(), plan.after(), request.getForce(), () -> describe(plan.before()))
-                    .thenCompose(warnings -> offer(image, caller.user(), plan, request.getNow())
-                            .thenCompose(offer -> alter(caller, image, request, plan, warnings, offer, attempts)));
+            return caller.growth()
+                    .terms(first, request.getForce())
+                    .thenCompose(terms -> withTerms(image, first, terms))
+                    .thenCompose(plan -> caller.guard()
+                            .check(plan.before(), plan.after(), request.getForce(), () -> describe(plan.before()))
+                            .thenCompose(warnings -> offer(image, caller.user(), plan, request.getNow())
+                                    .thenCompose(
+                                            offer -> alter(caller, image, request, plan, warnings, offer, attempts))));
         });
+    }
+
+    private static CompletableFuture<AlterationPlan.Planned> withTerms(
+            ClusterImage image, AlterationPlan.Planned plan, GrowthTerms terms) {
+        if (terms.equals(plan.command().growth())) {
+            return CompletableFuture.completedFuture(plan);
+        }
+        return switch (AlterationPlanner.replan(image, plan, terms)) {
+            case AlterationPlan.Planned planned -> CompletableFuture.completedFuture(planned);
+            case AlterationPlan.Refused refused ->
+                CompletableFuture.failedFuture(new RejectedException(Replies.failure(refused.rejection())));
+        };
     }
 
     /** Empty if the alteration deletes no record, or completes a restore. */

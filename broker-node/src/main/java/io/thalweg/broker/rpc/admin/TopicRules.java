@@ -1,6 +1,8 @@
 package io.thalweg.broker.rpc.admin;
 
+import io.thalweg.metadata.command.GrowthTerms;
 import io.thalweg.metadata.model.Topic;
+import io.thalweg.metadata.planning.AlterationPlan;
 import io.thalweg.proto.v1.DescribeTopicResponse;
 import java.util.List;
 import java.util.concurrent.CompletableFuture;
@@ -12,8 +14,24 @@ import org.jspecify.annotations.Nullable;
  * Plans the changes of topics, and checks them against state outside the metadata.
  *
  * @param guards returns the guard for the caller of the current request
+ * @param growths likewise
  */
-public record TopicRules(TopicPlanning planning, Supplier<Guard> guards, UndoPolicy undo) {
+public record TopicRules(TopicPlanning planning, Supplier<Guard> guards, UndoPolicy undo, Supplier<Growth> growths) {
+    /** Rules that accept the planner's terms for every growth. */
+    public TopicRules(TopicPlanning planning, Supplier<Guard> guards, UndoPolicy undo) {
+        this(
+                planning,
+                guards,
+                undo,
+                () -> (plan, _) ->
+                        CompletableFuture.completedFuture(plan.command().growth()));
+    }
+
+    /** Decides what added partitions mean for the keys of a topic, or rejects them. */
+    public interface Growth {
+        CompletableFuture<GrowthTerms> terms(AlterationPlan.Planned plan, boolean force);
+    }
+
     /** Rejects a change that would harm the readers of a topic. */
     public interface Guard {
         /**

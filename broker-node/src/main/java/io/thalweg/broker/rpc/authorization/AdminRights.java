@@ -76,6 +76,9 @@ final class AdminRights {
         if (request.getPartitions() == 0 || request.getConfigCount() > 0 || request.getResetConfigCount() > 0) {
             caller.require(Right.topic(Operation.ALTER_CONFIGS, request.getName()));
         }
+        if (request.getCopiedSplitsCount() > 0) {
+            caller.require(ALTER_CLUSTER);
+        }
         if (request.getForce()) {
             // Like a trim, a forced change deletes unfinished jobs.
             caller.require(Right.topic(Operation.DELETE, request.getName()));

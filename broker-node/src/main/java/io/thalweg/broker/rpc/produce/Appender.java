@@ -10,6 +10,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.authorization.TopicCheck;
 import io.thalweg.broker.runtime.access.AppendListener;
 import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.runtime.access.KeyClaim;
 import io.thalweg.broker.runtime.access.Refusal;
 import io.thalweg.broker.transaction.Enlistment;
 import io.thalweg.broker.transaction.TransactionNumbers;
@@ -195,6 +196,8 @@ public final class Appender {
         private final @Nullable Topic indexing;
 
         private final @Nullable CompletableFuture<Boolean> dueAfterRetention;
+        private final KeyOrderGate.@Nullable Passage passage;
+        private final int partitionCount;
         private final long refreshesAtArrival;
         private @Nullable CompletableFuture<Boolean> refresh;
         private @Nullable Failure rejection;
@@ -219,13 +222,16 @@ public final class Appender {
             this.indexing = config.keyIndex() && !batch.isControl() && request.keys() == null ? topic : null;
             this.refreshesAtArrival = validating == null ? 0 : parts.schemaIds().refreshes();
             this.dueAfterRetention = topic == null ? null : parts.dueTimes().check(topic, batch);
+            KeyOrderGate gate = parts.rewrites().orderGate();
+            this.passage = topic == null || gate == null ? null : gate.open(topic, request);
+            this.partitionCount = topic == null ? 0 : topic.partitions().size();
             this.answer = answer;
             this.startNanos = startNanos;
         }
 
         boolean isSlow() {
             return StoredForm.needsRewrite(request.batch(), config)
-                    || ((validating != null || indexing != null)
+                    || ((validating != null || indexing != null || (passage != null && passage.readsKeys()))
                             && request.batch().codecId() != Codec.NONE.id());
         }
 
@@ -237,11 +243,16 @@ public final class Appender {
                 if (!checkDueTimes() || (validating != null && !checkSchemaIds(validating))) {
                     return;
                 }
+                CompletableFuture<?> obstacle = passage == null ? null : passage.obstacle();
+                if (obstacle != null) {
+                    parts.rewrites().suspend(request.partition(), writer, this, obstacle);
+                    return;
+                }
                 AppendRequest checked = indexing == null ? request : admit(indexing);
                 if (checked == null) {
                     return;
                 }
-                prepared = prepare(checked);
+                prepared = prepare(counted(checked));
             } catch (RejectedException e) {
                 fail(e.failure());
                 return;
@@ -308,11 +319,17 @@ public final class Appender {
             return hashed;
         }
 
+        /** Gives the request the partition count of its keys, which the partition's loop compares with its own. */
+        private AppendRequest counted(AppendRequest checked) {
+            return checked.claim().count() != KeyClaim.UNSTATED
+                    ? checked
+                    : checked.withPartitionCount(passage == null ? partitionCount : passage.inferredCount());
+        }
+
         /** A copy is stored wherever its source had it. */
         private AppendRequest checkKeys(Topic topic) throws RejectedException {
             try {
-                return request.withKeys(
-                        KeyPlacement.check(topic, request.partition().index(), request.batch()));
+                return KeyPlacement.check(topic, request);
             } catch (RejectedException e) {
                 if (!request.batch().isCopy()) {
                     rejectUnlessStored(e.failure());

@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.produce;
 
+import io.thalweg.broker.keys.DefaultHash;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.BatchCheck;
 import io.thalweg.broker.record.BatchProblem;
@@ -14,6 +15,7 @@ import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.PartitionLookup;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.runtime.access.KeyClaim;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
@@ -52,11 +54,23 @@ public final class BatchIntake {
                 bytes(call, partition.id()), partition.id(), topic.config().maxMessageBytes());
         requireKeys(topic, batch);
         return new AppendRequest(
-                partition.id(),
-                batch,
-                acks(request.getAcksValue()),
-                request.hasExpectedLogEnd() ? OptionalLong.of(request.getExpectedLogEnd()) : OptionalLong.empty(),
-                timeout(request));
+                        partition.id(),
+                        batch,
+                        acks(request.getAcksValue()),
+                        request.hasExpectedLogEnd()
+                                ? OptionalLong.of(request.getExpectedLogEnd())
+                                : OptionalLong.empty(),
+                        timeout(request))
+                .with(claim(request));
+    }
+
+    private static KeyClaim claim(ProduceRequest request) throws RejectedException {
+        if (request.getPartitionCount() < 0) {
+            throw new RejectedException(Failure.invalid("partition_count is negative."));
+        }
+        boolean keyless = request.hasHasKeys() && !request.getHasKeys();
+        int count = request.hasPartitionCount() ? request.getPartitionCount() : KeyClaim.UNSTATED;
+        return new KeyClaim(keyless ? 0 : count, keyless, DefaultHash.MURMUR2);
     }
 
     /** Refuses the brokers' own topics. */

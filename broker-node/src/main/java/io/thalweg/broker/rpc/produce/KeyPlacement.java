@@ -1,5 +1,6 @@
 package io.thalweg.broker.rpc.produce;
 
+import io.thalweg.broker.keys.DefaultHash;
 import io.thalweg.broker.keys.KeyScheme;
 import io.thalweg.broker.record.BatchKeys;
 import io.thalweg.broker.record.MalformedBatchException;
@@ -7,6 +8,7 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordWalk;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
+import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
 import java.nio.ByteBuffer;
@@ -20,27 +22,36 @@ final class KeyPlacement {
     /**
      * Decompresses the batch if necessary.
      *
-     * @return the hashes of its keys
+     * @return the request with the hashes of its keys, and the latest partition count that places all of them here
      */
-    static BatchKeys check(Topic topic, int partition, RecordBatch batch) throws RejectedException {
+    static AppendRequest check(Topic topic, AppendRequest request) throws RejectedException {
+        RecordBatch batch = request.batch();
+        int partition = request.partition().index();
         KeyScheme scheme = KeyScheme.of(partition, topic.partitions().size());
+        int placedBy = request.claim().count() > 0 ? request.claim().count() : scheme.partitions();
         long[] hashes = new long[batch.recordCount()];
         int count = 0;
         try (RecordWalk walk = RecordWalk.of(batch)) {
             for (int index = 0; walk.next(); index++) {
                 ByteBuffer key = walk.key();
-                if (key != null && !scheme.owns(key)) {
-                    throw new RejectedException(misplaced(topic, scheme, key, index));
-                } else if (key != null) {
-                    hashes[count++] = scheme.hash(key);
+                if (key == null) {
+                    continue;
                 }
+                byte[] bytes = new byte[key.remaining()];
+                key.get(key.position(), bytes);
+                placedBy = Math.min(placedBy, StaleKeys.countOf(topic, partition, DefaultHash.MURMUR2.of(bytes)));
+                if (placedBy == 0) {
+                    throw new RejectedException(misplaced(topic, scheme, key, index));
+                }
+                hashes[count++] = scheme.hash(key);
             }
         } catch (MalformedBatchException e) {
             throw new RejectedException(Failure.invalid("The keys of the batch cannot be indexed: " + e.getMessage()));
         }
         // A batch that compresses so well has few distinct keys.
         int kept = (long) count * Long.BYTES > batch.length() ? moveDistinctToFront(hashes, count) : count;
-        return BatchKeys.of(kept == hashes.length ? hashes : Arrays.copyOf(hashes, kept));
+        return request.withKeys(BatchKeys.of(kept == hashes.length ? hashes : Arrays.copyOf(hashes, kept)))
+                .withPartitionCount(placedBy);
     }
 
     private static int moveDistinctToFront(long[] hashes, int count) {

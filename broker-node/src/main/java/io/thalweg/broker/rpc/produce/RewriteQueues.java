@@ -52,6 +52,8 @@ public final class RewriteQueues {
 
     private volatile IndexGate indexGate = (_, _, _) -> null;
 
+    private volatile @Nullable KeyOrderGate orderGate;
+
     public RewriteQueues(Executor workers) {
         this.workers = workers;
     }
@@ -64,6 +66,16 @@ public final class RewriteQueues {
     /** To be called before the first batch arrives. */
     public void gateWith(IndexGate gate) {
         indexGate = gate;
+    }
+
+    /** To be called before the first batch arrives. */
+    public void keepOrderWith(KeyOrderGate gate) {
+        orderGate = gate;
+    }
+
+    @Nullable
+    KeyOrderGate orderGate() {
+        return orderGate;
     }
 
     IndexGate indexGate() {

@@ -231,6 +231,10 @@ final class RoutedProduce {
         int maxBytes = batching == Batching.SPLIT ? topic.config().maxMessageBytes() : Integer.MAX_VALUE;
         for (var partition : byPartition.entrySet()) {
             for (List<Record> records : BatchSequence.divide(partition.getValue(), maxBytes)) {
+                if (request.getPartition() == ANY_PARTITION) {
+                    boolean keyed = records.stream().anyMatch(Record::hasKey);
+                    part.setPartitionCount(keyed ? topic.partitions().size() : 0);
+                }
                 batches.add(read(part.setPartition(partition.getKey())
                         .setRecords(RecordSet.newBuilder().addAllRecords(records))
                         .build()));
@@ -240,7 +244,8 @@ final class RoutedProduce {
     }
 
     private AppendRequest read(ProduceRequest request) throws RejectedException {
-        return intake.read(new ProduceCall(request, ByteBuffer.allocate(0)));
+        return intake.read(new ProduceCall(request, ByteBuffer.allocate(0)))
+                .withPartitionCount(request.getPartitionCount());
     }
 
     private CompletableFuture<ProduceResponse> forward(

@@ -4,6 +4,7 @@ import io.thalweg.broker.record.BatchKeys;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.ProducerAppend;
+import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.transaction.TransactionalWrite;
 import io.thalweg.metadata.model.PartitionId;
 import java.util.OptionalLong;
@@ -23,6 +24,7 @@ import org.jspecify.annotations.Nullable;
  *     long as followers would accept it
  * @param transaction required for a transactional batch, and null for any other
  * @param keys for an indexed topic, once they are known
+ * @param claim the leader rejects the batch if its count is out of date
  */
 public record AppendRequest(
         PartitionId partition,
@@ -33,7 +35,8 @@ public record AppendRequest(
         @Nullable RecordBatch predecessor,
         boolean mayUseReserve,
         @Nullable TransactionalWrite transaction,
-        @Nullable BatchKeys keys) {
+        @Nullable BatchKeys keys,
+        KeyClaim claim) {
     public AppendRequest {
         if (timeoutMillis <= 0) {
             throw new IllegalArgumentException("timeoutMillis must be above 0: " + timeoutMillis);
@@ -49,7 +52,17 @@ public record AppendRequest(
             int timeoutMillis,
             @Nullable RecordBatch predecessor,
             boolean mayUseReserve) {
-        this(partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, null, null);
+        this(
+                partition,
+                batch,
+                acks,
+                expectedLogEnd,
+                timeoutMillis,
+                predecessor,
+                mayUseReserve,
+                null,
+                null,
+                KeyClaim.NONE);
     }
 
     /** A batch that a nearly full disk refuses. */
@@ -66,7 +79,16 @@ public record AppendRequest(
     /** The same request for another form of its batch. */
     public AppendRequest withBatch(RecordBatch other) {
         return new AppendRequest(
-                partition, other, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, transaction, keys);
+                partition,
+                other,
+                acks,
+                expectedLogEnd,
+                timeoutMillis,
+                predecessor,
+                mayUseReserve,
+                transaction,
+                keys,
+                claim);
     }
 
     /** The same request with an expected log end. */
@@ -80,25 +102,56 @@ public record AppendRequest(
                 predecessor,
                 mayUseReserve,
                 transaction,
-                keys);
+                keys,
+                claim);
     }
 
     /** The same request as part of a transaction. */
     public AppendRequest in(TransactionalWrite write) {
         return new AppendRequest(
-                partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, write, keys);
+                partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, write, keys, claim);
     }
 
     /** The same request with the keys of its batch. */
     public AppendRequest withKeys(@Nullable BatchKeys known) {
         return new AppendRequest(
-                partition, batch, acks, expectedLogEnd, timeoutMillis, predecessor, mayUseReserve, transaction, known);
+                partition,
+                batch,
+                acks,
+                expectedLogEnd,
+                timeoutMillis,
+                predecessor,
+                mayUseReserve,
+                transaction,
+                known,
+                claim);
+    }
+
+    /** The same request with another claim. */
+    public AppendRequest with(KeyClaim other) {
+        return new AppendRequest(
+                partition,
+                batch,
+                acks,
+                expectedLogEnd,
+                timeoutMillis,
+                predecessor,
+                mayUseReserve,
+                transaction,
+                keys,
+                other);
+    }
+
+    /** The same request, for keys that were placed by this partition count. */
+    public AppendRequest withPartitionCount(int count) {
+        return count == claim.count() ? this : with(new KeyClaim(count, claim.keyless(), claim.usualHash()));
     }
 
     /** The request as a replica takes it at this time. */
-    public ProducerAppend forReplica(long token, long nowMillis) {
+    public ProducerAppend forReplica(long token, long nowMillis, @Nullable Rejection unlessStored) {
         long logEnd = expectedLogEnd.orElse(ProducerAppend.ANY_LOG_END);
-        return new ProducerAppend(token, batch, acks, logEnd, nowMillis + timeoutMillis, predecessor, keys);
+        return new ProducerAppend(
+                token, batch, acks, logEnd, nowMillis + timeoutMillis, predecessor, keys, unlessStored);
     }
 
     /** After whatever batch. */

@@ -4,6 +4,7 @@ import io.thalweg.broker.log.LogChanges;
 import io.thalweg.broker.log.LogState;
 import io.thalweg.broker.log.QuarantinedPart;
 import io.thalweg.broker.record.LogId;
+import io.thalweg.broker.replication.PartitionReplica;
 import io.thalweg.broker.replication.action.ProposalOutcome;
 import io.thalweg.broker.replication.action.ProposedHandOff;
 import io.thalweg.broker.replication.action.ProposedHolders;
@@ -70,6 +71,25 @@ final class ActionExecutor implements ReplicaAction.Handler {
 
     LoopProposals proposals() {
         return proposals;
+    }
+
+    /** Advances the switch of a parent. */
+    void proposeFence(Turn turn) {
+        if (!partition.fence.isSwitching()) {
+            return;
+        }
+        PartitionReplica replica = partition.replica();
+        Published published = resources.published();
+        long recordsEnd = published.positions(partition.name().id(), false).recordsEnd();
+        var fence = partition.fence.onTick(
+                replica.positions(),
+                replica.awaitsOutcome(),
+                published.positions(),
+                recordsEnd,
+                turn.monotonicMillis());
+        if (fence != null) {
+            proposals.fence(turn, partition.self(), partition.name().id().topic(), fence);
+        }
     }
 
     void reportFault(String cause) {

@@ -67,6 +67,7 @@ public final class HostedPartition implements TurnMember {
     private boolean diskSpace = true;
     private List<BrokerId> replicas = List.of();
     private @Nullable FaultReport report;
+    final KeyFence fence = new KeyFence();
     final LeaderSuccession succession = new LeaderSuccession();
 
     HostedPartition(
@@ -149,6 +150,7 @@ public final class HostedPartition implements TurnMember {
     /** The image changed in what concerns this partition. */
     public void onImage(Turn turn, ClusterImage image, Partition partition, PartitionView view) {
         resources.config(image.topicOf(partition));
+        fence.onTopic(image.topicOf(partition), partition.id().index());
         replicas = partition.replicas();
         // No client sees the offsets of an internal topic, and its applier learns the log end from the EpochStart.
         replica.allowDenseOffsets(!view.internal());
@@ -191,7 +193,8 @@ public final class HostedPartition implements TurnMember {
         }
         long token = resources.pending().add(listener);
         resources.onAcks(request.acks());
-        call(turn, () -> replica.onAppend(request.forReplica(token, turn.monotonicMillis())));
+        Rejection stale = fence.refusal(request.batch(), request.claim().count(), turn.monotonicMillis());
+        call(turn, () -> replica.onAppend(request.forReplica(token, turn.monotonicMillis(), stale)));
     }
 
     /** Hands off only to a replica with disk space. Otherwise each new leader would fill its disk in turn. */
@@ -329,6 +332,7 @@ public final class HostedPartition implements TurnMember {
         call(turn, () -> {
             resources.tick(turn.monotonicMillis());
             transactions.onTick(turn);
+            executor.proposeFence(turn);
             return List.of();
         });
         if (report != null && !gone && report.due(turn.monotonicMillis())) {
@@ -344,10 +348,9 @@ public final class HostedPartition implements TurnMember {
 
     /** Whether something is to be tried, or tried again, as time passes. */
     private boolean needsNextTick() {
-        boolean reporting = report != null && report.isOpen();
-        boolean handsOver = resources.isLeading() && succession.isWanted();
-        boolean waits = replica.awaitsOutcome() || transactions.needsNextTick();
-        return !gone && (reporting || handsOver || !resources.isStable() || waits);
+        boolean handsOver = resources.isLeading() && (succession.isWanted() || fence.isSwitching());
+        boolean waits = replica.awaitsOutcome() || transactions.needsNextTick() || (report != null && report.isOpen());
+        return !gone && (handsOver || !resources.isStable() || waits);
     }
 
     @Override

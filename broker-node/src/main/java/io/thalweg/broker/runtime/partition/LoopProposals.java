@@ -5,16 +5,21 @@ import io.thalweg.broker.runtime.link.MetadataLink;
 import io.thalweg.broker.runtime.loop.Turn;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.CommandReply;
+import io.thalweg.metadata.command.GrowthChange;
+import io.thalweg.metadata.command.GrowthChange.FenceProposal;
 import io.thalweg.metadata.command.HandOffProposal;
 import io.thalweg.metadata.command.HolderProposal;
 import io.thalweg.metadata.command.RejectionReason;
 import io.thalweg.metadata.command.TrimProposal;
 import io.thalweg.metadata.model.BrokerIdentity;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.TopicId;
 import io.thalweg.metadata.model.undo.UndoTerms;
 import java.util.ArrayList;
 import java.util.EnumSet;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.Set;
 import java.util.function.BiFunction;
 import java.util.function.Consumer;
@@ -42,6 +47,8 @@ public final class LoopProposals {
     private final Collected<HandOffProposal> handOffs = new Collected<>(Command.HandOff::new);
     private final Collected<TrimProposal> trims = new Collected<>(Command.TrimPartitions::new);
 
+    private final Map<TopicId, Collected<FenceProposal>> fences = new HashMap<>();
+
     public LoopProposals(MetadataLink metadata) {
         this.metadata = metadata;
     }
@@ -59,6 +66,18 @@ public final class LoopProposals {
     /** Proposes at the end of the turn. */
     void trim(Turn turn, BrokerIdentity proposer, TrimProposal item, Consumer<ProposalOutcome> onOutcome) {
         trims.add(turn, proposer, item, onOutcome);
+    }
+
+    /** Proposes at the end of the turn. The image shows the outcome. */
+    void fence(Turn turn, BrokerIdentity proposer, TopicId topic, FenceProposal item) {
+        if (fences.isEmpty()) {
+            turn.atEnd(fences::clear);
+        }
+        fences.computeIfAbsent(
+                        topic,
+                        _ -> new Collected<FenceProposal>(
+                                (self, items) -> new Command.ChangeGrowth(topic, new GrowthChange.Fence(self, items))))
+                .add(turn, proposer, item, _ -> {});
     }
 
     /** Proposes at once, because a command can create only one undo entry. */

@@ -9,6 +9,7 @@ import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.SharedBytes;
 import io.thalweg.broker.rpc.produce.BatchIntake;
 import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.runtime.access.KeyClaim;
 import io.thalweg.broker.runtime.access.Subscription;
 import io.thalweg.broker.runtime.share.ShareAccess;
 import io.thalweg.broker.share.Acknowledgement;
@@ -165,11 +166,12 @@ public final class LocalLeader {
             throws RejectedException {
         ByteBuffer bytes = SharedBytes.buffer(append.getBatch());
         return new AppendRequest(
-                partition,
-                BatchIntake.validate(bytes, partition, TopicConfig.MAX_MESSAGE_BYTES_LIMIT),
-                BatchIntake.acks(append.getAcksValue()),
-                append.hasExpectedLogEnd() ? OptionalLong.of(append.getExpectedLogEnd()) : OptionalLong.empty(),
-                BatchIntake.timeoutMillis(append.getTimeoutMillis()));
+                        partition,
+                        BatchIntake.validate(bytes, partition, TopicConfig.MAX_MESSAGE_BYTES_LIMIT),
+                        BatchIntake.acks(append.getAcksValue()),
+                        append.hasExpectedLogEnd() ? OptionalLong.of(append.getExpectedLogEnd()) : OptionalLong.empty(),
+                        BatchIntake.timeoutMillis(append.getTimeoutMillis()))
+                .withPartitionCount(append.hasPartitionCount() ? append.getPartitionCount() : KeyClaim.UNSTATED);
     }
 
     private static PeerQueueResponse.Figures encode(ShareFigures figures) {

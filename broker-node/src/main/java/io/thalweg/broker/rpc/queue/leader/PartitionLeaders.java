@@ -10,6 +10,7 @@ import io.thalweg.broker.rpc.exchange.LeaderCall;
 import io.thalweg.broker.rpc.exchange.PeerCalls;
 import io.thalweg.broker.rpc.peer.PeerChannels;
 import io.thalweg.broker.runtime.access.AppendRequest;
+import io.thalweg.broker.runtime.access.KeyClaim;
 import io.thalweg.broker.share.ScheduledRecords;
 import io.thalweg.broker.share.ShareDiagnosis;
 import io.thalweg.broker.share.ShareFigures;
@@ -185,6 +186,9 @@ public final class PartitionLeaders extends PeerCalls<PeerQueueRequest, PeerQueu
                 .setTimeoutMillis(Math.min(append.timeoutMillis(), MAX_APPEND_MILLIS))
                 .setBatch(SharedBytes.of(List.of(append.batch())));
         append.expectedLogEnd().ifPresent(encoded::setExpectedLogEnd);
+        if (append.claim().count() != KeyClaim.UNSTATED) {
+            encoded.setPartitionCount(append.claim().count());
+        }
         return send(image, append.partition(), request, ErrorReason.ERROR_REASON_LEADERSHIP_LOST)
                 .thenApply(PeerQueueResponse::getAppended);
     }

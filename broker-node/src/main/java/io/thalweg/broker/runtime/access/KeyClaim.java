@@ -1,0 +1,16 @@
+package io.thalweg.broker.runtime.access;
+
+import io.thalweg.broker.keys.DefaultHash;
+import org.jspecify.annotations.Nullable;
+
+/**
+ * What is known of how a writer has placed the keys of a batch.
+ *
+ * @param count the partition count that it has used; 0 if it has placed no record by its key; or {@link #UNSTATED}
+ * @param keyless whether it says that no record has a key
+ * @param usualHash the default of its library; null if the library is unknown
+ */
+public record KeyClaim(int count, boolean keyless, @Nullable DefaultHash usualHash) {
+    public static final int UNSTATED = -1;
+    public static final KeyClaim NONE = new KeyClaim(UNSTATED, false, DefaultHash.MURMUR2);
+}
