@@ -73,6 +73,17 @@ export class Cluster {
     return this.#retry(bound, () => this.#topic(name, bound));
   }
 
+  /** Waits until the topic has more partitions than it had, or is another topic. */
+  grownTopic({ name, topicId, partitions }: Topic, bound: Bound): Promise<Topic> {
+    return this.#retry(bound, async () => {
+      const topic = await this.#topic(name, bound);
+      if (topic.partitions.length > partitions.length || !topic.topicId.equals(topicId)) return topic;
+      this.#topics.delete(name);
+      this.#askLast(this.#firstAddress);
+      throw new ThalwegError('STALE_VERSION', `no broker has reported the new partitions of topic ${name}`);
+    });
+  }
+
   atLeader<T>(target: Partition, bound: Bound, attempt: Attempt<T>): Promise<T> {
     return this.#retry(bound, async () => {
       const leader = await this.#leader(target, bound);

@@ -13,6 +13,8 @@ export interface Pending {
   readonly content: RecordContent;
   readonly bytes: number;
   readonly bound: Bound;
+  /** The partition count by which its key was placed; absent if the partition does not depend on a key. */
+  partitionCount?: number;
   resolve(stored: RecordMetadata): void;
   reject(error: unknown): void;
 }
@@ -25,8 +27,8 @@ const MAX_IDLE_MILLIS = 24 * 3_600_000;
  * Writes to one partition, once and in order. Usually one batch is in flight, and what comes meanwhile is the next. A
  * larger backlog is pipelined. If the pipeline fails, its batches are repeated one at a time.
  */
-export class PartitionWriter {
-  readonly #waiting: Pending[] = [];
+export class PartitionWriter<P extends Pending = Pending> {
+  readonly #waiting: P[] = [];
   /** The first waiting records, in the batches that a pipeline has sent. They may be stored, so they must not change. */
   readonly #pipelined: Pending[][] = [];
   #draining = false;
@@ -38,14 +40,17 @@ export class PartitionWriter {
   private readonly cluster: Cluster;
   private readonly target: Partition;
   private readonly compression: Compression;
+  private readonly giveBack: (records: P[]) => void;
 
-  constructor(cluster: Cluster, target: Partition, compression: Compression) {
+  /** `giveBack` receives all waiting records, in order, if the topic has grown since they were placed. */
+  constructor(cluster: Cluster, target: Partition, compression: Compression, giveBack: (records: P[]) => void) {
+    this.giveBack = giveBack;
     this.cluster = cluster;
     this.target = target;
     this.compression = compression;
   }
 
-  add(record: Pending): void {
+  add(record: P): void {
     this.#waiting.push(record);
     if (!this.#draining) void this.#drain();
   }
@@ -114,7 +119,9 @@ export class PartitionWriter {
   #request(records: Pending[], sequence: Sequence) {
     const { topicId, partition } = this.target;
     const contents = records.map((record) => record.content);
-    return { topicId, partition, batch: encodeBatch(this.target, contents, sequence, this.compression) };
+    const partitionCount = records.find((record) => record.partitionCount)?.partitionCount ?? 0;
+    const batch = encodeBatch(this.target, contents, sequence, this.compression);
+    return { topicId, partition, partitionCount, hasKeys: !records.every(isKeyless), batch };
   }
 
   #succeed(records: Pending[], baseOffset: bigint): void {
@@ -130,6 +137,11 @@ export class PartitionWriter {
   #fail(records: Pending[], error: unknown): void {
     const count = Math.max(records.length, this.#pipelined.splice(0).flat().length);
     const outcomeUnknown = error instanceof ThalwegError && error.outcomeUnknown;
+    if (hasReason(error, 'PARTITIONS_CHANGED')) {
+      // The leader says this only of the sequence that it expects next, so no earlier attempt is stored either.
+      this.giveBack(this.#waiting.splice(0));
+      return;
+    }
     if (hasReason(error, 'RECORD_TOO_LARGE') && count > 1 && !outcomeUnknown) {
       this.#batchBytes /= 2;
       return;

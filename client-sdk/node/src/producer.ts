@@ -8,15 +8,14 @@ import {
   requireType,
   typeOf,
 } from './checks.ts';
-import { findPartition, type Cluster } from './cluster.ts';
+import type { Cluster } from './cluster.ts';
 import { CODECS, type Compression } from './compression.ts';
 import { ThalwegError } from './errors.ts';
-import type { TopicInfo__Output as Topic } from './generated/thalweg/v1/TopicInfo.ts';
-import { KEYLESS_ROUTINGS, KeylessRouter, type KeylessRouting } from './keyless-router.ts';
-import { PartitionWriter, type Pending } from './partition-writer.ts';
-import { partitionOf, type Partitioner } from './partitioner.ts';
-import { partitionKey, sizeOf, type RecordContent, type RecordMetadata } from './records.ts';
+import { KEYLESS_ROUTINGS, type KeylessRouting } from './keyless-router.ts';
+import type { Partitioner } from './partitioner.ts';
+import { sizeOf, type RecordContent, type RecordMetadata } from './records.ts';
 import { bytesOf, serialize, serializeKey, type Serializer } from './serdes.ts';
+import { TopicWriter } from './topic-writer.ts';
 
 export interface ProducerOptions {
   /** `none` by default. */
@@ -53,20 +52,12 @@ export interface ProducerRecord<K = Bytes, V = Bytes, H extends Headers = Record
   timestamp?: number;
 }
 
-interface Unrouted extends Pending {
-  /** The router that has counted the record. */
-  router?: KeylessRouter;
-}
-
 const MAX_RECORD_BYTES = 8 << 20;
 
-/** Bounds what waits, and hands each record to the writer of its partition. */
+/** Bounds what waits, and hands each record to the writer of its topic. */
 export class Producer {
-  readonly #writers = new Map<string, PartitionWriter>();
-  /** By topic. Each record is routed after the one before, or it could overtake one that waits for metadata. */
-  readonly #routed = new Map<string, Promise<void>>();
+  readonly #topics = new Map<string, TopicWriter>();
   #bufferedBytes = 0;
-  readonly #routers = new Map<string, KeylessRouter>();
   private readonly cluster: Cluster;
   private readonly options: ProducerOptions;
 
@@ -92,49 +83,12 @@ export class Producer {
       throw new ThalwegError('BUFFER_FULL', 'the send buffer is full; await earlier sends, or raise bufferBytes');
     }
     this.#bufferedBytes += bytes;
-    let pending: Unrouted | undefined;
     try {
-      return await new Promise((resolve, reject) => {
-        const unrouted = (pending = { content, bytes, bound: this.cluster.bound(), resolve, reject });
-        const earlier = this.#routed.get(topic) ?? Promise.resolve();
-        this.#routed.set(topic, earlier.then(() => this.#route(topic, partition, unrouted)).catch(reject));
-      });
+      const writer = this.#topics.getOrInsertComputed(topic, () => new TopicWriter(this.cluster, topic, this.options));
+      return await writer.send(content, bytes, partition);
     } finally {
       this.#bufferedBytes -= bytes;
-      if (pending?.router) pending.router.pendingBytes -= bytes;
     }
-  }
-
-  async #route(name: string, partition: number | undefined, record: Unrouted): Promise<void> {
-    const topic = await this.cluster.topic(name, record.bound).catch((error: unknown) => {
-      // Whatever became of the question, the record was not sent.
-      throw error instanceof ThalwegError
-        ? new ThalwegError(error.reason, error.message, error.metadata, false)
-        : error;
-    });
-    const target = findPartition(topic, partition ?? this.#choose(record, topic));
-    const key = partitionKey(target);
-    const writer =
-      this.#writers.get(key) ?? new PartitionWriter(this.cluster, target, this.options.compression ?? 'none');
-    this.#writers.set(key, writer);
-    writer.add(record);
-  }
-
-  #choose(record: Unrouted, topic: Topic): number {
-    const { partitioner } = this.options;
-    if (!partitioner) return this.#defaultPartition(record, topic);
-    let chosen: number | undefined;
-    const defaultPartition = () => (chosen ??= this.#defaultPartition(record, topic));
-    const partition = partitioner({ topic: topic.name, ...record.content }, topic.partitions.length, defaultPartition);
-    if (typeof partition === 'number') return partition;
-    throw new TypeError(`the partitioner must return a number, not ${typeOf(partition)}`);
-  }
-
-  #defaultPartition(record: Unrouted, { name, partitions }: Topic): number {
-    if (record.content.key) return partitionOf(record.content.key, partitions.length);
-    record.router = this.#routers.get(name) ?? new KeylessRouter(this.options.keyless ?? 'ADAPTIVE');
-    this.#routers.set(name, record.router);
-    return record.router.next(partitions, record.bytes);
   }
 }
 
