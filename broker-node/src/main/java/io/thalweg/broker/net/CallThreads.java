@@ -4,13 +4,17 @@ import io.grpc.Metadata;
 import io.grpc.ServerCall;
 import io.grpc.ServerCallExecutorSupplier;
 import io.thalweg.proto.v1.FetchServiceGrpc;
+import io.thalweg.proto.v1.GroupServiceGrpc;
+import io.thalweg.proto.v1.KeyServiceGrpc;
 import io.thalweg.proto.v1.MetadataServiceGrpc;
 import io.thalweg.proto.v1.PeerKeyServiceGrpc;
 import io.thalweg.proto.v1.PeerQueueServiceGrpc;
 import io.thalweg.proto.v1.PeerShareServiceGrpc;
 import io.thalweg.proto.v1.PeerTransactionServiceGrpc;
 import io.thalweg.proto.v1.ProduceServiceGrpc;
+import io.thalweg.proto.v1.QueueServiceGrpc;
 import io.thalweg.proto.v1.ReplicationServiceGrpc;
+import io.thalweg.proto.v1.TransactionServiceGrpc;
 import java.util.Set;
 import java.util.concurrent.Executor;
 import org.jspecify.annotations.Nullable;
@@ -32,6 +36,17 @@ final class CallThreads implements ServerCallExecutorSupplier {
             PeerQueueServiceGrpc.getExchangeQueuesMethod().getFullMethodName(),
             PeerKeyServiceGrpc.getExchangeKeysMethod().getFullMethodName(),
             ReplicationServiceGrpc.getSyncMethod().getFullMethodName());
+
+    /** The frequent unary calls of clients. They never block either, and may come on a call stream. */
+    static final Set<String> ON_CALL_STREAM = Set.of(
+            KeyServiceGrpc.getLatestMethod().getFullMethodName(),
+            KeyServiceGrpc.getHistoryMethod().getFullMethodName(),
+            KeyServiceGrpc.getAppendMethod().getFullMethodName(),
+            QueueServiceGrpc.getReceiveMethod().getFullMethodName(),
+            QueueServiceGrpc.getAcknowledgeMethod().getFullMethodName(),
+            TransactionServiceGrpc.getAddOffsetsMethod().getFullMethodName(),
+            TransactionServiceGrpc.getEndTransactionMethod().getFullMethodName(),
+            GroupServiceGrpc.getCommitOffsetsMethod().getFullMethodName());
 
     /** A session only posts to the thread of the metadata leader. */
     private static final String SESSION = MetadataServiceGrpc.getSessionMethod().getFullMethodName();

@@ -10,6 +10,7 @@ import io.grpc.netty.NettyServerBuilder;
 import io.netty.channel.ChannelOption;
 import io.thalweg.broker.config.HostPort;
 import io.thalweg.broker.net.tls.TlsAcceptor;
+import io.thalweg.stream.CallStreams;
 import io.thalweg.stream.StreamPort;
 import java.io.IOException;
 import java.io.InputStream;
@@ -109,6 +110,10 @@ public final class GrpcPorts {
         if (clients == null) {
             direct.addAll(bounded(List.of(ProbeStream.responder()), lastFirst, memory));
             directMethods.add(ProbeStream.METHOD.getFullMethodName());
+        } else {
+            direct.add(() ->
+                    ServerInterceptors.intercept(CallStreams.serve(bounded, CallThreads.ON_CALL_STREAM), unfinished));
+            directMethods.add(CallStreams.METHOD_NAME);
         }
         StreamPort directStreams = new StreamPort(direct, directMethods, List.of(), unfinished);
         NettyServerBuilder builder = NettyServerBuilder.forAddress(address(port.bind()))

@@ -17,6 +17,8 @@ import org.jspecify.annotations.Nullable;
 
 /** A direct stream that another end has dialled. It has a call once that end has said of which method. */
 final class AcceptedStream implements Connection.Owner {
+    static final Context.Key<Connection> CONNECTION = Context.key("thalweg-connection");
+
     private final StreamPort port;
     private final Channel channel;
     private final Connection connection = new Connection(this, false, null);
@@ -84,7 +86,8 @@ final class AcceptedStream implements Connection.Owner {
         tracer = traced;
         connection.opened();
         boolean plaintext = channel.pipeline().get(SslHandler.class) == null;
-        context = traced.filterContext(Context.ROOT.withValue(FilePayload.SUPPORTED, plaintext));
+        context =
+                traced.filterContext(Context.ROOT.withValues(FilePayload.SUPPORTED, plaintext, CONNECTION, connection));
         context.run(() -> call = AcceptedCall.start(method, headers, connection, attributes()));
     }
 

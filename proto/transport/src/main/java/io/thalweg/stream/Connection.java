@@ -41,7 +41,7 @@ final class Connection extends ChannelDuplexHandler {
     private static final long OPENING_SECONDS = 10;
 
     /** Room for a token of 16 KiB and the other headers. */
-    private static final int MAX_OPENING_BYTES = 20 << 10;
+    static final int MAX_OPENING_BYTES = 20 << 10;
 
     private static final long PING_SECONDS = 5;
     private static final StreamControl PING = StreamControl.getDefaultInstance();
@@ -52,6 +52,7 @@ final class Connection extends ChannelDuplexHandler {
     private final Outgoing outgoing = new Outgoing();
     private final FrameReader reader;
     private final Queue<Frame> undelivered = new ArrayDeque<>();
+    private @Nullable Runnable onShutdown;
     private int greeted;
     private long requested;
     private boolean opened;
@@ -152,6 +153,16 @@ final class Connection extends ChannelDuplexHandler {
     void opened() {
         opened = true;
         reader.limit(FrameReader.MOST_BYTES);
+    }
+
+    /** Refuses longer frames from now on. */
+    void limit(int bytes) {
+        reader.limit(bytes);
+    }
+
+    /** Replaces the closing of the connection when the port begins to shut down. A forced shutdown still closes it. */
+    void onShutdown(Runnable drain) {
+        onShutdown = drain;
     }
 
     private boolean isGreeted() {
@@ -302,6 +313,17 @@ final class Connection extends ChannelDuplexHandler {
     public void write(ChannelHandlerContext context, Object message, ChannelPromise promise) {
         ReferenceCountUtil.release(message);
         context.close(promise);
+    }
+
+    /** As {@link #write}, but the server can wait for the connection. */
+    @Override
+    public void close(ChannelHandlerContext context, ChannelPromise promise) {
+        if (onShutdown == null) {
+            context.close(promise);
+        } else {
+            onShutdown.run();
+            context.channel().closeFuture().addListener(_ -> promise.trySuccess());
+        }
     }
 
     private void end(ChannelHandlerContext context, Status reason) {

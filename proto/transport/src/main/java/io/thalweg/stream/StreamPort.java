@@ -31,7 +31,7 @@ public final class StreamPort extends ChannelInboundHandlerAdapter {
     /** An estimate of the objects that an unsent message keeps on the heap. */
     public static final int MESSAGE_OVERHEAD_BYTES = 256;
 
-    private final Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
+    private final Map<String, ServerMethodDefinition<?, ?>> methods;
     private final ServerStreamTracer.Factory tracers;
 
     /**
@@ -46,6 +46,12 @@ public final class StreamPort extends ChannelInboundHandlerAdapter {
             List<ServerInterceptor> interceptors,
             ServerStreamTracer.Factory tracers) {
         this.tracers = tracers;
+        this.methods = methodsOf(services, names, interceptors);
+    }
+
+    static Map<String, ServerMethodDefinition<?, ?>> methodsOf(
+            List<BindableService> services, Set<String> names, List<ServerInterceptor> interceptors) {
+        Map<String, ServerMethodDefinition<?, ?>> methods = new HashMap<>();
         for (BindableService service : services) {
             ServerServiceDefinition intercepted = ServerInterceptors.intercept(service, interceptors);
             for (ServerMethodDefinition<?, ?> method : intercepted.getMethods()) {
@@ -55,6 +61,7 @@ public final class StreamPort extends ChannelInboundHandlerAdapter {
                 }
             }
         }
+        return methods;
     }
 
     @Nullable

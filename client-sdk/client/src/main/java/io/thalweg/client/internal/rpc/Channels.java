@@ -6,6 +6,7 @@ import io.grpc.ClientInterceptors;
 import io.grpc.ConnectivityState;
 import io.grpc.ManagedChannel;
 import io.grpc.Metadata;
+import io.grpc.Status;
 import io.grpc.netty.NettyChannelBuilder;
 import io.grpc.stub.MetadataUtils;
 import io.netty.buffer.ByteBufAllocator;
@@ -20,6 +21,7 @@ import io.thalweg.client.internal.retry.BrokerError;
 import io.thalweg.client.internal.rpc.security.ChannelSecurity;
 import io.thalweg.client.internal.runtime.cluster.Shared;
 import io.thalweg.client.internal.runtime.port.Attempts;
+import io.thalweg.stream.CallStreamChannel;
 import io.thalweg.stream.Dialler;
 import io.thalweg.stream.DirectChannel;
 import java.io.IOException;
@@ -61,12 +63,14 @@ final class Channels {
             group -> group.shutdownGracefully(0, CLOSE_SECONDS, TimeUnit.SECONDS));
 
     private final Map<BrokerAddress, Link> channels = new ConcurrentHashMap<>();
-    private final Map<BrokerAddress, ManagedChannel> streams = new ConcurrentHashMap<>();
+    private final Map<BrokerAddress, DirectChannel> streams = new ConcurrentHashMap<>();
+    private final Map<BrokerAddress, Channel> callStreams = new ConcurrentHashMap<>();
     /** The newest socket of each gRPC channel. gRPC's own state does not tell a TCP connect from a handshake. */
     private final Map<BrokerAddress, NioSocketChannel> sockets = new ConcurrentHashMap<>();
 
     private final Dialler dialler;
     private final ClientInterceptor identify;
+    private final CallStreamChannel.Settings callSettings;
     private final Shared<EventLoopGroup>.Lease lease = LOOPS.acquire();
     private final EventLoopGroup loops = lease.get();
     private final CountDownLatch released = new CountDownLatch(1);
@@ -87,6 +91,15 @@ final class Channels {
         this.clientId = clientId.replaceAll("[^\\x20-\\x7e]", "?");
         headers.put(CLIENT_ID, this.clientId);
         this.identify = MetadataUtils.newAttachHeadersInterceptor(headers);
+        this.callSettings = new CallStreamChannel.Settings(headers, loops, Channels::exceedsConnectionQuota);
+    }
+
+    private static boolean exceedsConnectionQuota(Status status, Metadata trailers) {
+        return status.getCode() == Status.Code.RESOURCE_EXHAUSTED
+                && "connections"
+                        .equals(StatusMapper.toError(status.asException(trailers))
+                                .details()
+                                .get("quota"));
     }
 
     /** On a thread of its own, since it may take long; that keeps no program from its end. */
@@ -98,8 +111,19 @@ final class Channels {
 
     Channel to(BrokerAddress broker) {
         Link link = link(broker);
+        return intercepted(link.grpc, link);
+    }
+
+    /** For frequent unary calls: they share one direct stream if the broker takes them there. */
+    Channel forCalls(BrokerAddress broker) {
+        DirectChannel direct = direct(broker);
+        return intercepted(
+                callStreams.computeIfAbsent(broker, _ -> new CallStreamChannel(direct, callSettings)), link(broker));
+    }
+
+    private static Channel intercepted(Channel transport, Link link) {
         Channel channel = ClientInterceptors.intercept(
-                ClientInterceptors.intercept(link.grpc, link.credentials), new RequestLimit());
+                ClientInterceptors.intercept(transport, link.credentials), new RequestLimit());
         String attempt = Attempts.current();
         if (attempt == null) {
             return channel;
@@ -128,12 +152,16 @@ final class Channels {
 
     /** For the streams that carry records: each has a connection of its own if the broker takes such. */
     Channel forStreams(BrokerAddress broker) {
-        ManagedChannel direct = streams.computeIfAbsent(broker, this::openDirect);
-        shutDownIfClosed(direct);
-        return ClientInterceptors.intercept(direct, link(broker).credentials);
+        return ClientInterceptors.intercept(direct(broker), link(broker).credentials);
     }
 
-    private ManagedChannel openDirect(BrokerAddress broker) {
+    private DirectChannel direct(BrokerAddress broker) {
+        DirectChannel direct = streams.computeIfAbsent(broker, this::openDirect);
+        shutDownIfClosed(direct);
+        return direct;
+    }
+
+    private DirectChannel openDirect(BrokerAddress broker) {
         AtomicInteger lookups = new AtomicInteger();
         Link link = link(broker);
         return new DirectChannel(

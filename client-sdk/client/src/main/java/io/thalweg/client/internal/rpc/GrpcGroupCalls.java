@@ -45,7 +45,8 @@ final class GrpcGroupCalls implements GroupCalls {
     }
 
     private GroupServiceStub stub(BrokerAddress broker) {
-        return GroupServiceGrpc.newStub(channels.to(broker)).withDeadlineAfter(attemptMillis, TimeUnit.MILLISECONDS);
+        return GroupServiceGrpc.newStub(channels.forCalls(broker))
+                .withDeadlineAfter(attemptMillis, TimeUnit.MILLISECONDS);
     }
 
     @Override

@@ -194,7 +194,8 @@ record GrpcKeyCalls(
     }
 
     private KeyServiceGrpc.KeyServiceStub stub(BrokerAddress broker) {
-        return KeyServiceGrpc.newStub(channels.to(broker)).withDeadlineAfter(requestMillis, TimeUnit.MILLISECONDS);
+        return KeyServiceGrpc.newStub(channels.forCalls(broker))
+                .withDeadlineAfter(requestMillis, TimeUnit.MILLISECONDS);
     }
 
     private static ByteString wrap(byte[] bytes) {

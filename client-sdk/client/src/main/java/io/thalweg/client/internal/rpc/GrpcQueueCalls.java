@@ -91,7 +91,8 @@ final class GrpcQueueCalls implements QueueCalls {
     }
 
     private QueueServiceGrpc.QueueServiceStub stub(BrokerAddress broker, long timeoutMillis) {
-        return QueueServiceGrpc.newStub(channels.to(broker)).withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
+        return QueueServiceGrpc.newStub(channels.forCalls(broker))
+                .withDeadlineAfter(timeoutMillis, TimeUnit.MILLISECONDS);
     }
 
     private static List<LockedRecord> toRecords(ReceiveResponse response) {

@@ -111,7 +111,7 @@ final class GrpcTransactionCalls implements TransactionCalls {
             Function<A, T> mapping) {
         return UnaryCall.<A, T>start(
                 response -> method.accept(
-                        TransactionServiceGrpc.newStub(channels.to(broker))
+                        TransactionServiceGrpc.newStub(channels.forCalls(broker))
                                 .withDeadlineAfter(attemptMillis, TimeUnit.MILLISECONDS),
                         response),
                 mapping);
