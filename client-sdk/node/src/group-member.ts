@@ -172,7 +172,8 @@ export class GroupMember<K, V> {
         });
       }
     });
-    send({ join: { group, topics, sessionTimeoutMillis, memberId: this.#memberId } });
+    const habits = { startsAtLatest: this.options.from === 'latest', commits: this.options.autoCommit !== false };
+    send({ join: { group, topics, sessionTimeoutMillis, memberId: this.#memberId, ...habits } });
     if (this.#isLeaving) stream.end({ leave: {} });
     const end = await new Promise<ThalwegError>((resolve) => {
       stream.on('error', (error: ServiceError) => resolve(fromStatus(error, coordinator.label)));

@@ -21,6 +21,7 @@ import io.thalweg.broker.net.VoterChannels;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RequestListener;
 import io.thalweg.broker.rpc.statistics.BrokerReports;
+import io.thalweg.broker.rpc.statistics.FenceCensus;
 import io.thalweg.broker.rpc.statistics.LagCensus;
 import io.thalweg.broker.rpc.statistics.LocalReports;
 import io.thalweg.broker.rpc.statistics.LocalTopicUsage;
@@ -144,6 +145,7 @@ final class NodeStatistics {
         LagCensus census = new LagCensus(view, reports, gatherer);
         this.forClients = new StatisticsEndpoint(view, reports, census, new TopicUsageCensus(view, reports, gatherer));
         this.forPeers = new PeerStatisticsEndpoint(own);
+        sources.groups().askAboutFences(new FenceCensus(view::image, reports));
         connectHolds(settings.node().retentionHold(), sources, metrics);
         assembly.add("retention holds", holds, holds::disconnect);
         this.cuts = new NodeCuts(self, sources, clock, threads, assembly);
@@ -256,6 +258,7 @@ final class NodeStatistics {
         for (GroupLag group : groups) {
             sample.addGroup(group.getGroup(), group.getMembers(), group.getStalledMembers());
             sample.addFailing(group.getGroup(), group.getFailingRecords());
+            sample.addStalledHolds(group.getGroup(), group.getStalledHolds());
             for (TopicLag topic : group.getTopicsList()) {
                 if (topic.getUnknownPartitions() < topic.getPartitionsCount()) {
                     sample.addTopic(group.getGroup(), topic.getTopic(), topic.getLag());

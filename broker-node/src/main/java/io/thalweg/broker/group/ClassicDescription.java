@@ -9,7 +9,15 @@ import java.util.List;
  * @param protocol the one that the last generation chose, or empty
  */
 public record ClassicDescription(
-        ClassicState state, int generation, String protocolType, String protocol, List<Member> members) {
+        ClassicState state,
+        int generation,
+        String protocolType,
+        String protocol,
+        List<Member> members,
+        SplitHolds.Summary holds) {
+
+    /** The protocol of Kafka Streams, whose members fail if their assignments lack a partition of their tasks. */
+    public static final String STREAMS = "stream";
 
     /**
      * One member. {@code metadata} and {@code assignment} are empty unless the group is stable.

@@ -29,7 +29,9 @@ final class ConsumerGroup {
     static final int UNUSED_MILLIS = 600_000;
 
     private static final long IN_USE = Long.MAX_VALUE;
-    private static final CommittedOffset START = new CommittedOffset(0, -1, "");
+
+    /** What the coordinator stores for an added partition. */
+    static final CommittedOffset START = new CommittedOffset(0, -1, "");
 
     private final GroupId id;
     private final ReadRights rights;
@@ -41,6 +43,7 @@ final class ConsumerGroup {
     private final Map<MemberId, Long> commitSequences = new HashMap<>();
     private final Map<MemberId, HeartbeatSession> heartbeats = new HashMap<>();
     private final StallTracker stalls = new StallTracker();
+    private final SplitHolds holds = new SplitHolds(this::owned);
 
     /** Whether a description refers to {@link #offsets}, which must then be copied before a change. */
     private boolean offsetsShared;
@@ -60,6 +63,10 @@ final class ConsumerGroup {
         this.rights = rights;
         this.nextUid = nextUid;
         this.observer = observer;
+    }
+
+    SplitHolds holds() {
+        return holds;
     }
 
     GroupId id() {
@@ -161,7 +168,8 @@ final class ConsumerGroup {
                 stalls.retries(),
                 positions(),
                 consumerType,
-                classic);
+                classic,
+                classic == null ? holds.summary() : classic.holds());
     }
 
     GroupState state() {
@@ -221,6 +229,9 @@ final class ConsumerGroup {
         commitSequences.remove(member);
         heartbeats.remove(member);
         stalls.forget(member);
+        if (members.isEmpty()) {
+            holds.clear();
+        }
         decision.remove(id, member);
     }
 
@@ -320,21 +331,38 @@ final class ConsumerGroup {
 
     /**
      * As {@link #grown}, for a new coordinator, which has no earlier catalog to compare with. Members hold every
-     * subscribed partition that its predecessor knew, so the others were created during the failover.
+     * subscribed partition that its predecessor knew, so the others were created during the failover. The exception
+     * are children, which may have been held since before the group began.
      */
     void startUnassignedPartitions(Collection<TopicShape> catalog, DecisionBuilder decision) {
-        Set<PartitionId> held = new HashSet<>();
-        for (GroupMember member : members.values()) {
-            held.addAll(member.assigned().keySet());
-            held.addAll(member.revoking());
-        }
+        Set<PartitionId> held = owned();
         members.values().stream()
                 .filter(member -> !member.isOnProbation())
                 .flatMap(member -> member.wanted(catalog, rights).stream())
                 .distinct()
-                .flatMap(TopicShape::partitionIds)
+                .flatMap(topic ->
+                        topic.partitionIds().filter(partition -> topic.growth().originOf(partition.index()) == null))
                 .filter(partition -> !held.contains(partition) && !offsets.containsKey(partition))
                 .forEach(partition -> commit(partition, START, decision));
+    }
+
+    private Set<PartitionId> owned() {
+        Set<PartitionId> owned = new HashSet<>();
+        for (GroupMember member : members.values()) {
+            owned.addAll(member.assigned().keySet());
+            owned.addAll(member.revoking());
+        }
+        return owned;
+    }
+
+    /** Returns the held partitions. One that is still empty is read from its start, however late it is released. */
+    private Set<PartitionId> hold(Collection<TopicShape> split, DecisionBuilder decision) {
+        for (TopicShape topic : split) {
+            topic.partitionIds()
+                    .filter(partition -> topic.isUnopened(partition.index()) && !offsets.containsKey(partition))
+                    .forEach(partition -> store(partition, START, decision));
+        }
+        return holds.decide(split, offsets::get);
     }
 
     boolean reads(TopicShape topic) {
@@ -361,8 +389,12 @@ final class ConsumerGroup {
         if (active.isEmpty()) {
             return;
         }
-        Map<MemberId, GroupMember> changed =
-                Reconciliation.step(active, catalog.values(), GroupAssignor.chosenBy(active.values()), rights);
+        Map<MemberId, GroupMember> changed = Reconciliation.step(
+                active,
+                catalog.values(),
+                GroupAssignor.chosenBy(active.values()),
+                rights,
+                split -> hold(split, decision));
         for (GroupMember member : changed.values()) {
             put(member, decision);
             tell(member, decision);

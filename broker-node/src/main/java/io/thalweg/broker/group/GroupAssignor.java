@@ -41,13 +41,16 @@ public enum GroupAssignor {
      *
      * @param wanted the topics that each member subscribes to
      * @param current what each member owns now
-     * @return for every member of {@code wanted} a set; each partition of a wanted topic is in exactly one
+     * @param held the partitions that nobody gets
+     * @return for every member of {@code wanted} a set; each other partition of a wanted topic is in exactly one
      */
     Map<MemberId, Set<PartitionId>> assign(
-            Map<MemberId, List<TopicShape>> wanted, Map<MemberId, ? extends Collection<PartitionId>> current) {
+            Map<MemberId, List<TopicShape>> wanted,
+            Map<MemberId, ? extends Collection<PartitionId>> current,
+            Set<PartitionId> held) {
         return switch (this) {
-            case UNIFORM_STICKY -> UniformStickyAssignment.of(wanted, current);
-            case RANGE -> RangeAssignment.of(wanted);
+            case UNIFORM_STICKY -> UniformStickyAssignment.of(wanted, current, held);
+            case RANGE -> RangeAssignment.of(wanted, held);
         };
     }
 }

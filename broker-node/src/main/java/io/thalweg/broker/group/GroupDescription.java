@@ -24,7 +24,8 @@ public record GroupDescription(
         Map<MemberId, List<MemberReport.Retry>> retries,
         SortedMap<PartitionId, CommittedOffset> offsets,
         boolean consumerType,
-        @Nullable ClassicDescription classic) {
+        @Nullable ClassicDescription classic,
+        SplitHolds.Summary holds) {
     private static final int FAILING_ATTEMPTS = 20;
 
     /** How many members it has, of either kind. */

@@ -40,7 +40,7 @@ public final class GroupShard {
     /** By id, in the order in which they were told. */
     private Map<TopicId, TopicShape> catalog = Map.of();
 
-    private Map<String, TopicShape> topicsByName = Map.of();
+    Map<String, TopicShape> topicsByName = Map.of();
     private Predicate<GroupId> isShareGroup = name -> false;
     private CommitObserver observer = CommitObserver.NONE;
     private long lastTickMillis = NEVER;
@@ -471,6 +471,10 @@ public final class GroupShard {
         ConsumerGroup group = Objects.requireNonNullElseGet(
                 groups.get(id), () -> new ConsumerGroup(id, rights, this::nextUid, observer));
         return group.describe(group.members().isEmpty() ? classic.describe(id, topicsByName) : null);
+    }
+
+    Map<TopicId, TopicShape> catalog() {
+        return catalog;
     }
 
     NavigableMap<GroupId, ConsumerGroup> groups() {

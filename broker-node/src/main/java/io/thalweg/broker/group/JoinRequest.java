@@ -13,7 +13,8 @@ public record JoinRequest(
         String staticId,
         MemberOrigin origin,
         TopicSubscription subscription,
-        MemberId newMemberId) {
+        MemberId newMemberId,
+        ReadingHabits habits) {
 
     /** @throws IllegalArgumentException if a name is not valid, or the subscription has not exactly one form */
     public JoinRequest {
@@ -22,5 +23,15 @@ public record JoinRequest(
         if (subscription.topics().isEmpty() == subscription.pattern().isEmpty()) {
             throw new IllegalArgumentException("subscribe to either topics or a pattern");
         }
+    }
+
+    public JoinRequest(
+            GroupId group,
+            String memberId,
+            String staticId,
+            MemberOrigin origin,
+            TopicSubscription subscription,
+            MemberId newMemberId) {
+        this(group, memberId, staticId, origin, subscription, newMemberId, ReadingHabits.UNKNOWN);
     }
 }

@@ -15,7 +15,7 @@ import java.util.TreeMap;
 final class RangeAssignment {
     private RangeAssignment() {}
 
-    static Map<MemberId, Set<PartitionId>> of(Map<MemberId, List<TopicShape>> wanted) {
+    static Map<MemberId, Set<PartitionId>> of(Map<MemberId, List<TopicShape>> wanted, Set<PartitionId> held) {
         Map<MemberId, Set<PartitionId>> shares = new TreeMap<>();
         Map<String, List<MemberId>> readers = new TreeMap<>();
         Map<String, TopicShape> topics = new TreeMap<>();
@@ -29,6 +29,7 @@ final class RangeAssignment {
         for (TopicShape topic : topics.values()) {
             shareOne(topic, readers.getOrDefault(topic.name(), List.of()), shares);
         }
+        shares.values().forEach(share -> share.removeIf(held::contains));
         return shares;
     }
 

@@ -2,15 +2,18 @@ package io.thalweg.broker.group;
 
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
 import java.util.Collection;
 import java.util.HashMap;
 import java.util.HashSet;
+import java.util.LinkedHashMap;
 import java.util.LinkedHashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
 import java.util.SortedMap;
 import java.util.TreeMap;
+import java.util.function.Function;
 
 /**
  * One step from what members have towards what they shall have. A partition goes to its new member only when no other
@@ -19,11 +22,13 @@ import java.util.TreeMap;
 final class Reconciliation {
     private Reconciliation() {}
 
+    /** @param gate returns the held partitions of the wanted topics that have splits */
     static Map<MemberId, GroupMember> step(
             Map<MemberId, GroupMember> members,
             Collection<TopicShape> catalog,
             GroupAssignor assignor,
-            ReadRights rights) {
+            ReadRights rights,
+            Function<Collection<TopicShape>, Set<PartitionId>> gate) {
         Map<MemberId, List<TopicShape>> wanted = new TreeMap<>();
         Map<MemberId, Set<PartitionId>> current = new TreeMap<>();
         Map<PartitionId, MemberId> holders = new HashMap<>();
@@ -33,7 +38,12 @@ final class Reconciliation {
             member.assigned().keySet().forEach(partition -> holders.put(partition, member.id()));
             member.revoking().forEach(partition -> holders.put(partition, member.id()));
         }
-        Map<MemberId, Set<PartitionId>> target = assignor.assign(wanted, current);
+        Map<TopicId, TopicShape> split = new LinkedHashMap<>();
+        wanted.values().stream()
+                .flatMap(List::stream)
+                .filter(TopicShape::hasSplits)
+                .forEach(topic -> split.put(topic.id(), topic));
+        Map<MemberId, Set<PartitionId>> target = assignor.assign(wanted, current, gate.apply(split.values()));
         Map<MemberId, GroupMember> changed = new TreeMap<>();
         for (GroupMember member : members.values()) {
             GroupMember next = towards(member, target.getOrDefault(member.id(), Set.of()), holders);

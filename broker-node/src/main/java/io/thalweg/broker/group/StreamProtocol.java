@@ -34,6 +34,7 @@ final class StreamProtocol {
                 && !removals.contains(group.id(), request.origin(), nowMillis);
         GroupMember member = known != null ? resume(group, known, request, decision) : enter(group, request, decision);
         group.connected(member, connection, nowMillis);
+        group.holds().declare(request.habits());
         decision.effect(new GroupEffect.Joined(
                 connection, member.id(), ConsumerGroup.heartbeatIntervalMillis(request.origin())));
         long before = member.epoch();

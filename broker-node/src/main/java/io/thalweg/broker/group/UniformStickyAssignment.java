@@ -29,9 +29,12 @@ final class UniformStickyAssignment {
     private UniformStickyAssignment() {}
 
     static Map<MemberId, Set<PartitionId>> of(
-            Map<MemberId, List<TopicShape>> wanted, Map<MemberId, ? extends Collection<PartitionId>> current) {
+            Map<MemberId, List<TopicShape>> wanted,
+            Map<MemberId, ? extends Collection<PartitionId>> current,
+            Set<PartitionId> held) {
         var assignment = new UniformStickyAssignment();
         new TreeMap<>(wanted).forEach(assignment::addMember);
+        assignment.all.removeAll(held);
         new TreeMap<>(current).forEach(assignment::keep);
         assignment.placeFree();
         assignment.level();

@@ -50,6 +50,7 @@ public final class SharePartition {
     private long readPosition;
     private boolean shardFull;
     private boolean memoryFull;
+    private boolean held;
 
     /**
      * Restores a state that was taken over.
@@ -72,6 +73,7 @@ public final class SharePartition {
         ownerEpoch = state.ownerEpoch();
         settings = state.settings();
         shardFull = state.shardFull();
+        held = state.held();
         resetFilter = ResetFilter.of(state);
         readPosition = state.readPosition().orElse(startOffset);
         ShareTotals totals = SharePages.restore(state, ranges, now);
@@ -283,7 +285,7 @@ public final class SharePartition {
 
     /** Returns how many records could be locked, as of the last call that took the time. */
     public int available() {
-        return Math.min(ranges.availableRecords(), freeLocks());
+        return held ? 0 : Math.min(ranges.availableRecords(), freeLocks());
     }
 
     private int freeLocks() {
@@ -297,7 +299,7 @@ public final class SharePartition {
     public List<OffsetRange> peek(int maxRecords, ShareTime now) {
         advance(now);
         List<OffsetRange> found = new ArrayList<>();
-        long left = Math.min(maxRecords, freeLocks());
+        long left = held ? 0 : Math.min(maxRecords, freeLocks());
         for (UnfinishedRange range : ranges.available()) {
             if (left <= 0) {
                 break;
@@ -324,7 +326,8 @@ public final class SharePartition {
      */
     public LockGrant acquire(List<OffsetRange> wanted, @Nullable String member, int lockMillis, ShareTime now) {
         advance(now);
-        return locks.acquire(wanted, freeLocks(), member, lockMillis > 0 ? lockMillis : settings.lockMillis(), now);
+        int free = held ? 0 : freeLocks();
+        return locks.acquire(wanted, free, member, lockMillis > 0 ? lockMillis : settings.lockMillis(), now);
     }
 
     /**
@@ -427,6 +430,7 @@ public final class SharePartition {
         writes.stored();
         settings = result.settings();
         shardFull = result.shardFull();
+        held = result.held();
         if (shardFull) {
             deferred.filter().yieldSpace();
         }

@@ -11,6 +11,7 @@ import java.util.OptionalLong;
  * @param readPosition records from this offset on have not been examined; empty before the first write
  * @param pages the unfinished records below the read position, by page number; opaque to the coordinator
  * @param shardFull as in {@link ShareWriteResult.Stored}
+ * @param held as in {@link ShareWriteResult.Stored}
  */
 public record ShareState(
         long stateEpoch,
@@ -18,7 +19,18 @@ public record ShareState(
         OptionalLong readPosition,
         Map<Long, byte[]> pages,
         ShareSettings settings,
-        boolean shardFull) {
+        boolean shardFull,
+        boolean held) {
+
+    public ShareState(
+            long stateEpoch,
+            long ownerEpoch,
+            OptionalLong readPosition,
+            Map<Long, byte[]> pages,
+            ShareSettings settings,
+            boolean shardFull) {
+        this(stateEpoch, ownerEpoch, readPosition, pages, settings, shardFull, false);
+    }
 
     /** A state in a coordinator partition that has room. */
     public ShareState(

@@ -26,7 +26,9 @@ class GroupAssignorTest {
     void shouldShareEvenlyAndCompletely() {
         // when
         var shares = GroupAssignor.UNIFORM_STICKY.assign(
-                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS), member(3), List.of(ORDERS)), Map.of());
+                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS), member(3), List.of(ORDERS)),
+                Map.of(),
+                Set.of());
 
         // then
         assertThat(shares.values().stream().map(Set::size)).containsExactlyInAnyOrder(3, 2, 2);
@@ -37,11 +39,13 @@ class GroupAssignorTest {
     void shouldMoveOnlyWhatANewMemberNeeds() {
         // given
         var before = GroupAssignor.UNIFORM_STICKY.assign(
-                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS)), Map.of());
+                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS)), Map.of(), Set.of());
 
         // when
         var after = GroupAssignor.UNIFORM_STICKY.assign(
-                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS), member(3), List.of(ORDERS)), before);
+                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS), member(3), List.of(ORDERS)),
+                before,
+                Set.of());
 
         // then
         long stayed = before.entrySet().stream()
@@ -56,7 +60,7 @@ class GroupAssignorTest {
     void shouldGiveAMemberOnlyTopicsThatItWants() {
         // when
         var shares = GroupAssignor.UNIFORM_STICKY.assign(
-                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS, CLICKS)), Map.of());
+                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS, CLICKS)), Map.of(), Set.of());
 
         // then
         assertThat(shares.get(member(1)))
@@ -70,7 +74,7 @@ class GroupAssignorTest {
     void shouldCutContiguousRangesPerTopic() {
         // when
         var shares = GroupAssignor.RANGE.assign(
-                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS, CLICKS)), Map.of());
+                Map.of(member(1), List.of(ORDERS), member(2), List.of(ORDERS, CLICKS)), Map.of(), Set.of());
 
         // then
         assertThat(shares.get(member(1))).extracting(PartitionId::index).containsExactly(0, 1, 2, 3);
@@ -93,7 +97,7 @@ class GroupAssignorTest {
             }
             Map<MemberId, List<TopicShape>> wanted = new TreeMap<>();
             members.forEach(each -> wanted.put(member(each), List.of(ORDERS, CLICKS)));
-            shares = GroupAssignor.UNIFORM_STICKY.assign(wanted, shares);
+            shares = GroupAssignor.UNIFORM_STICKY.assign(wanted, shares, Set.of());
 
             // then
             List<PartitionId> all = new ArrayList<>();

@@ -8,9 +8,11 @@ import static io.thalweg.broker.group.ClassicState.STABLE;
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.ClassicState;
+import io.thalweg.broker.group.FenceQuestion;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.OpaqueBytes;
+import io.thalweg.broker.group.SplitHolds;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
@@ -35,6 +37,7 @@ import java.util.function.Predicate;
 final class ClassicGroup {
     private final GroupId id;
     private final ClassicMembers members;
+    private final ClassicHolds gate;
     private ClassicState state = EMPTY;
     private int generation;
     private String protocolType = "";
@@ -49,6 +52,7 @@ final class ClassicGroup {
     ClassicGroup(GroupId id) {
         this.id = id;
         this.members = new ClassicMembers(id);
+        this.gate = new ClassicHolds(members);
     }
 
     void restore(ClassicRows.Head head) {
@@ -171,6 +175,7 @@ final class ClassicGroup {
         if (members.size() == 0) {
             protocol = "";
             leader = "";
+            gate.holds().clear();
             nextGeneration(EMPTY, nowMillis, decision);
             return;
         }
@@ -256,7 +261,13 @@ final class ClassicGroup {
     }
 
     /** @param roomBytes how much more the shard can hold */
-    void sync(ClassicSync sync, Ticket ticket, long roomBytes, long nowMillis, ClassicDecision.Builder decision) {
+    void sync(
+            ClassicSync sync,
+            Ticket ticket,
+            long roomBytes,
+            ClassicHolds.Context context,
+            long nowMillis,
+            ClassicDecision.Builder decision) {
         ClassicError error = hear(sync.identity(), sync.generation(), nowMillis);
         if (error != ClassicError.NONE) {
             decision.answer(ticket, error);
@@ -271,7 +282,8 @@ final class ClassicGroup {
             if (state == STABLE) {
                 member.answerSync(synced(member), nowMillis, decision);
             } else if (leads(member)) {
-                assign(member, sync.assignments(), roomBytes, nowMillis, decision);
+                var assignments = isGated() ? gate.shorten(sync.assignments(), context) : sync.assignments();
+                assign(member, assignments, roomBytes, nowMillis, decision);
             }
         }
     }
@@ -360,6 +372,28 @@ final class ClassicGroup {
         }
     }
 
+    void tickHolds(
+            ClassicHolds.Context context,
+            long nowMillis,
+            Set<FenceQuestion> questions,
+            ClassicDecision.Builder decision) {
+        if (members.size() > 0
+                && isGated()
+                && gate.onTick(context, state == STABLE, nowMillis, questions)
+                && state == STABLE
+                && nowMillis - sinceMillis >= ClassicLimits.RELEASE_INTERVAL_MILLIS) {
+            rebalance(nowMillis, decision);
+        }
+    }
+
+    SplitHolds holds() {
+        return gate.holds();
+    }
+
+    private boolean isGated() {
+        return ofConsumers() && !protocol.equals(ClassicDescription.STREAMS);
+    }
+
     /** SyncGroup requests are not stored. Until there is an assignment, the members that sent one are waiting. */
     private boolean owesSync(ClassicMember member) {
         return state == STABLE ? member.owesSync() : !member.awaitsAssignment();
@@ -401,7 +435,12 @@ final class ClassicGroup {
                 .map(member -> describe(member, topicsByName))
                 .toList();
         return new ClassicDescription(
-                state(), generation, protocolType, described.isEmpty() ? "" : protocol, described);
+                state(),
+                generation,
+                protocolType,
+                described.isEmpty() ? "" : protocol,
+                described,
+                isGated() ? holds().summary() : SplitHolds.Summary.NONE);
     }
 
     private ClassicDescription.Member describe(ClassicMember member, Map<String, TopicShape> topicsByName) {

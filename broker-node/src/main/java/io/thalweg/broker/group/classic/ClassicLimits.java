@@ -30,5 +30,11 @@ final class ClassicLimits {
     /** What a group counts for without its members. */
     static final int GROUP_BYTES = 1_024;
 
+    /** The shortest life of a generation that ends because a held partition is released. */
+    static final long RELEASE_INTERVAL_MILLIS = 3_000;
+
+    /** How many partitions that were removed from its assignments a group remembers. */
+    static final int MAX_WITHHELD = 10_000;
+
     private ClassicLimits() {}
 }

@@ -2,10 +2,13 @@ package io.thalweg.broker.group.classic;
 
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.group.FenceQuestion;
+import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupMember;
 import io.thalweg.broker.group.GroupRejection;
 import io.thalweg.broker.group.GroupShard;
+import io.thalweg.broker.group.HeldGroups;
 import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.ReadRights;
 import io.thalweg.metadata.model.PartitionId;
@@ -34,11 +37,13 @@ public final class ClassicShard {
     private final ClassicTable groups = new ClassicTable();
     private final OfferedIds offered = new OfferedIds();
     private final GroupShard shard;
+    private final HeldGroups held;
     private final ListeningClock clock;
     private boolean delaying;
 
     public ClassicShard(ReadRights rights, long nowMillis) {
         this.shard = new GroupShard(rights, groups);
+        this.held = new HeldGroups(shard);
         this.clock = new ListeningClock(nowMillis);
     }
 
@@ -126,7 +131,7 @@ public final class ClassicShard {
     public ClassicDecision onSync(ClassicSync sync, Ticket ticket, long nowMillis) {
         var decision = new ClassicDecision.Builder(shard.nextUid());
         ClassicGroup group = groups.get(sync.group());
-        group.sync(sync, ticket, Math.max(0, groups.roomBytes(group)), clock.at(nowMillis), decision);
+        group.sync(sync, ticket, Math.max(0, groups.roomBytes(group)), contextOf(group), clock.at(nowMillis), decision);
         return decision.build();
     }
 
@@ -284,6 +289,32 @@ public final class ClassicShard {
             }
         }
         return decisions;
+    }
+
+    /**
+     * Releases the held partitions of groups of every protocol; call about once per second, after the first catalog.
+     *
+     * @param questions receives those for the leaders, whose confirmations go to {@link #onDrained}
+     */
+    public ClassicDecision onHoldTick(long nowMillis, Set<FenceQuestion> questions) {
+        long now = clock.at(nowMillis);
+        var decision = new ClassicDecision.Builder(shard.nextUid());
+        decision.add(held.onTick(now, questions));
+        if (!held.topics().isEmpty()) {
+            groups.all().forEach(group -> group.tickHolds(contextOf(group), now, questions, decision));
+        }
+        return decision.build();
+    }
+
+    /** Classic groups act on the confirmations at the next {@link #onHoldTick}. */
+    public GroupDecision onDrained(Set<FenceQuestion> drained) {
+        groups.all().forEach(group -> group.holds().onDrained(drained));
+        return held.onDrained(drained);
+    }
+
+    private ClassicHolds.Context contextOf(ClassicGroup group) {
+        return new ClassicHolds.Context(
+                held.topics(), shard.nextUid(), partition -> shard.offset(group.id(), partition));
     }
 
     /** Whether members wait for the end of an initial delay. */

@@ -9,6 +9,7 @@ public final class LagSample {
     private final LargestSeries members;
     private final LargestSeries stalled;
     private final LargestSeries failing;
+    private final LargestSeries held;
     private final LargestSeries topics;
     private final LargestSeries partitions;
     private final LargestSeries expired;
@@ -18,6 +19,7 @@ public final class LagSample {
         members = new LargestSeries(limit.most(), "group");
         stalled = new LargestSeries(limit.most(), "group");
         failing = new LargestSeries(limit.most(), "group");
+        held = new LargestSeries(limit.most(), "group");
         topics = new LargestSeries(limit.most(), "group", "topic");
         expired = new LargestSeries(limit.most(), "group", "topic");
         partitions = new LargestSeries(limit.most(), "group", "topic", "partition");
@@ -30,6 +32,10 @@ public final class LagSample {
 
     public void addFailing(String group, int records) {
         failing.add(records, group);
+    }
+
+    public void addStalledHolds(String group, int count) {
+        held.add(count, group);
     }
 
     public void addTopic(String group, String topic, long lag) {
@@ -59,6 +65,10 @@ public final class LagSample {
                 failing.gauge(
                         "thalweg_group_failing_records",
                         "Records that a group's listeners are retrying after 20 attempts, up to 20 per member",
+                        named),
+                held.gauge(
+                        "thalweg_group_stalled_holds",
+                        "Added partitions that wait for a partition in which the group makes no progress",
                         named),
                 topics.gauge(
                         "thalweg_group_lag_records", "Records of a topic that a group has not consumed yet", named),

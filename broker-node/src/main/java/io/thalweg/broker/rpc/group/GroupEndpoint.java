@@ -248,6 +248,7 @@ public final class GroupEndpoint extends GroupServiceGrpc.GroupServiceImplBase {
                 .setState(GroupMessages.state(group))
                 .setCoordinator(self.value())
                 .setKafkaClients(group.hasKafkaClients())
+                .addAllHeld(GroupMessages.held(group.holds().holds(), view.image(), rights::sees))
                 .addAllOffsets(GroupMessages.commits(group.offsets(), rights::sees));
         // A large group in which everything fails must still fit into a response.
         int room = MAX_DESCRIBED_RETRIES;

@@ -1,6 +1,7 @@
 package io.thalweg.broker.rpc.group;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.broker.coordinator.SplitGate.Hold;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.GroupAssignor;
@@ -12,6 +13,7 @@ import io.thalweg.broker.group.MemberId;
 import io.thalweg.broker.group.MemberOrigin;
 import io.thalweg.broker.group.MemberReport;
 import io.thalweg.broker.group.MemberStall;
+import io.thalweg.broker.group.ReadingHabits;
 import io.thalweg.broker.group.TopicSubscription;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
@@ -21,6 +23,7 @@ import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import io.thalweg.proto.v1.GroupState;
+import io.thalweg.proto.v1.HeldPartition;
 import io.thalweg.proto.v1.JoinGroup;
 import io.thalweg.proto.v1.MemberHeartbeat;
 import io.thalweg.proto.v1.MemberStallCause;
@@ -67,7 +70,8 @@ public final class GroupMessages {
                 join.getStaticId(),
                 new MemberOrigin(join.getClientId(), from.address(), session, from.user(), roles, null),
                 new TopicSubscription(new TreeSet<>(join.getTopicsList()), join.getTopicPattern(), assignor),
-                newMember));
+                newMember,
+                new ReadingHabits(join.getStartsAtLatest(), join.getCommits())));
     }
 
     public static Map<PartitionId, CommittedOffset> offsets(Collection<OffsetCommit> commits) throws RejectedException {
@@ -142,6 +146,18 @@ public final class GroupMessages {
                         .setOffset(entry.getValue().offset())
                         .setLeaderEpoch(entry.getValue().leaderEpoch())
                         .setMetadata(entry.getValue().metadata())
+                        .build())
+                .toList();
+    }
+
+    public static List<HeldPartition> held(List<Hold> holds, ClusterImage image, Predicate<TopicId> visible) {
+        return holds.stream()
+                .filter(hold -> visible.test(hold.partition().topic()))
+                .map(hold -> HeldPartition.newBuilder()
+                        .setTopic(topic(hold.partition().topic(), image).getTopic())
+                        .setPartition(hold.partition().index())
+                        .setWaitsFor(hold.fence().parent().index())
+                        .setFence(hold.fence().offset())
                         .build())
                 .toList();
     }

@@ -86,6 +86,7 @@ final class LagTable {
                     .setMembers(of.getMembers())
                     .setStalledMembers(of.getStalledMembers())
                     .setFailingRecords(of.getFailingRecords())
+                    .setStalledHolds(of.getStalledHolds())
                     .setCoordinator(of.getCoordinator());
             row.topics().forEach((name, cells) -> {
                 TopicLag topic = topic(name, cells, answers, withPartitions);

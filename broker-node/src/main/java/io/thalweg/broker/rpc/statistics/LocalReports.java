@@ -60,6 +60,7 @@ public final class LocalReports implements BrokerReports {
     private final Function<DescribeStatisticsRequest, BrokerStatistics> statistics;
     private final LocalTopicUsage usage;
     private final Executor worker;
+    private final FenceScan fences;
     private final CallLimit limit = new CallLimit(MOST_CALLS);
 
     /** @param worker a single thread, which may wait for the disk */
@@ -78,6 +79,7 @@ public final class LocalReports implements BrokerReports {
         this.statistics = statistics;
         this.usage = usage;
         this.worker = worker;
+        this.fences = new FenceScan(partitions);
     }
 
     @Override
@@ -150,6 +152,8 @@ public final class LocalReports implements BrokerReports {
                 .setMembers(group.size())
                 .setStalledMembers(group.stalls().size())
                 .setFailingRecords(group.failingRecords())
+                .setStalledHolds(group.holds().stalled())
+                .setStreams(classic != null && classic.protocol().equals(ClassicDescription.STREAMS))
                 .setCoordinator(self.value());
         read.forEach((id, committed) -> {
             Partition partition = image.partition(id);
@@ -177,7 +181,8 @@ public final class LocalReports implements BrokerReports {
 
     @Override
     public CompletableFuture<CountRecordsResponse> count(CountRecordsRequest request) {
-        if (request.getOffsetsCount() != request.getPartitionUidsCount()) {
+        if (request.getOffsetsCount() != request.getPartitionUidsCount()
+                || (request.getFencesCount() > 0 && request.getFencesCount() != request.getOffsetsCount())) {
             return CompletableFuture.failedFuture(
                     new RejectedException(Failure.invalid("There must be one offset for each partition.")));
         }
@@ -190,7 +195,10 @@ public final class LocalReports implements BrokerReports {
         for (int at = 0; at < request.getPartitionUidsCount(); at++) {
             int uid = request.getPartitionUids(at);
             Partition partition = uid < 1 ? null : image.partition(new PartitionUid(uid));
-            if (partition == null || !addCount(partition.id(), request.getOffsets(at), counts)) {
+            if (request.getFencesCount() > 0) {
+                counts.addDrained(partition != null
+                        && fences.isDrained(partition.id(), request.getOffsets(at), request.getFences(at)));
+            } else if (partition == null || !addCount(partition.id(), request.getOffsets(at), counts)) {
                 counts.addRecords(LagTable.UNKNOWN)
                         .addLogStarts(LagTable.UNKNOWN)
                         .addHighWatermarks(LagTable.UNKNOWN)

@@ -95,12 +95,7 @@ public final class HostedCoordinators<S extends Iterable<Shard>> {
     private static List<TopicShape> catalog(ClusterImage image) {
         return image.topics().stream()
                 .filter(topic -> !topic.hidden())
-                .map(topic -> new TopicShape(
-                        topic.id(),
-                        topic.name(),
-                        topic.partitions().size(),
-                        topic.partitions(),
-                        topic.history().restoredIndex() > 0))
+                .map(TopicShape::of)
                 .toList();
     }
 }

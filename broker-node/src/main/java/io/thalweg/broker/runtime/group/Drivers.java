@@ -34,7 +34,8 @@ final class Drivers implements Iterable<Shard> {
             TransactionContext context,
             ShardLimits limits,
             OffsetRetention retention,
-            Supplier<SavePolicy> savePolicy) {
+            Supplier<SavePolicy> savePolicy,
+            FenceLeaders leaders) {
         var consumers = new ClassicShard(rights, term.nowMillis());
         var queues = new ShareShard(limits, consumers.shard()::usesName, term.leaderEpoch(), term.nowMillis());
         consumers.shard().excludeNames(queues::exists);
@@ -48,8 +49,9 @@ final class Drivers implements Iterable<Shard> {
         transactions.shard().storeWithCommits(topics::onCommit);
         cuts = new CutMarks(term, transactions.shard(), consumers.shard(), topics);
         expiry = new ExpiryDriver(term, consumers.shard(), retention, () -> context.recoveryEpoch(term.partition()));
+        var holds = new HoldDriver(term, consumers, leaders, groups::answer);
         // The first owner of a row restores it, and the groups claim every kind that they do not know.
-        all = List.of(new CallDriver(calls), topics, undo, groups, transactions, shares, cuts, expiry);
+        all = List.of(new CallDriver(calls), topics, undo, groups, transactions, shares, cuts, expiry, holds);
     }
 
     @Override

@@ -74,6 +74,7 @@ public final class GroupCoordinators implements GroupAccess {
     private final CoordinatorMemory memory;
     private final OffsetRetention retention;
     private volatile SavePolicy savePolicy = SavePolicy.NONE;
+    private volatile FenceLeaders fenceLeaders = FenceLeaders.NONE;
 
     /** Coordinators without memory limits. */
     public GroupCoordinators(Supplier<ClusterImage> image, LongSupplier clockMillis) {
@@ -105,7 +106,15 @@ public final class GroupCoordinators implements GroupAccess {
         this.retention = new OffsetRetention(image);
         this.hosted = new HostedCoordinators<>(
                 image,
-                term -> new Drivers(term, rights, memory, context, limits, retention, () -> savePolicy),
+                term -> new Drivers(
+                        term,
+                        rights,
+                        memory,
+                        context,
+                        limits,
+                        retention,
+                        () -> savePolicy,
+                        questions -> fenceLeaders.drained(questions)),
                 memory::onRow,
                 clockMillis);
         this.route = hosted::request;
@@ -126,6 +135,11 @@ public final class GroupCoordinators implements GroupAccess {
     /** Enables transactions; called before the first partition is hosted. */
     public void connect(TransactionPorts ports) {
         context.connect(ports);
+    }
+
+    /** Sets whom groups ask whether a fence has records left below it. */
+    public void askAboutFences(FenceLeaders leaders) {
+        fenceLeaders = leaders;
     }
 
     /** Sets how long an unused consumer group is kept; null, the default, for no limit. */

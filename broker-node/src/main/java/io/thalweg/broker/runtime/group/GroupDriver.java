@@ -175,7 +175,7 @@ final class GroupDriver implements Shard {
         return rejection;
     }
 
-    private void answer(ClassicDecision decision) {
+    void answer(ClassicDecision decision) {
         if (decision.isEmpty()) {
             return;
         }

@@ -68,6 +68,12 @@ final class ShareGroup {
         return states.values().stream().anyMatch(state -> state.head.unfinished() > 0);
     }
 
+    /** Returns -1 if the group has not read the partition. */
+    long startOffset(PartitionId partition) {
+        StoredState state = states.get(partition);
+        return state == null || !state.head.hasPosition() ? -1 : state.head.startOffset();
+    }
+
     ShareGroupDescription describe() {
         Map<PartitionId, Long> startOffsets = new LinkedHashMap<>();
         states.forEach((partition, state) -> {

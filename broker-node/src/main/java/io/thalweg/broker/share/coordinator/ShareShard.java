@@ -337,6 +337,7 @@ public final class ShareShard {
     public ShareDecision<Boolean> onTopics(List<TopicShape> topics, Set<TopicId> deleted) {
         deletedTopics = deleted;
         members.onCatalog(topics);
+        states.onCatalog(topics);
         removeTopics(deleted);
         added.onCatalog(topics);
         return table.decide(true);

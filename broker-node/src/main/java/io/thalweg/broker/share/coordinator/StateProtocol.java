@@ -1,16 +1,22 @@
 package io.thalweg.broker.share.coordinator;
 
 import io.thalweg.broker.coordinator.Row;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.share.PartitionLimits;
+import io.thalweg.broker.share.QueueHolds;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareException;
 import io.thalweg.broker.share.ShareKey;
 import io.thalweg.broker.share.ShareState;
 import io.thalweg.broker.share.ShareWrite;
 import io.thalweg.broker.share.ShareWriteResult;
+import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.TopicId;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
+import java.util.Map;
 import java.util.OptionalLong;
 import java.util.TreeMap;
 import org.jspecify.annotations.Nullable;
@@ -36,11 +42,26 @@ final class StateProtocol {
     /** Owners with a lower epoch may rely on writes that a forced recovery has lost. */
     private long minOwnerEpoch;
 
+    private final Map<TopicId, TopicShape> catalog = new HashMap<>();
+
     @Nullable
     ExpiryObserver observer;
 
     StateProtocol(ShareTable table) {
         this.table = table;
+    }
+
+    void onCatalog(List<TopicShape> topics) {
+        catalog.clear();
+        topics.forEach(topic -> catalog.put(topic.id(), topic));
+    }
+
+    /** A partition that the coordinator does not know yet may be a child. */
+    private boolean isHeld(ShareGroup group, PartitionId partition) {
+        TopicShape topic = group.settings().orderedByKey() ? catalog.get(partition.topic()) : null;
+        return topic != null
+                && (partition.index() >= topic.partitions()
+                        || QueueHolds.of(topic, partition.index(), group.settings(), group::startOffset) != null);
     }
 
     void onRecovery(long recoveryEpoch) {
@@ -70,7 +91,8 @@ final class StateProtocol {
                 head.hasPosition() ? OptionalLong.of(head.readPosition()) : OptionalLong.empty(),
                 new TreeMap<>(state.pages),
                 group.settings(),
-                isFull(group.id));
+                isFull(group.id),
+                isHeld(group, key.partition()));
     }
 
     List<ShareWriteResult> write(List<ShareWrite> writes) {
@@ -131,7 +153,7 @@ final class StateProtocol {
         } else {
             state.head = state.head.after(write);
         }
-        return new ShareWriteResult.Stored(group.settings(), isFull(group.id));
+        return new ShareWriteResult.Stored(group.settings(), isFull(group.id), isHeld(group, state.partition));
     }
 
     private boolean isStale(ShareWrite write, StateHead head) {

@@ -178,9 +178,11 @@ final class ClassicPositionsTest {
 
         assertThat(coordinator.group().state()).isEqualTo(GroupState.STABLE);
         assertThat(coordinator.group().size()).isEqualTo(2);
+        // Partition 4 may be a child of which the coordinator has yet to learn.
+        OpaqueBytes known = assignment(new TopicPartition("orders", 0), new TopicPartition("gone", 0));
         assertThat(coordinator.classic().members().get(0))
                 .isEqualTo(new ClassicDescription.Member(
-                        new MemberId(ann.id), "", "ann", "host", ann.metadata, assigned, List.of(ORDERS_0)));
+                        new MemberId(ann.id), "", "ann", "host", ann.metadata, known, List.of(ORDERS_0)));
         assertThat(coordinator.classic().members().get(1).owned()).isEmpty();
     }
 

@@ -4,6 +4,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
+import io.thalweg.broker.group.FenceQuestion;
 import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.group.GroupId;
@@ -19,10 +20,13 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
+import java.util.Set;
 import java.util.UUID;
+import java.util.function.Predicate;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.common.TopicPartition;
@@ -111,6 +115,24 @@ final class Coordinator {
 
     void failOver() {
         shard = table.restore(nowMillis);
+    }
+
+    void failOver(TopicShape topic) {
+        shard = table.withoutCatalog(nowMillis);
+        keep(shard.shard().onCatalog(List.of(topic)));
+    }
+
+    long now() {
+        return nowMillis;
+    }
+
+    /** A second passes for the holds, and the leaders confirm these questions. */
+    void tickHolds(Predicate<FenceQuestion> drained) {
+        nowMillis += 1_000;
+        Set<FenceQuestion> questions = new HashSet<>();
+        keep(shard.onHoldTick(nowMillis, questions));
+        questions.removeIf(drained.negate());
+        keep(shard.onDrained(questions));
     }
 
     GroupDecision keep(GroupDecision decision) {

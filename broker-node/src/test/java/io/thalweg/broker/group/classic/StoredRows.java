@@ -27,9 +27,14 @@ final class StoredRows {
     }
 
     ClassicShard restore(long nowMillis, List<TopicShape> topics) {
+        ClassicShard shard = withoutCatalog(nowMillis);
+        shard.shard().onCatalog(topics);
+        return shard;
+    }
+
+    ClassicShard withoutCatalog(long nowMillis) {
         var shard = new ClassicShard(ReadRights.ALL, nowMillis);
         rows.forEach((key, value) -> shard.restore(HexFormat.of().parseHex(key), value, nowMillis));
-        shard.shard().onCatalog(topics);
         return shard;
     }
 

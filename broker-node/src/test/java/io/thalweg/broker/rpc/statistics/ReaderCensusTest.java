@@ -8,6 +8,7 @@ import io.thalweg.broker.group.GroupDescription;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupState;
 import io.thalweg.broker.group.PartitionOrder;
+import io.thalweg.broker.group.SplitHolds;
 import io.thalweg.broker.log.LogStore;
 import io.thalweg.broker.log.testing.MemoryLogStore;
 import io.thalweg.broker.runtime.group.ShardReaders;
@@ -194,6 +195,14 @@ final class ReaderCensusTest {
         };
         partitions.forEach(partition -> offsets.put(partition, new CommittedOffset(offset, -1, "")));
         groups.add(new GroupDescription(
-                new GroupId(name), GroupState.EMPTY, List.of(), Map.of(), Map.of(), offsets, false, null));
+                new GroupId(name),
+                GroupState.EMPTY,
+                List.of(),
+                Map.of(),
+                Map.of(),
+                offsets,
+                false,
+                null,
+                SplitHolds.Summary.NONE));
     }
 }

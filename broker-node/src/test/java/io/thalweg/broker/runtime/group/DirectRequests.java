@@ -33,7 +33,8 @@ final class DirectRequests {
                         transactions,
                         ShardLimits.DEFAULT,
                         new OffsetRetention(() -> ClusterImage.empty(new UUID(1, 1))),
-                        () -> SavePolicy.NONE),
+                        () -> SavePolicy.NONE,
+                        FenceLeaders.NONE),
                 memory::onRow,
                 clockMillis,
                 id -> removed.run());

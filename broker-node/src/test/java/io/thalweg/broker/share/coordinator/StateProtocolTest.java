@@ -9,6 +9,7 @@ import static io.thalweg.broker.share.coordinator.StoredShard.page;
 import static io.thalweg.broker.share.coordinator.StoredShard.writeOf;
 import static org.assertj.core.api.Assertions.assertThat;
 
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.share.ShareError;
 import io.thalweg.broker.share.ShareKey;
@@ -207,6 +208,7 @@ final class StateProtocolTest {
 
     @Test
     void shouldLetEveryPartitionAdvanceWhileTheBacklogIsFarAboveTheLimit() {
+        stored.commit(stored.shard.onTopics(List.of(new TopicShape(JOBS.id(), JOBS.name(), 20)), Set.of()));
         stored.set("order", "key");
         var now = new ShareTime(0, 0);
 

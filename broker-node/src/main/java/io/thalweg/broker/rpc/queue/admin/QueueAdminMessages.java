@@ -2,6 +2,7 @@ package io.thalweg.broker.rpc.queue.admin;
 
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.rpc.authorization.Caller;
+import io.thalweg.broker.rpc.group.GroupMessages;
 import io.thalweg.broker.rpc.queue.admin.QueueCensus.TopicProgress;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.broker.share.ScheduledRecords;
@@ -73,9 +74,13 @@ record QueueAdminMessages(ClusterImage image, Caller caller, long nowMillis) {
                         .addAllTopics(
                                 member.topics().stream().filter(visibleTopic).toList()));
         for (TopicProgress topic : topics) {
+            int first = response.getPartitionsCount();
             for (int index = 0; index < topic.topic().partitions().size(); index++) {
                 response.addPartitions(partition(topic, index));
             }
+            GroupMessages.held(topic.holds(), image, _ -> true)
+                    .forEach(held -> response.getPartitionsBuilder(first + held.getPartition())
+                            .setHeld(held));
         }
         return response.build();
     }

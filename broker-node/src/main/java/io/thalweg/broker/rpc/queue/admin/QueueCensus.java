@@ -1,9 +1,14 @@
 package io.thalweg.broker.rpc.queue.admin;
 
+import io.thalweg.broker.coordinator.SplitGate.Hold;
+import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.runtime.group.GroupCoordinators;
+import io.thalweg.broker.share.QueueHolds;
 import io.thalweg.broker.share.ShareFigures;
 import io.thalweg.broker.share.ShareGroupDescription;
 import io.thalweg.broker.share.ShareKey;
+import io.thalweg.broker.share.ShareSettingCatalogue;
+import io.thalweg.broker.share.ShareSettings;
 import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Partition;
@@ -70,6 +75,23 @@ public final class QueueCensus {
     public record TopicProgress(ShareGroupDescription group, Topic topic, Map<Integer, ShareFigures> figures) {
         public ShareFigures total() {
             return figures.values().stream().reduce(ShareFigures.NONE, ShareFigures::plus);
+        }
+
+        /** The partitions that deliver nothing, to keep the order of keys. */
+        List<Hold> holds() {
+            if (topic.growth().splits().isEmpty()) {
+                return List.of();
+            }
+            TopicShape shape = TopicShape.of(topic);
+            ShareSettings settings = ShareSettingCatalogue.parse(group.storedSettings());
+            return IntStream.range(0, shape.partitions())
+                    .mapToObj(index -> QueueHolds.of(
+                            shape,
+                            index,
+                            settings,
+                            parent -> group.startOffsets().getOrDefault(parent, -1L)))
+                    .filter(Objects::nonNull)
+                    .toList();
         }
 
         public int unknownPartitions() {

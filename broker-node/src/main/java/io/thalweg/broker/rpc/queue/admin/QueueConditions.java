@@ -56,7 +56,13 @@ public final class QueueConditions {
     /** Whether this change can have {@link #risks} for any queue. */
     static boolean concernsQueues(Topic before, @Nullable Topic after) {
         return endsDeadLetters(before, after)
-                || (after != null && (endsSchedules(before, after) || removesMore(before, after)));
+                || (after != null
+                        && (endsSchedules(before, after) || removesMore(before, after) || splits(before, after)));
+    }
+
+    private static boolean splits(Topic before, Topic after) {
+        return after.config().keyOrder()
+                && after.growth().splits().size() > before.growth().splits().size();
     }
 
     static boolean removesMore(Topic before, Topic after) {
@@ -109,6 +115,13 @@ public final class QueueConditions {
         List<Risk> risks = new ArrayList<>();
         if (settings.scheduled() && endsSchedules(before, after)) {
             risks.add(new Risk(false, "has schedule=timestamp, and LogAppendTime makes every new record due at once"));
+        }
+        if (settings.orderedByKey()
+                && splits(before, after)
+                && figures.scheduled() > 0
+                && figures.diagnosis().longestDelayMillis() > GRACE_MILLIS) {
+            risks.add(new Risk(
+                    true, "has order=key and scheduled jobs in it, for which the added partitions would wait"));
         }
         if (figures.backlog() > 0 && startsCompaction(before, after)) {
             risks.add(loss("compaction (cleanup.policy)"));

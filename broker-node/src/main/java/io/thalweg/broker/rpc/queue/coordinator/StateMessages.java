@@ -70,7 +70,8 @@ final class StateMessages {
         part.setStateEpoch(state.stateEpoch())
                 .setOwnerEpoch(state.ownerEpoch())
                 .setSettings(encodeSettings(state.settings()))
-                .setShardFull(state.shardFull());
+                .setShardFull(state.shardFull())
+                .setHeld(state.held());
         state.readPosition().ifPresent(part::setReadPosition);
         responses.add(PeerShareResponse.newBuilder().setState(part));
         return responses;
@@ -84,7 +85,8 @@ final class StateMessages {
                 state.hasReadPosition() ? OptionalLong.of(state.getReadPosition()) : OptionalLong.empty(),
                 decodePages(state.getPagesMap()),
                 decodeSettings(state.getSettings()),
-                state.getShardFull());
+                state.getShardFull(),
+                state.getHeld());
     }
 
     static PeerShareRequest.Writes encodeWrites(List<ShareWrite> writes) {
@@ -126,7 +128,9 @@ final class StateMessages {
         for (ShareWriteResult result : results) {
             var encoded = PeerShareResponse.WriteResult.newBuilder();
             if (result instanceof ShareWriteResult.Stored stored) {
-                encoded.setSettings(encodeSettings(stored.settings())).setShardFull(stored.shardFull());
+                encoded.setSettings(encodeSettings(stored.settings()))
+                        .setShardFull(stored.shardFull())
+                        .setHeld(stored.held());
             }
             response.addWriteResults(encoded);
         }
@@ -156,7 +160,8 @@ final class StateMessages {
         for (PeerShareResponse.WriteResult result : response.getWriteResultsList()) {
             results.add(
                     result.hasSettings()
-                            ? new ShareWriteResult.Stored(decodeSettings(result.getSettings()), result.getShardFull())
+                            ? new ShareWriteResult.Stored(
+                                    decodeSettings(result.getSettings()), result.getShardFull(), result.getHeld())
                             : new ShareWriteResult.Fenced());
         }
         return results;

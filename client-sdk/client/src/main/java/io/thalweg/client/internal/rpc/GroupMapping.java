@@ -37,6 +37,8 @@ final class GroupMapping {
                 .setTopicPattern(request.topicPattern())
                 .setStaticId(request.settings().staticId())
                 .setClientId(clientId)
+                .setStartsAtLatest(request.startsAtLatest())
+                .setCommits(request.commits())
                 .setSessionTimeoutMillis(
                         (int) request.settings().sessionTimeout().toMillis())
                 .setAssignor(toWire(request.settings().assignor()))

@@ -39,6 +39,11 @@ public final class ConsumerControl {
         group.rejoinOnlyIf(condition);
     }
 
+    /** Tells the coordinator that every finished record is committed. Call it before the subscription. */
+    public void promiseCommits() {
+        group.promiseCommits();
+    }
+
     /** The positions that are known, without waiting for the others. */
     public Map<TopicPartition, CommittedOffset> positions() {
         return reader.positions();

@@ -5,6 +5,7 @@ import io.thalweg.client.api.ThalwegException;
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.consumer.GroupSettings;
+import io.thalweg.client.api.consumer.OffsetReset;
 import io.thalweg.client.api.consumer.RebalanceListener;
 import io.thalweg.client.internal.runtime.cluster.Answers;
 import io.thalweg.client.internal.runtime.cluster.ClientCore;
@@ -42,6 +43,7 @@ final class GroupCoordination {
 
     private final ClientCore core;
     private final GroupSettings settings;
+    private final OffsetReset reset;
     private final Runnable wakePoller;
     private final PollLiveness liveness;
     private final PollWatchdog watchdog;
@@ -59,13 +61,17 @@ final class GroupCoordination {
 
     private BooleanSupplier mayRejoin = () -> true;
     private boolean leaving;
+    private boolean commits;
     private long nextCommitNanos;
     private long nextLookNanos;
 
-    GroupCoordination(ClientCore core, GroupSettings settings, PollLiveness liveness, Runnable wakePoller) {
+    GroupCoordination(
+            ClientCore core, GroupSettings settings, OffsetReset reset, PollLiveness liveness, Runnable wakePoller) {
         this.liveness = liveness;
         this.core = core;
         this.settings = settings;
+        this.reset = reset;
+        this.commits = settings.autoCommit();
         this.wakePoller = wakePoller;
         this.rebalances = core.meters()
                 .counter(
@@ -90,6 +96,10 @@ final class GroupCoordination {
 
     void rejoinOnlyIf(BooleanSupplier condition) {
         mayRejoin = condition;
+    }
+
+    void promiseCommits() {
+        commits = true;
     }
 
     PollWatchdog watchdog() {
@@ -130,7 +140,10 @@ final class GroupCoordination {
         nextLookNanos = core.clocks().nowNanos() + LOOK_NANOS;
         topics.forEach(topic -> core.watch().watch(topic, core.knownIndex()));
         GroupMembership fresh = new GroupMembership(
-                core, new JoinRequest(settings, "", topics, pattern), wakePoller, watchdog::heartbeat);
+                core,
+                new JoinRequest(settings, "", topics, pattern, reset == OffsetReset.LATEST, commits),
+                wakePoller,
+                watchdog::heartbeat);
         liveness.subscribed(core.clocks().nowNanos());
         membership = fresh;
         watchdog.start();

@@ -68,7 +68,9 @@ public final class PollConsumer<K, V> implements Consumer<K, V> {
         this.commitCallbacks = core.callbacks().newQueue();
         GroupSettings membership = settings.group();
         this.liveness = new PollLiveness(membership);
-        this.group = membership == null ? null : new GroupCoordination(core, membership, liveness, buffer::wake);
+        this.group = membership == null
+                ? null
+                : new GroupCoordination(core, membership, settings.fetch().reset(), liveness, buffer::wake);
         GroupOffsets offsets = group == null ? null : group.offsets();
         this.session = new FetchSession(core, settings.fetch(), settings.isolation(), buffer, offsets);
         this.reader = new RecordReader<>(session, buffer, settings);

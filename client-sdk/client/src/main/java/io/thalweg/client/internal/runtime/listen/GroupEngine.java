@@ -54,6 +54,7 @@ final class GroupEngine implements ListenerEngine {
                         Serdes.bytes(), Serdes.bytes(), fetch, Isolation.READ_COMMITTED, settings.membership()));
         BooleanSupplier surelyMember = consumer.control()::isSurelyMember;
         queue = new WorkQueue(settings, core.clocks(), surelyMember, consumer::wakeup);
+        consumer.control().promiseCommits();
         consumer.control().report(watchdog::longestStall, queue::retries);
         status = new ListenerStatus(core, settings, queue, surelyMember);
         meters = new ListenerMeters(core.meters(), settings.group(), () -> queue.ask(Scheduler::unfinished));

@@ -10,13 +10,21 @@ import java.util.Set;
  * @param memberId id from an earlier join, empty for a new member
  * @param topics the topics, empty with a pattern
  * @param topicPattern RE2 expression, empty with topics
+ * @param startsAtLatest whether it begins at the end of a partition without a committed offset
+ * @param commits whether it commits every record that it finishes
  */
-public record JoinRequest(GroupSettings settings, String memberId, Set<String> topics, String topicPattern) {
+public record JoinRequest(
+        GroupSettings settings,
+        String memberId,
+        Set<String> topics,
+        String topicPattern,
+        boolean startsAtLatest,
+        boolean commits) {
     public JoinRequest {
         topics = Set.copyOf(topics);
     }
 
     public JoinRequest as(String id) {
-        return new JoinRequest(settings, id, topics, topicPattern);
+        return new JoinRequest(settings, id, topics, topicPattern, startsAtLatest, commits);
     }
 }

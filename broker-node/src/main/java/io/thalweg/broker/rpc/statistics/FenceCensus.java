@@ -1,0 +1,58 @@
+package io.thalweg.broker.rpc.statistics;
+
+import io.thalweg.broker.group.FenceQuestion;
+import io.thalweg.broker.runtime.group.FenceLeaders;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Broker;
+import io.thalweg.metadata.model.BrokerId;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.proto.v1.CountRecordsRequest;
+import io.thalweg.proto.v1.CountRecordsResponse;
+import java.util.ArrayList;
+import java.util.HashMap;
+import java.util.HashSet;
+import java.util.List;
+import java.util.Map;
+import java.util.Objects;
+import java.util.Set;
+import java.util.concurrent.CompletableFuture;
+import java.util.function.Function;
+import java.util.function.Supplier;
+
+/** Takes the questions of coordinators about fences to the leaders, where {@link FenceScan} answers them. */
+public record FenceCensus(Supplier<ClusterImage> images, Function<Broker, BrokerReports> reports)
+        implements FenceLeaders {
+
+    @Override
+    public CompletableFuture<Set<FenceQuestion>> drained(Set<FenceQuestion> questions) {
+        ClusterImage image = images.get();
+        Map<BrokerId, List<FenceQuestion>> asked = new HashMap<>();
+        Map<BrokerId, CountRecordsRequest.Builder> requests = new HashMap<>();
+        for (FenceQuestion question : questions) {
+            Partition parent = image.partition(question.fence().parent());
+            BrokerId leader = parent == null ? null : parent.leader();
+            if (parent != null && leader != null && image.broker(leader) != null) {
+                asked.computeIfAbsent(leader, _ -> new ArrayList<>()).add(question);
+                requests.computeIfAbsent(leader, _ -> CountRecordsRequest.newBuilder())
+                        .addPartitionUids(parent.uid().value())
+                        .addOffsets(question.position())
+                        .addFences(question.fence().offset());
+            }
+        }
+        Map<BrokerId, CompletableFuture<CountRecordsResponse>> calls = new HashMap<>();
+        requests.forEach((leader, request) -> calls.put(
+                leader,
+                reports.apply(Objects.requireNonNull(image.broker(leader))).count(request.build())));
+        return LagCensus.answered(calls).thenApply(answers -> {
+            Set<FenceQuestion> drained = new HashSet<>();
+            answers.forEach((leader, answer) -> {
+                for (int at = 0; at < answer.getDrainedCount(); at++) {
+                    if (answer.getDrained(at)) {
+                        drained.add(Objects.requireNonNull(asked.get(leader)).get(at));
+                    }
+                }
+            });
+            return drained;
+        });
+    }
+}
