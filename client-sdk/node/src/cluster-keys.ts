@@ -67,8 +67,8 @@ export class ClusterKeys implements KeyStore {
     const bound = this.#cluster.bound();
     return this.#read(at, undefined, bound, async (leader, target) => {
       const request = { ...at, topicId: target.topicId };
-      const { record } = await leader.call<Latest>(bound, (...rest) => leader.keys.latest(request, ...rest));
-      return record ? recordOf(target, at.key, record) : undefined;
+      const { record, partition } = await leader.call<Latest>(bound, (...rest) => leader.keys.latest(request, ...rest));
+      return record ? recordOf({ ...target, partition }, at.key, record) : undefined;
     });
   }
 
@@ -83,7 +83,7 @@ export class ClusterKeys implements KeyStore {
         throw new ThalwegError('FEATURE_LEVEL_UNSUPPORTED', message);
       }
       return {
-        records: page.records.map((record) => recordOf(target, at.key, record)),
+        records: page.records.map((record) => recordOf({ ...target, partition: page.partition }, at.key, record)),
         topicId: target.topicId,
         nextOffset: BigInt(page.nextOffset ?? page.resumeOffset ?? 0),
         isLast: page.nextOffset === undefined,
@@ -129,7 +129,13 @@ export class ClusterKeys implements KeyStore {
 
   #write(at: KeyAt, write: Write): Promise<RecordMetadata & Version> {
     const { expected, bound } = write;
-    const store = async (target: Partition) => {
+    const store = async (target: Partition): Promise<RecordMetadata & Version> => {
+      const outcome = await storeIn(target);
+      if (typeof outcome !== 'number') return outcome;
+      this.#cluster.requireMetadata(0n, at.topic);
+      return store({ ...target, partition: outcome });
+    };
+    const storeIn = async (target: Partition) => {
       if (expected?.topicId.equals(target.topicId) === false) throw otherTopic('KEY_CONFLICT', at.topic);
       const idle = this.#idle.pop();
       try {
@@ -151,6 +157,7 @@ export class ClusterKeys implements KeyStore {
     return this.#track(stored);
   }
 
+  /** Returns the new partition of a key that has moved. */
   async #writeAs({ id, sequences }: AppendId, target: Partition, write: Write) {
     const sequence = sequences.get(partitionKey(target)) ?? 0;
     const { topicId, partition } = target;
@@ -161,10 +168,16 @@ export class ClusterKeys implements KeyStore {
         try {
           return await leader.call<Appended>(write.bound, (...rest) => write.send(leader, producer, ...rest));
         } catch (error) {
+          if (error instanceof ThalwegError && 'movedTo' in error.metadata) {
+            // The key's former partition has no attempt, and will store none.
+            write.inDoubt = false;
+            return Number(error.metadata.movedTo);
+          }
           write.inDoubt ||= error instanceof ThalwegError && error.outcomeUnknown;
           throw error;
         }
       });
+      if (typeof stored === 'number') return stored;
       sequences.set(partitionKey(target), sequence + write.records);
       return { ...target, offset: BigInt(stored.lastOffset) };
     } catch (error) {

@@ -10,6 +10,7 @@ import io.thalweg.broker.metrics.MetricsRegistry;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.Replies;
 import io.thalweg.broker.rpc.admin.MetadataChanges;
+import io.thalweg.broker.rpc.keys.DescendantCalls;
 import io.thalweg.broker.rpc.keys.ErasureEndpoint;
 import io.thalweg.broker.rpc.keys.IndexWatch;
 import io.thalweg.broker.rpc.keys.KeyEndpoint;
@@ -33,13 +34,16 @@ import io.thalweg.broker.runtime.keys.KeyThreads;
 import io.thalweg.broker.runtime.keys.SharedBuildLimit;
 import io.thalweg.broker.runtime.loop.LoopClock;
 import io.thalweg.broker.storage.rocksdb.RocksKeyStore;
+import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.model.BrokerId;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.UUID;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.concurrent.ScheduledExecutorService;
 import java.util.concurrent.TimeUnit;
+import java.util.function.Function;
 import java.util.stream.Stream;
 
 /** Puts calls by key together: the indexes of this broker's replicas, the route to all leaders, and the services. */
@@ -94,6 +98,7 @@ final class NodeKeys {
         var watches = new KeyWatches(sources.runtime().access()::onCommitted, sources.timer(), budget);
         var local = new LocalKeys(view, replicas, sources.queues().appends(), watches, transactions, budget, clock);
         var leaders = new KeyLeaders(settings.node().broker(), local, sources.channels(), clock.nanos());
+        local.askThrough(leaders);
         assembly.add("key calls", leaders, leaders::close);
         leaders.start(view, sources.timer());
         var placement = new PlacementCensus(view, leaders, clock.nanos());
@@ -111,14 +116,11 @@ final class NodeKeys {
             BrokerId self, Sources sources, KeyIndexes indexes, KeyLeaders leaders, PlacementCensus placement) {
         ImageView view = sources.services().view();
         var metadata = new MetadataChanges(sources.services().membership().proposer(), view, UUID::randomUUID);
-        var recorder = new PlacementRecorder(
-                self,
-                view,
-                indexes,
-                placement,
-                command -> metadata.propose(command, false)
-                        .thenCompose(proposed -> Replies.accepted(proposed.reply()))
-                        .thenAccept(_ -> {}));
+        Function<Command, CompletableFuture<Void>> changes = command -> metadata.propose(command, false)
+                .thenCompose(proposed -> Replies.accepted(proposed.reply()))
+                .thenAccept(_ -> {});
+        var recorder = new PlacementRecorder(self, view, indexes, placement, changes);
+        sources.runtime().askDescendantsThrough(new DescendantCalls(view, leaders, changes));
         sources.services().rewrites().gateWith(recorder);
         var watch = new IndexWatch(self, view, sources.runtime().hosted(), indexes, leaders);
         repeat(sources.timer(), watch::check, IndexWatch.INTERVAL_MILLIS);

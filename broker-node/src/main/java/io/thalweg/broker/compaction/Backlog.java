@@ -130,6 +130,16 @@ public final class Backlog {
         return new Finding(possible, gain, ratio, Math.max(0, dirtyMillis), copyBytes);
     }
 
+    /** Whether a cleaning is due only to remove the records that descendants have superseded. */
+    public static boolean isAbsorptionDue(LogicalLog log, CleaningRules rules, long copyBytes, boolean requested) {
+        long interval =
+                Math.min(rules.config().deleteRetentionMillis(), rules.config().maxLagMillis());
+        long delay = Math.max(interval, copyBytes / TOMBSTONE_BYTES_PER_MILLI);
+        return rules.ageOf(log.directory().cleanedMillis()) >= delay
+                && log.isCleanable()
+                && (requested || !endsWithCopy(log));
+    }
+
     private void restartIfChanged(LogicalLog log, CleaningRules rules) {
         LogLayout layout = log.layout();
         CleanSection newest = layout.cleanSection();

@@ -117,17 +117,17 @@ final class BatchFilter {
     private boolean survives(RecordWalk walk, long position, boolean mark) {
         ByteBuffer key = walk.key();
         long offset = walk.offset();
-        if (key == null || offset >= cleanedTo) {
+        if ((key == null && !mark) || offset >= cleanedTo) {
             return true;
         }
-        if (!mark && duplicates.isSuperseded(key, position)) {
+        if (key != null && !mark && duplicates.isSuperseded(key, position)) {
             return false;
         }
         // Behind an unreadable batch tombstones stay: it may hold a value that one of them deletes.
         if (walk.hasValue() || unreadableBatches > 0) {
             return true;
         }
-        boolean pending = mark && offset >= erasures.removedBelow();
+        boolean pending = (mark && offset >= erasures.removedBelow()) || offset >= rules.absorbedTo();
         if (!pending && ages.isExpired(offset, rules.nowMillis(), rules.config().deleteRetentionMillis())) {
             if (offset < rules.tombstonesFrom()) {
                 lostTombstones += offset >= rules.unreadFrom() ? 1 : 0;
@@ -162,7 +162,7 @@ final class BatchFilter {
 
     /** The ages of the tombstones that are left, for a cleaning that ends at this time. */
     TombstoneAges agesLeft(long cleanedMillis) {
-        return ages.next(usedAges, new TombstoneAges.Span(cleanedTo, cleanedMillis));
+        return ages.next(usedAges, new TombstoneAges.Span(Math.min(cleanedTo, rules.absorbedTo()), cleanedMillis));
     }
 
     Cleaning.Result result() {

@@ -6,6 +6,7 @@ import io.thalweg.broker.record.TransactionalBatches;
 import java.util.ArrayList;
 import java.util.Comparator;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -76,6 +77,7 @@ public final class Cleaning {
     private final long stableEnd;
     private long cleanedTo;
     private long cut;
+    private Map<Integer, Long> absorbed = Map.of();
 
     /** @param chance any number that producers cannot know */
     public Cleaning(Leader leader, BatchSeed seed, CleaningRules rules, long chance) {
@@ -102,8 +104,17 @@ public final class Cleaning {
 
     /** @param copyBytes as {@link Backlog.Finding#copyBytes} */
     public Result run(long copyBytes) {
+        return run(copyBytes, null);
+    }
+
+    /** The same for a partition from which keys have moved. Their records go if the heirs have superseded them. */
+    public Result run(long copyBytes, @Nullable Heirs heirs) {
         deduplicate();
         reused.retainBelow(cut);
+        // A reused part may have superseded records, and so may one that is copied as it is.
+        if (heirs != null && reused.parts().isEmpty() && cleanedTo >= Math.min(heirs.fence(), began.recordsEnd())) {
+            absorbed = new MovedRecords(heirs, duplicates).find(scan, keptEnd());
+        }
         long reusedBytes = reused.parts().stream().mapToLong(Part::bytes).sum();
         long room = Math.min(leader.room(), MOST_CLEAN_SECTION_BYTES - reusedBytes);
         if (copyBytes > room) {
@@ -128,6 +139,11 @@ public final class Cleaning {
         leader.close(
                 began.cleanSection(), start -> CleanSection.closing(seed, start, cut, directory, began.erasures()));
         return filter.result();
+    }
+
+    /** After a successful run: by descendant, the offset below which it has superseded no record that is left. */
+    public Map<Integer, Long> absorbed() {
+        return absorbed;
     }
 
     static int partBytes(CleanerSettings settings, long copyBytes) {

@@ -10,6 +10,7 @@ import io.thalweg.metadata.model.CompactionConfig;
  *     not hold up compaction
  * @param tombstonesFrom the tombstones from this offset on stay, because a reader has not seen them
  * @param unreadFrom the removal of a tombstone from this offset on is a loss for a group
+ * @param absorbedTo a tombstone from this offset on does not age, because an ancestor may have a value of its key
  */
 public record CleaningRules(
         CompactionConfig config,
@@ -17,11 +18,12 @@ public record CleaningRules(
         long nowMillis,
         long latestMillis,
         long tombstonesFrom,
-        long unreadFrom) {
+        long unreadFrom,
+        long absorbedTo) {
 
     /** For a log without readers. */
     public CleaningRules(CompactionConfig config, CleanerSettings settings, long nowMillis, long latestMillis) {
-        this(config, settings, nowMillis, latestMillis, Long.MAX_VALUE, Long.MAX_VALUE);
+        this(config, settings, nowMillis, latestMillis, Long.MAX_VALUE, Long.MAX_VALUE, Long.MAX_VALUE);
     }
 
     /** For the target of a mirror: its cleaning must fit into the offsets that the source's cleaning took. */
@@ -32,7 +34,7 @@ public record CleaningRules(
                 2 * settings.partBytes(),
                 settings.leastDirtyBytes(),
                 settings.leastDirtyMillis());
-        return new CleaningRules(config, larger, nowMillis, latestMillis, tombstonesFrom, unreadFrom);
+        return new CleaningRules(config, larger, nowMillis, latestMillis, tombstonesFrom, unreadFrom, absorbedTo);
     }
 
     /** Whether a batch is too young to be compacted, or to take the place of older records. */

@@ -34,6 +34,7 @@ final class Deduplication {
     private final long seed;
     private final long dirtyFrom;
     private final SupersededRecords superseded = new SupersededRecords();
+    private final SupersededRecords supersededElsewhere = new SupersededRecords();
     private KeySlice slice;
     private KeyMap newest;
     private Pass pass = Pass.COMPLETE;
@@ -92,7 +93,13 @@ final class Deduplication {
 
     /** Whether a newer record has the key of the record at this position. Valid after {@link #run}. */
     boolean isSuperseded(ByteBuffer key, long position) {
-        return slice.contains(key) ? newest.get(key) > position : superseded.contains(position);
+        return supersededElsewhere.contains(position)
+                || (slice.contains(key) ? newest.get(key) > position : superseded.contains(position));
+    }
+
+    /** Adds a record that has a successor in another partition. */
+    void supersede(long position) {
+        supersededElsewhere.add(position);
     }
 
     private void readSlice() {

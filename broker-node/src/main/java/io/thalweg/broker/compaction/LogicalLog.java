@@ -63,6 +63,11 @@ public record LogicalLog(LogStore store, LogId id, LogLayout layout, Transaction
         return start < end ? start : offset;
     }
 
+    /** Below this offset, compaction has left each key one record. May read from the disk. */
+    public long cleanedTo() {
+        return directory().cleanedTo();
+    }
+
     /** Whether a cleaning could pass the closing batch of the last one, as it must. */
     boolean isCleanable() {
         CleanSection last = layout.cleanSection();

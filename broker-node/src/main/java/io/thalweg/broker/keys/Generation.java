@@ -206,11 +206,12 @@ final class Generation {
         private long decodedBytes;
 
         void addAll(RecordBatch batch) {
+            KeyScheme placement = scheme.at(batch.baseOffset());
             try (RecordWalk walk = RecordWalk.of(batch)) {
                 while (walk.next()) {
                     decodedBytes += walk.recordBytes() + BYTES_PER_RECORD;
                     ByteBuffer key = walk.key();
-                    if (key != null && scheme.owns(key)) {
+                    if (key != null && placement.owns(key)) {
                         add(scheme.hash(key), walk.offset());
                         if (batch.isErasure()) {
                             add(LastErasure.rowHash(scheme.hash(key)), walk.offset());

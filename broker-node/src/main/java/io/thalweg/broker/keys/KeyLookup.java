@@ -164,6 +164,11 @@ public final class KeyLookup {
         return Objects.requireNonNull(search).passed();
     }
 
+    /** After {@link Status#DONE}, by how many records the log falls short of the last ones that were requested. */
+    public int missingRecords() {
+        return Objects.requireNonNull(search).missingRecords();
+    }
+
     /** After {@link Status#MISPLACED}, the end of the last such record. */
     public long misplacedEnd() {
         return misplacedEnd;

@@ -257,6 +257,10 @@ final class KeySearch {
         return new SearchedRange(from, log.logStart(), log.cleanedEnd(), resume);
     }
 
+    int missingRecords() {
+        return tail == null ? 0 : tail.missing();
+    }
+
     KeyResult result() {
         long bytes = readBytes + (tail == null ? 0 : tail.readBytes());
         return new KeyResult(List.copyOf(found), nextPage, hash, log.leaderEpoch(), end, bytes);

@@ -82,6 +82,10 @@ final class TailStart {
         return missing == 0;
     }
 
+    int missing() {
+        return missing;
+    }
+
     long readBytes() {
         return readBytes;
     }

@@ -35,5 +35,8 @@ final class BatchHeader {
     /** See {@link ErasureMarks}. */
     static final byte ERASURE_FLAG = 2;
 
+    /** With {@link #ERASURE_FLAG}: the key has moved to another partition, and consumers skip the batch. */
+    static final byte INHERITED_FLAG = 4;
+
     private BatchHeader() {}
 }

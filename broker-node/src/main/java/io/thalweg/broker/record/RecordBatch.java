@@ -333,7 +333,9 @@ public final class RecordBatch {
 
     int reservedBits() {
         return (bytes.get(start + BatchHeader.FLAGS_OFFSET)
-                        & ~(BatchHeader.LOG_APPEND_TIME_FLAG | BatchHeader.ERASURE_FLAG))
+                        & ~(BatchHeader.LOG_APPEND_TIME_FLAG
+                                | BatchHeader.ERASURE_FLAG
+                                | (isErasure() ? BatchHeader.INHERITED_FLAG : 0)))
                 | (hasKafkaRecords() ? 0 : kafkaCrc())
                 | (attributes() & ~BatchHeader.KNOWN_ATTRIBUTES);
     }

@@ -4,6 +4,7 @@ import io.thalweg.broker.log.StoredLog;
 import io.thalweg.broker.log.UnfinishedJobs;
 import io.thalweg.broker.producer.ProducerCache;
 import io.thalweg.broker.replication.message.Lane;
+import io.thalweg.broker.runtime.access.Descendants;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.cleaner.Cleaner;
 import io.thalweg.broker.runtime.cleaner.CleaningRequests;
@@ -181,6 +182,11 @@ public final class BrokerRuntime implements AutoCloseable {
         collection = new CollectionPass(
                 hosting.partitions(), ports.store(), ports.listener(), ports.clock(), settings.reclaimInterval());
         schedulePasses(settings, callbacks);
+    }
+
+    /** Lets compaction remove the records of keys that have moved to other partitions. */
+    public void askDescendantsThrough(Descendants calls) {
+        cleaner.askThrough(calls);
     }
 
     /** The runtime's own timers can block on the disk, so the JDK's timer checks the lease. */

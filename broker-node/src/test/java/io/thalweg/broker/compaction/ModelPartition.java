@@ -15,6 +15,7 @@ import java.nio.ByteBuffer;
 import java.nio.charset.StandardCharsets;
 import java.util.ArrayList;
 import java.util.List;
+import java.util.Map;
 import java.util.function.Consumer;
 import java.util.function.LongFunction;
 import org.jspecify.annotations.Nullable;
@@ -34,6 +35,7 @@ final class ModelPartition {
     long room = Long.MAX_VALUE;
     long tombstonesFrom = Long.MAX_VALUE;
     long unreadFrom = Long.MAX_VALUE;
+    long absorbedTo = Long.MAX_VALUE;
 
     /** What cleanings have read. */
     long readBytes;
@@ -130,7 +132,8 @@ final class ModelPartition {
     }
 
     CleaningRules rules() {
-        return new CleaningRules(config, settings, nowMillis, nowMillis + 3_600_000, tombstonesFrom, unreadFrom);
+        return new CleaningRules(
+                config, settings, nowMillis, nowMillis + 3_600_000, tombstonesFrom, unreadFrom, absorbedTo);
     }
 
     Backlog.Finding look() {
@@ -149,6 +152,13 @@ final class ModelPartition {
     /** @throws CleaningAborted if the leader changes meanwhile */
     Cleaning.Result clean() {
         return new Cleaning(new Leading(), SEED, rules(), nowMillis).run(look().copyBytes());
+    }
+
+    /** Returns the absorbed offsets. */
+    Map<Integer, Long> absorb(Heirs heirs) {
+        var cleaning = new Cleaning(new Leading(), SEED, rules(), nowMillis);
+        cleaning.run(look().copyBytes(), heirs);
+        return cleaning.absorbed();
     }
 
     void clean(ScheduledBatches batches, UnfinishedJobs jobs) {

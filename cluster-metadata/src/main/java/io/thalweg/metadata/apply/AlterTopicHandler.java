@@ -52,6 +52,9 @@ final class AlterTopicHandler {
                 .fold(
                         config -> {
                             CommandReply refusal = TopicSettings.tierRefusal(edit.base(), topic, config);
+                            refusal = refusal != null
+                                    ? refusal
+                                    : TopicSettings.compactionRefusal(edit.base(), topic, config);
                             if (refusal != null) {
                                 return refusal;
                             }
@@ -101,6 +104,9 @@ final class AlterTopicHandler {
         }
         if (refusal == null) {
             refusal = TopicSettings.tierRefusal(edit.base(), topic, config);
+        }
+        if (refusal == null) {
+            refusal = TopicSettings.compactionRefusal(edit.base(), topic, config);
         }
         if (refusal == null) {
             refusal = growth.refusal(edit.counters().featureLevel());

@@ -6,18 +6,23 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.FeatureLevel;
 import io.thalweg.metadata.model.InertSettings;
 import io.thalweg.metadata.model.InvalidSetting;
+import io.thalweg.metadata.model.Partition;
+import io.thalweg.metadata.model.Split;
 import io.thalweg.metadata.model.ThrottledReplicas;
 import io.thalweg.metadata.model.TierConfig;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicConfigParse;
+import io.thalweg.metadata.model.TopicGrowth;
 import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.TopicSetting;
 import java.util.Comparator;
 import java.util.List;
 import java.util.Map;
+import java.util.Objects;
 import java.util.Set;
 import java.util.TreeMap;
+import java.util.stream.IntStream;
 import java.util.stream.Stream;
 import org.jspecify.annotations.Nullable;
 
@@ -107,12 +112,54 @@ public final class TopicSettings {
         return refusal(new InvalidSetting(key, key, message));
     }
 
+    /** Why the records of moved keys rule out these settings, or null. A child's tombstone would not delete them. */
+    static @Nullable CommandReply compactionRefusal(ClusterImage image, Topic topic, TopicConfig next) {
+        if (!strandsValues(image, topic, next) || strandsValues(image, topic, topic.config())) {
+            return null;
+        }
+        String key = topic.config().keyIndex() && !next.keyIndex() ? TopicConfig.KEY_INDEX : TopicConfig.CLEANUP_POLICY;
+        String message = "topic '" + topic.name() + "' has records of keys that have since moved to added partitions,"
+                + " and compaction removes those only with a key index from before the growth; trim the former"
+                + " partitions to their fences with --now, copy the records with `thalweg topic copy`, or accept that"
+                + " deleted keys keep their values with " + TopicConfig.KEY_ORDER + "=none";
+        return refusal(new InvalidSetting(key, key, message));
+    }
+
+    private static boolean strandsValues(ClusterImage image, Topic topic, TopicConfig config) {
+        if (!config.cleanupPolicy().compacts() || !config.keyOrder()) {
+            return false;
+        }
+        List<Split> followed = config.keyIndex() ? topic.lineage().growth().splits() : List.of();
+        return topic.growth().splits().stream()
+                .filter(split -> !split.copied() && !followed.contains(split))
+                .anyMatch(split -> IntStream.range(split.formerCount(), split.count())
+                        .anyMatch(child -> hasMovedRecords(image, topic, split, child)));
+    }
+
+    private static boolean hasMovedRecords(ClusterImage image, Topic topic, Split split, int child) {
+        if (split.fenceOf(child) == Split.UNSET) {
+            return true;
+        }
+        int heir = child;
+        for (int ancestor : topic.growth().ancestorsOf(child)) {
+            Partition partition = image.partition(topic.partitions().get(ancestor));
+            long fence = Objects.requireNonNull(topic.growth().originOf(heir)).fenceOf(heir);
+            long absorbed = topic.growth().absorbed().getOrDefault(new TopicGrowth.Kin(ancestor, child), 0L);
+            if (absorbed != TopicGrowth.ALL && (partition == null || partition.trimmedTo() < fence)) {
+                return true;
+            }
+            heir = ancestor;
+        }
+        return false;
+    }
+
     /** Why these settings rule out further partitions, or null. */
     static @Nullable CommandReply growthRefusal(Topic topic, TopicConfig next) {
         String key = TopicConfig.KEY_INDEX;
         String message = "topic '" + topic.name() + "' cannot get more partitions with " + key + "=true, because"
-                + " lookups would miss the earlier records of moved keys; copy the records to a new topic with"
-                + " `thalweg topic copy`";
+                + " lookups would miss the earlier records of moved keys; choose a multiple of "
+                + topic.partitions().size() + " at feature level " + FeatureLevel.KEY_ORDER
+                + ", or copy the records to a new topic with `thalweg topic copy`";
         return next.keyIndex() ? refusal(new InvalidSetting(key, key, message)) : null;
     }
 

@@ -79,6 +79,24 @@ public record Topic(
         return partitions.size();
     }
 
+    /** This topic with only the splits that a key index can follow: those with gaps, since the last other growth. */
+    public Topic lineage() {
+        List<Split> splits = growth.splits();
+        int first = splits.size();
+        int count = partitions.size();
+        while (first > 0
+                && splits.get(first - 1).gapped()
+                && splits.get(first - 1).count() == count) {
+            count = splits.get(--first).formerCount();
+        }
+        return first == 0 ? this : with(growth.withSplits(splits.subList(first, splits.size())));
+    }
+
+    /** The partition count by which a key index finds every key that the partition has ever had. */
+    public int firstIndexedCount(int partition) {
+        return lineage().countAt(partition, -1);
+    }
+
     /** Whether applications neither see nor use the topic: it belongs to the brokers or to a mirror. */
     public boolean hidden() {
         return internal || TopicNames.isMirrorState(name);

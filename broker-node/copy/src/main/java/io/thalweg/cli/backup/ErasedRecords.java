@@ -17,12 +17,14 @@ import org.jspecify.annotations.Nullable;
  *
  * @param offset that of the erasure's tombstone
  * @param removed when the last replica lost the records; null if one still has them
+ * @param fences for each partition from which the key has moved, the offset below which it had the records
  */
 public record ErasedRecords(
         TopicPartition partition,
         UUID topicId,
         long offset,
-        @Nullable Instant removed) {
+        @Nullable Instant removed,
+        Map<Integer, Long> fences) {
     /**
      * One backup, or consecutive cuts of a continuous backup.
      *
@@ -59,14 +61,15 @@ public record ErasedRecords(
         return has(
                 backup,
                 log -> log.segments().stream()
-                        .anyMatch(segment -> segment.from() < offset
+                        .anyMatch(segment -> segment.from() < endIn(log)
                                 && isBeforeRemoval(began.computeIfAbsent(segment.backup(), Backups::timeOf))));
     }
 
     private boolean holds(StoredCut cut, CutId id) {
         return has(cut.manifest(), log -> {
             StoredCut.Tail tail = cut.tails().get(log.name());
-            return log.start() < offset && (tail == null || tail.cleanedEnd() <= offset || isBeforeRemoval(id.time()));
+            return log.start() < endIn(log)
+                    && (tail == null || tail.cleanedEnd() <= endIn(log) || isBeforeRemoval(id.time()));
         });
     }
 
@@ -74,8 +77,14 @@ public record ErasedRecords(
     private boolean has(Manifest manifest, Predicate<Manifest.Log> holds) {
         return manifest.logs().stream()
                 .anyMatch(log -> log.name().topicId().equals(topicId)
-                        ? log.name().partition().partition() == partition.partition() && holds.test(log)
+                        ? endIn(log) > 0 && holds.test(log)
                         : log.name().partition().topic().equals(partition.topic()));
+    }
+
+    /** The offset below which a log of the topic may have had the records. */
+    private long endIn(Manifest.Log log) {
+        int index = log.name().partition().partition();
+        return index == partition.partition() ? offset : fences.getOrDefault(index, 0L);
     }
 
     private boolean isBeforeRemoval(Instant time) {

@@ -25,6 +25,8 @@ import io.thalweg.proto.v1.KeyAppendResponse;
 import io.thalweg.proto.v1.PeerKeyRequest;
 import io.thalweg.proto.v1.PeerKeyResponse;
 import io.thalweg.proto.v1.Record;
+import java.util.ArrayList;
+import java.util.List;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
@@ -97,10 +99,55 @@ public final class ErasureEndpoint extends ErasureServiceGrpc.ErasureServiceImpl
         }
         Topic topic = PartitionLookup.topic(image, ByteString.EMPTY, request.getTopic());
         Partition partition = PartitionLookup.partition(image, topic, request.getPartition());
+        List<Partition> ancestors = new ArrayList<>();
+        for (int index : KeyErasure.ancestors(topic, request.getPartition())) {
+            ancestors.add(PartitionLookup.partition(image, topic, index));
+        }
+        return ask(image, partition, request.getOffset()).thenCompose(reports -> {
+            if (reports.values().stream().anyMatch(PeerKeyResponse.Erasure::getNoMark)) {
+                return KeyFailures.failed(Failure.invalid("The record at offset " + request.getOffset() + " of "
+                        + image.nameOf(partition.id()) + " is not the tombstone of an erasure."));
+            }
+            List<Long> marks = reports.values().stream()
+                    .map(PeerKeyResponse.Erasure::getAncestorMarksList)
+                    .filter(offsets -> offsets.size() == ancestors.size())
+                    .findAny()
+                    .orElse(List.of());
+            var all = CompletableFuture.completedFuture(stages(image, partition, reports));
+            for (int at = 0; at < ancestors.size(); at++) {
+                Partition ancestor = ancestors.get(at);
+                var mark = marks.isEmpty()
+                        ? newestMark(image, ancestor)
+                        : CompletableFuture.completedFuture(marks.get(at));
+                all = all.thenCombine(
+                        mark.thenCompose(offset -> ask(image, ancestor, offset)),
+                        (known, more) -> ErasureStages.both(known, stages(image, ancestor, more)));
+            }
+            return all.thenApply(stages ->
+                    stages.setTopicId(ByteString.copyFrom(topic.id().toBytes())).build());
+        });
+    }
+
+    /** Stands in for an ancestor's mark when the tombstone that names it is gone. */
+    private CompletableFuture<Long> newestMark(ClusterImage image, Partition partition) {
+        return ask(image, partition, 0)
+                .thenApply(reports -> reports.values().stream()
+                        .mapToLong(report -> report.getMarkEnd() - 1)
+                        .reduce(0, Math::max));
+    }
+
+    private static DescribeErasureResponse.Builder stages(
+            ClusterImage image, Partition partition, Map<BrokerId, PeerKeyResponse.Erasure> reports) {
+        return ErasureStages.of(image.brokers().stream().map(Broker::id).toList(), partition.replicas(), reports);
+    }
+
+    /** Returns the reports of the brokers that respond. */
+    private CompletableFuture<Map<BrokerId, PeerKeyResponse.Erasure>> ask(
+            ClusterImage image, Partition partition, long offset) {
         PeerKeyRequest question = PeerKeyRequest.newBuilder()
-                .setTopicId(ByteString.copyFrom(topic.id().toBytes()))
-                .setPartition(request.getPartition())
-                .setErasureAt(request.getOffset())
+                .setTopicId(ByteString.copyFrom(partition.id().topic().toBytes()))
+                .setPartition(partition.id().index())
+                .setErasureAt(offset)
                 .build();
         Map<BrokerId, PeerKeyResponse.Erasure> reports = new ConcurrentHashMap<>();
         var calls = image.brokers().stream()
@@ -109,15 +156,6 @@ public final class ErasureEndpoint extends ErasureServiceGrpc.ErasureServiceImpl
                                 ? reports.put(broker.id(), response.getErasure())
                                 : null))
                 .toArray(CompletableFuture<?>[]::new);
-        return CompletableFuture.allOf(calls).thenCompose(_ -> {
-            if (reports.values().stream().anyMatch(PeerKeyResponse.Erasure::getNoMark)) {
-                return KeyFailures.failed(Failure.invalid("The record at offset " + request.getOffset() + " of "
-                        + image.nameOf(partition.id()) + " is not the tombstone of an erasure."));
-            }
-            var ids = image.brokers().stream().map(Broker::id).toList();
-            return CompletableFuture.completedFuture(ErasureStages.of(ids, partition.replicas(), reports)
-                    .setTopicId(question.getTopicId())
-                    .build());
-        });
+        return CompletableFuture.allOf(calls).thenApply(_ -> reports);
     }
 }

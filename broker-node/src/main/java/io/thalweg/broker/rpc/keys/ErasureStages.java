@@ -35,6 +35,23 @@ final class ErasureStages {
         return response;
     }
 
+    /** Combines the stages of two partitions, for the same brokers. */
+    static DescribeErasureResponse.Builder both(
+            DescribeErasureResponse.Builder one, DescribeErasureResponse.Builder other) {
+        DescribeErasureResponse.Builder both = DescribeErasureResponse.newBuilder();
+        if (one.hasRemovedMillis() && other.hasRemovedMillis()) {
+            both.setRemovedMillis(Math.max(one.getRemovedMillis(), other.getRemovedMillis()));
+        }
+        for (int at = 0; at < one.getBrokersCount(); at++) {
+            var first = one.getBrokers(at);
+            var second = other.getBrokers(at);
+            both.addBrokers(first.toBuilder()
+                    .setReplica(first.getReplica() || second.getReplica())
+                    .setStageValue(Math.min(first.getStageValue(), second.getStageValue())));
+        }
+        return both;
+    }
+
     /** A former replica may have been deleted long after the others lost the records, if its broker was down. */
     private static Stage stage(PeerKeyResponse.@Nullable Erasure report, boolean replica, long removedMillis) {
         if (report == null) {

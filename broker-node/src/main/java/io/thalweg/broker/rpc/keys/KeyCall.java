@@ -121,7 +121,7 @@ record KeyCall(String topic, ByteString topicId, ByteString key, PeerKeyRequest 
 
     boolean isValidIn(ClusterImage image) {
         try {
-            topicIn(image);
+            partitionIn(topicIn(image));
             return true;
         } catch (RejectedException e) {
             return false;
@@ -132,9 +132,11 @@ record KeyCall(String topic, ByteString topicId, ByteString key, PeerKeyRequest 
         int index = KeyScheme.partitionOf(
                 key.asReadOnlyByteBuffer(), indexed.partitions().size());
         KeyAppendRequest append = request.getAppend();
+        int named = append.hasProducer() ? append.getProducer().getPartition() : index;
+        // An earlier attempt may have been stored before the key moved, and only that partition can tell.
         require(
-                !append.hasProducer() || append.getProducer().getPartition() == index,
+                named == index || indexed.lineage().growth().ancestorsOf(index).contains(named),
                 "The key belongs in partition " + index + ", not in the producer's.");
-        return new PartitionId(indexed.id(), index);
+        return new PartitionId(indexed.id(), named);
     }
 }

@@ -1,41 +1,75 @@
 package io.thalweg.broker.rpc.keys;
 
-import io.thalweg.broker.keys.KeyScheme;
+import com.google.protobuf.ByteString;
 import io.thalweg.broker.record.ErasureMarks;
 import io.thalweg.broker.record.RecordBatch;
-import io.thalweg.broker.replication.action.Acks;
-import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.produce.BatchIntake;
 import io.thalweg.broker.rpc.queue.leader.LocalAppends;
-import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
-import io.thalweg.proto.v1.ErrorReason;
 import io.thalweg.proto.v1.KeyAppendRequest;
+import io.thalweg.proto.v1.PeerKeyRequest;
 import io.thalweg.proto.v1.PeerKeyResponse;
-import java.util.OptionalLong;
+import java.util.List;
 import java.util.concurrent.CompletableFuture;
+import java.util.stream.Collectors;
 
-/** Appends the mark of an erasure on the leader. It needs no lookup, so it does not wait for the index. */
-final class KeyErasure {
-    private static final int TIMEOUT_MILLIS = 15_000;
+/**
+ * Appends the marks of an erasure: first in the ancestors of the key's partition, and then there. A stored tombstone
+ * therefore proves that all marks exist. It needs no lookup, so it does not wait for the index.
+ */
+record KeyErasure(Inheritance inheritance, LocalAppends appends, long wallMillis) {
 
-    private KeyErasure() {}
-
-    static CompletableFuture<PeerKeyResponse> append(
-            KeyAppendRequest tombstone, Topic topic, PartitionId id, LocalAppends appends, long wallMillis) {
-        int partitions = topic.partitions().size();
-        if (KeyScheme.partitionOf(tombstone.getKey().asReadOnlyByteBuffer(), partitions) != id.index()) {
-            return KeyFailures.failed(Failure.of(
-                    ErrorReason.ERROR_REASON_NOT_LEADER,
-                    "The key belongs in another partition than " + id.index() + "."));
+    CompletableFuture<PeerKeyResponse> erase(PeerKeyRequest request) {
+        KeyAppendRequest tombstone = request.getAppend();
+        if (request.getInherited()) {
+            return append(tombstone, true);
         }
+        Topic topic = inheritance.topic();
+        PeerKeyRequest inherited = request.toBuilder()
+                .setInherited(true)
+                .setAppend(tombstone.toBuilder().clearProducer())
+                .build();
+        List<CompletableFuture<PeerKeyResponse>> marks = ancestors(topic, id().index()).stream()
+                .map(index -> inheritance.leaders().apply(new PartitionId(topic.id(), index), inherited))
+                .toList();
+        return CompletableFuture.allOf(marks.toArray(CompletableFuture<?>[]::new))
+                .thenCompose(_ -> {
+                    KeyAppendRequest.Builder own = tombstone.toBuilder();
+                    if (!marks.isEmpty()) {
+                        own.getRecordsBuilder(0)
+                                .addHeadersBuilder()
+                                .setName(ErasureMarks.ANCESTORS_HEADER)
+                                .setValue(ByteString.copyFromUtf8(marks.stream()
+                                        .map(mark -> Long.toString(
+                                                mark.join().getAppended().getLastOffset()))
+                                        .collect(Collectors.joining(","))));
+                    }
+                    return append(own.build(), false);
+                });
+    }
+
+    /** The partitions that have had the keys of this one, the parent first. */
+    static List<Integer> ancestors(Topic topic, int partition) {
+        return topic.lineage().growth().ancestorsOf(partition);
+    }
+
+    private PartitionId id() {
+        return inheritance.partition().id();
+    }
+
+    private CompletableFuture<PeerKeyResponse> append(KeyAppendRequest tombstone, boolean inherited) {
+        Topic topic = inheritance.topic();
         try {
-            RecordBatch batch = KeyMessages.batch(tombstone, id, topic.config().maxMessageBytes(), wallMillis);
-            RecordBatch mark = ErasureMarks.mark(batch, BatchIntake.seed(id));
-            return appends.append(new AppendRequest(id, mark, Acks.ALL, OptionalLong.empty(), TIMEOUT_MILLIS))
-                    .thenApply(stored -> KeyMessages.appended(stored, id.index(), 1));
+            RecordBatch batch =
+                    KeyMessages.batch(tombstone, id(), topic.config().maxMessageBytes(), wallMillis);
+            var seed = BatchIntake.seed(id());
+            RecordBatch mark = inherited
+                    ? ErasureMarks.inherited(tombstone.getKey().asReadOnlyByteBuffer(), seed, wallMillis)
+                    : ErasureMarks.mark(batch, seed);
+            return appends.append(KeyMessages.append(tombstone, mark, topic, id().index()))
+                    .thenApply(stored -> KeyMessages.appended(stored, id().index(), 1));
         } catch (RejectedException e) {
             return CompletableFuture.failedFuture(e);
         }

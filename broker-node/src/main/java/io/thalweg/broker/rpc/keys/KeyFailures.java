@@ -2,11 +2,11 @@ package io.thalweg.broker.rpc.keys;
 
 import io.thalweg.broker.keys.KeyLookup;
 import io.thalweg.broker.keys.KeyResult;
-import io.thalweg.broker.keys.KeyedRecord;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.ErrorReason;
+import io.thalweg.proto.v1.KeyVersion;
 import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.function.Function;
@@ -28,7 +28,23 @@ final class KeyFailures {
                 && "misplaced".equals(failure.details().get("cause"));
     }
 
-    private static Failure unusable(Topic topic, String cause, String message) {
+    /** No attempt of the append is stored, or can be. Clients that ignore the detail follow the metadata as well. */
+    static Failure moved(int owner) {
+        return new Failure(
+                ErrorReason.ERROR_REASON_NOT_LEADER,
+                "The key has moved to partition " + owner + "; repeat the append there.",
+                Map.of("movedTo", Integer.toString(owner)));
+    }
+
+    static boolean isMoved(Failure failure) {
+        return failure.details().containsKey("movedTo");
+    }
+
+    static Failure moving() {
+        return Failure.of(ErrorReason.ERROR_REASON_NOT_LEADER, "The key is moving to another partition; retry.");
+    }
+
+    static Failure unusable(Topic topic, String cause, String message) {
         return new Failure(
                 ErrorReason.ERROR_REASON_KEY_INDEX_UNUSABLE, message, Map.of("topic", topic.name(), "cause", cause));
     }
@@ -64,14 +80,13 @@ final class KeyFailures {
         };
     }
 
-    static Failure conflict(KeyResult found, long expected) {
-        KeyedRecord latest = found.latest();
+    static Failure conflict(KeyVersion found, long expected) {
         String wanted = expected == KeyResult.ABSENT ? "to be absent" : "to have the last offset " + expected;
         return new Failure(
                 ErrorReason.ERROR_REASON_KEY_CONFLICT,
                 "The key was expected " + wanted + ", but "
-                        + (latest == null ? "it is absent." : "its last offset is " + latest.offset() + "."),
-                latest == null ? Map.of() : Map.of("lastOffset", Long.toString(latest.offset())));
+                        + (found.getAbsent() ? "it is absent." : "its last offset is " + found.getOffset() + "."),
+                found.getAbsent() ? Map.of() : Map.of("lastOffset", Long.toString(found.getOffset())));
     }
 
     static Failure tooLarge(String subject, long size, long limit) {

@@ -5,14 +5,19 @@ import io.thalweg.broker.keys.KeyQuery;
 import io.thalweg.broker.keys.KeyResult;
 import io.thalweg.broker.keys.KeyedRecord;
 import io.thalweg.broker.record.BatchBuilder;
+import io.thalweg.broker.record.BatchKeys;
+import io.thalweg.broker.record.KeyHash;
 import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.produce.BatchIntake;
 import io.thalweg.broker.rpc.queue.leader.QueueFailures;
+import io.thalweg.broker.runtime.access.AppendRequest;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.proto.v1.HistoryRequest;
 import io.thalweg.proto.v1.HistoryResponse;
@@ -25,16 +30,21 @@ import io.thalweg.proto.v1.PeerKeyResponse;
 import io.thalweg.proto.v1.ProduceResponse;
 import io.thalweg.proto.v1.RecordSet;
 import java.nio.ByteBuffer;
+import java.util.OptionalLong;
 
 /** Converts between the messages of calls by key, and lookups and batches. Pure. */
 final class KeyMessages {
+    private static final int APPEND_TIMEOUT_MILLIS = 15_000;
+
     private KeyMessages() {}
 
     static KeyQuery query(PeerKeyRequest request) {
         HistoryRequest history = request.getHistory();
         return switch (request.getRequestCase()) {
             case LATEST ->
-                KeyQuery.of(KeyQuery.Kind.LATEST, request.getLatest().getKey().asReadOnlyByteBuffer());
+                KeyQuery.of(
+                        request.getSettled() ? KeyQuery.Kind.VERSION : KeyQuery.Kind.LATEST,
+                        request.getLatest().getKey().asReadOnlyByteBuffer());
             case HISTORY ->
                 history.getLastRecords() > 0
                         ? new KeyQuery(
@@ -124,6 +134,14 @@ final class KeyMessages {
         } catch (MalformedBatchException e) {
             throw new RejectedException(Failure.invalid("records: " + e.getMessage()));
         }
+    }
+
+    /** The partition rejects the append if the topic has grown since this state. */
+    static AppendRequest append(KeyAppendRequest call, RecordBatch batch, Topic topic, int partition) {
+        long hash = KeyHash.of(call.getKey().asReadOnlyByteBuffer());
+        var id = new PartitionId(topic.id(), partition);
+        return new AppendRequest(id, batch, Acks.ALL, OptionalLong.empty(), APPEND_TIMEOUT_MILLIS)
+                .withKeys(BatchKeys.of(new long[] {hash}));
     }
 
     static PeerKeyResponse appended(ProduceResponse stored, int partition, int records) {

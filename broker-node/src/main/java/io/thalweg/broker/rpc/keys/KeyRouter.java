@@ -92,7 +92,8 @@ public final class KeyRouter {
             case ERROR_REASON_NOT_LEADER,
                     ERROR_REASON_LEASE_EXPIRED,
                     ERROR_REASON_BROKER_NOT_READY,
-                    ERROR_REASON_TOPIC_NOT_FOUND -> true;
+                    ERROR_REASON_PARTITIONS_CHANGED,
+                    ERROR_REASON_TOPIC_NOT_FOUND -> !KeyFailures.isMoved(failure);
             default -> false;
         };
     }

@@ -1,6 +1,7 @@
 package io.thalweg.broker.rpc.keys;
 
 import com.google.protobuf.ByteString;
+import io.thalweg.broker.keys.KeyScheme;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.metadata.image.ClusterImage;
@@ -54,6 +55,10 @@ final class KeyVersions {
             return KeyMessages.problem(Failure.of(
                     ErrorReason.ERROR_REASON_FEATURE_LEVEL_UNSUPPORTED,
                     "The key's leader can neither watch a key nor read its last records. Upgrade all brokers."));
+        } else if (response.hasHistory() && !topic.growth().splits().isEmpty()) {
+            int owner = KeyScheme.partitionOf(
+                    history.getKey().asReadOnlyByteBuffer(), topic.partitions().size());
+            stamped.getHistoryBuilder().addKeyPartitions(owner).addAllKeyPartitions(KeyErasure.ancestors(topic, owner));
         }
         return stamped.build();
     }

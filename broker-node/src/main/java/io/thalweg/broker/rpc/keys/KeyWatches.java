@@ -49,7 +49,7 @@ public final class KeyWatches {
     }
 
     static boolean waits(PeerKeyRequest request) {
-        return request.getHistory().getWaitMillis() > 0;
+        return request.getHistory().getWaitMillis() > 0 && !request.getInherited();
     }
 
     /** Repeats a read until it has records or fails, or until the wait of the request is over. */

@@ -45,7 +45,7 @@ final class ReaderMessages {
         return response.build();
     }
 
-    private static PeerKeyResponse version(PeerKeyRequest request, KeyLookup lookup, Truncation truncation) {
+    static PeerKeyResponse version(PeerKeyRequest request, KeyLookup lookup, Truncation truncation) {
         KeyResult result = lookup.result();
         Failure refusal =
                 request.getLatest().getMustBeNew() && result.records().isEmpty() ? truncation.ofNewKey() : null;

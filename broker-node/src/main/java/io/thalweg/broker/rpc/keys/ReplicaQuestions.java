@@ -3,6 +3,7 @@ package io.thalweg.broker.rpc.keys;
 import io.thalweg.broker.compaction.LogLayout;
 import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogSlice;
+import io.thalweg.broker.record.ErasureMarks;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.keys.KeyIndexes;
@@ -15,6 +16,7 @@ import java.nio.ByteBuffer;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.Executor;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Answers the questions of other brokers about this broker's replicas, whether they lead or follow. Thread-safe.
@@ -30,11 +32,15 @@ public record ReplicaQuestions(
         long startMillis,
         Executor readers) {
     static boolean serves(PeerKeyRequest request) {
-        return request.hasErasureAt() || request.hasListLateIndexes();
+        return request.hasErasureAt() || request.hasListLateIndexes() || request.hasDescribeCleaning();
     }
 
     CompletableFuture<PeerKeyResponse> handle(PeerKeyRequest request) {
         PeerKeyResponse.Builder response = PeerKeyResponse.newBuilder();
+        if (request.hasDescribeCleaning()) {
+            return CompletableFuture.supplyAsync(
+                    () -> response.setCleaning(cleaning(request)).build(), readers);
+        }
         return request.hasErasureAt()
                 ? CompletableFuture.supplyAsync(
                         () -> response.setErasure(erasure(request)).build(), readers)
@@ -52,9 +58,26 @@ public record ReplicaQuestions(
         return late;
     }
 
+    private static PartitionId idOf(PeerKeyRequest request) {
+        return new PartitionId(TopicId.fromBytes(request.getTopicId().toByteArray()), request.getPartition());
+    }
+
+    /** Without a replica, nothing counts as cleaned. */
+    private PeerKeyResponse.Cleaning.Builder cleaning(PeerKeyRequest request) {
+        var report = PeerKeyResponse.Cleaning.newBuilder();
+        HostedPartition partition = hosted.get(idOf(request));
+        if (partition != null) {
+            LogicalLog log = partition.reader().log();
+            report.setLogStart(log.layout().logStart())
+                    .setCleanedTo(log.cleanedTo())
+                    .setStableEnd(log.stableEnd());
+        }
+        return report;
+    }
+
     private PeerKeyResponse.Erasure.Builder erasure(PeerKeyRequest request) {
         var report = PeerKeyResponse.Erasure.newBuilder().setErasedBeforeMillis(erasedBeforeMillis.getAsLong());
-        var id = new PartitionId(TopicId.fromBytes(request.getTopicId().toByteArray()), request.getPartition());
+        PartitionId id = idOf(request);
         report.setDroppedMillis(hosted.droppedMillis(id, startMillis));
         HostedPartition partition = hosted.get(id);
         if (partition != null) {
@@ -67,17 +90,22 @@ public record ReplicaQuestions(
             }
             boolean cleaned = layout.erasures().cut() > offset;
             report.setIndexed(cleaned && indexes.hasRowsBefore(partition.name().uid(), offset + 1));
-            report.setNoMark(hasOrdinaryRecord(partition.reader().log(), offset));
+            report.setMarkEnd(layout.erasures().markEnd());
+            RecordBatch batch = batchAt(partition.reader().log(), offset);
+            if (batch != null) {
+                report.setNoMark(!batch.isControl() && !batch.isErasure());
+                report.addAllAncestorMarks(ErasureMarks.ancestorsOf(batch));
+            }
         }
         return report;
     }
 
-    private static boolean hasOrdinaryRecord(LogicalLog log, long offset) {
+    private static @Nullable RecordBatch batchAt(LogicalLog log, long offset) {
         if (offset < log.layout().logStart() || offset >= log.layout().highWatermark()) {
-            return false;
+            return null;
         }
         LogSlice slice = log.read(offset, 1, ByteBuffer::allocate);
         RecordBatch batch = slice.isEmpty() ? null : RecordBatch.wrap(slice.batches());
-        return batch != null && batch.baseOffset() <= offset && !batch.isControl() && !batch.isErasure();
+        return batch != null && batch.baseOffset() <= offset ? batch : null;
     }
 }

@@ -7,8 +7,10 @@ import io.thalweg.broker.compaction.CleaningAborted;
 import io.thalweg.broker.compaction.CleaningRules;
 import io.thalweg.broker.compaction.ErasureSchedule;
 import io.thalweg.broker.compaction.LogLayout;
+import io.thalweg.broker.compaction.LogicalLog;
 import io.thalweg.broker.log.LogDamage;
 import io.thalweg.broker.log.StorageFault;
+import io.thalweg.broker.runtime.access.Descendants;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.hosting.HostedPartitions;
 import io.thalweg.broker.runtime.link.DiskSpace;
@@ -32,6 +34,7 @@ import java.util.Map;
 import java.util.Set;
 import java.util.function.BooleanSupplier;
 import java.util.function.LongSupplier;
+import org.jspecify.annotations.Nullable;
 import org.slf4j.Logger;
 import org.slf4j.LoggerFactory;
 
@@ -72,6 +75,7 @@ public final class Cleaner {
     private final Map<HostedPartition, Led> failedJobCleanings = new HashMap<>();
     private Map<HostedPartition, Led> led = Map.of();
     private Map<HostedPartition, Erasing> erasing = Map.of();
+    private volatile @Nullable Descendants descendants;
 
     /** What is remembered of a partition during one leader epoch. */
     private static final class Led {
@@ -80,6 +84,10 @@ public final class Cleaner {
         private long backoffMillis;
         private long failedMillis;
         private boolean toldOfUnreadable;
+        private @Nullable Absorber absorber;
+
+        /** The descendants, if the last look has found that they may have superseded records. */
+        private Absorber.@Nullable Round heirs;
         /** Whether a mirror waits for this pass. */
         private boolean requested;
 
@@ -112,6 +120,11 @@ public final class Cleaner {
         this.nanos = nanos;
         this.listener = listener;
         this.pacer = new Pacer(settings.bytesPerSecond(), nanos);
+    }
+
+    /** Sets the way to the partitions to which keys have moved; from any thread. */
+    public void askThrough(Descendants calls) {
+        descendants = calls;
     }
 
     /** Ends the cleaning under way; from any thread. */
@@ -271,8 +284,21 @@ public final class Cleaner {
     }
 
     private Backlog.Finding find(HostedPartition partition, Led state) {
-        return state.backlog.look(
-                partition.shortener().storedLog(), rules(partition), isCatchingUp(partition), state.requested);
+        LogicalLog log = partition.shortener().storedLog();
+        CleaningRules rules = rules(partition);
+        boolean catchingUp = isCatchingUp(partition);
+        Backlog.Finding own = state.backlog.look(log, rules, catchingUp, state.requested);
+        Descendants calls = descendants;
+        ClusterImage image = hosted.image();
+        if (state.absorber == null && calls != null) {
+            state.absorber = new Absorber(partition.name().id(), state.leaderEpoch, calls, pacer);
+        }
+        state.heirs = state.absorber == null || image == null ? null : state.absorber.look(image, log.layout());
+        return state.heirs != null
+                        && !catchingUp
+                        && Backlog.isAbsorptionDue(log, rules, own.copyBytes(), state.requested)
+                ? new Backlog.Finding(true, own.gainBytes(), own.ratio(), own.dirtyMillis(), own.copyBytes())
+                : own;
     }
 
     private void clean(HostedPartition partition, Led state) {
@@ -286,8 +312,11 @@ public final class Cleaner {
         long began = nanos.getAsLong();
         try {
             CleaningRules rules = state.requested ? rules(partition).withLargerParts() : rules(partition);
-            Cleaning.Result result =
-                    new Cleaning(leader, partition.name().seed(), rules, began).run(finding.copyBytes());
+            var cleaning = new Cleaning(leader, partition.name().seed(), rules, began);
+            Cleaning.Result result = cleaning.run(finding.copyBytes(), state.heirs);
+            if (state.heirs != null) {
+                state.heirs.store(cleaning.absorbed());
+            }
             state.backoffMillis = 0;
             jobs.holds().cleaned(partition.name().id(), result);
             listener.cleaned(result.removedRecords(), result.unreadableBatches(), nanos.getAsLong() - began);
@@ -361,7 +390,8 @@ public final class Cleaner {
                                 partition.name().id(),
                                 config,
                                 partition.reader().sizeBytes()),
-                jobs.holds().unreadFrom(partition.name().id(), config));
+                jobs.holds().unreadFrom(partition.name().id(), config),
+                Absorber.absorbedTo(hosted.image(), partition.name().id()));
     }
 
     private boolean isDiskTight(HostedPartition hostedPartition) {

@@ -17,10 +17,8 @@ import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicId;
 import java.time.Duration;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
-import java.util.Set;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
@@ -55,8 +53,8 @@ public final class KeyIndexes implements AutoCloseable {
     private volatile long imageIndex;
     private final @Nullable Duration eraseAfter;
 
-    /** The indexed topics of the cluster. Only for the thread that passes the images. */
-    private final Set<TopicId> topics = new HashSet<>();
+    /** The indexed topics of the cluster. Written by the thread that passes the images. */
+    private final Map<TopicId, Topic> topics = new ConcurrentHashMap<>();
 
     public KeyIndexes(
             Settings settings,
@@ -78,7 +76,7 @@ public final class KeyIndexes implements AutoCloseable {
             return;
         }
         boolean wasUnused = replicas.isEmpty();
-        topics.removeIf(id -> image.topic(id) == null);
+        topics.keySet().removeIf(id -> image.topic(id) == null);
         if (changes.everything()) {
             image.topics().forEach(topic -> review(image, topic));
         }
@@ -99,8 +97,8 @@ public final class KeyIndexes implements AutoCloseable {
 
     private void review(ClusterImage image, @Nullable Topic topic) {
         if (topic != null && topic.config().keyIndex()) {
-            topics.add(topic.id());
-        } else if (topic == null || !topics.remove(topic.id())) {
+            topics.put(topic.id(), topic.lineage());
+        } else if (topic == null || topics.remove(topic.id()) == null) {
             return;
         }
         topic.partitions().forEach(uid -> review(image, uid));
@@ -113,10 +111,10 @@ public final class KeyIndexes implements AutoCloseable {
                         && topic != null
                         && topic.config().keyIndex()
                         && partition.replicas().contains(self)
-                ? KeyScheme.of(partition.id().index(), topic.partitions().size())
+                ? schemeOf(topic, partition.id().index())
                 : null;
         IndexedReplica known = replicas.get(uid.value());
-        if (known != null && known.scheme().equals(scheme)) {
+        if (known != null && scheme != null && known.scheme().partitions() == scheme.partitions()) {
             return;
         }
         if (known != null) {
@@ -128,6 +126,15 @@ public final class KeyIndexes implements AutoCloseable {
             replicas.put(uid.value(), replica);
             replica.onChange();
         }
+    }
+
+    private KeyScheme schemeOf(Topic topic, int index) {
+        TopicId id = topic.id();
+        int first = topic.firstIndexedCount(index);
+        return KeyScheme.of(index, first).growing(offset -> {
+            Topic current = topics.get(id);
+            return current == null ? first : current.countAt(index, offset);
+        });
     }
 
     private void maintain() {

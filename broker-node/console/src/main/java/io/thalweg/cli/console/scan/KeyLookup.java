@@ -6,6 +6,7 @@ import io.thalweg.proto.console.OffsetRangeOrBuilder;
 import io.thalweg.proto.console.ScanRequest;
 import io.thalweg.proto.v1.HistoryResponse;
 import java.util.HashMap;
+import java.util.List;
 import java.util.Map;
 import java.util.NavigableSet;
 import java.util.TreeSet;
@@ -17,7 +18,7 @@ final class KeyLookup {
 
     private final ScanRequest request;
     private final TopicLog log;
-    private final Map<ByteString, Integer> partitions = new HashMap<>();
+    private final Map<ByteString, List<Integer>> partitions = new HashMap<>();
     private boolean unusable;
 
     /** All offsets with one of the keys in a part of a range, in the order of the search; {@code to} is exclusive. */
@@ -46,16 +47,21 @@ final class KeyLookup {
         NavigableSet<Long> offsets = new TreeSet<>();
         long to = range.getTo();
         for (ByteString key : request.getKeysList()) {
-            if (partitions.getOrDefault(key, range.getPartition()) != range.getPartition()) {
+            if (partitions.containsKey(key) && !partitions.get(key).contains(range.getPartition())) {
                 continue;
             }
             HistoryResponse page = log.history(key, from, PAGE_RECORDS);
             if (page == null) {
                 return null;
             }
-            partitions.put(key, page.getPartition());
+            List<Integer> holders =
+                    page.getKeyPartitionsCount() > 0 ? page.getKeyPartitionsList() : List.of(page.getPartition());
+            partitions.put(key, holders);
             if (page.getPartition() == range.getPartition()) {
                 page.getRecordsList().forEach(record -> offsets.add(record.getOffset()));
+            }
+            // The pages of a moved key come from the lower partitions first.
+            if (page.getPartition() <= range.getPartition() && holders.contains(range.getPartition())) {
                 to = page.hasNextOffset() ? Math.min(to, page.getNextOffset()) : to;
             }
         }

@@ -11,11 +11,13 @@ import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.TopicPartition;
+import io.thalweg.client.api.admin.TopicSplit;
 import io.thalweg.client.api.keys.ErasureStatus;
 import io.thalweg.client.api.serde.Serdes;
 import io.thalweg.objectstore.RequestLimits;
 import io.thalweg.objectstore.StoreLocation;
 import java.util.ArrayList;
+import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.concurrent.Callable;
@@ -69,10 +71,12 @@ public final class ErasureCommand implements Callable<Integer> {
     @Override
     public Integer call() {
         ErasureStatus status;
+        Map<Integer, Long> fences;
         try (ThalwegClient client = cluster.connect("erasure")) {
             status = client.keys(topic, Serdes.bytes(), Serdes.bytes()).describeErasure(partition, offset);
+            fences = stores.isEmpty() ? Map.of() : fencesOfAncestors(client);
         }
-        var report = new Report(status.isComplete(), status.brokers(), backups(status));
+        var report = new Report(status.isComplete(), status.brokers(), backups(status, fences));
         output.print(terminal, () -> json(report), () -> text(report));
         if (!report.complete()) {
             throw new CommandFailure(
@@ -84,12 +88,27 @@ public final class ErasureCommand implements Callable<Integer> {
         return 0;
     }
 
-    private List<Backup> backups(ErasureStatus status) {
+    private Map<Integer, Long> fencesOfAncestors(ThalwegClient client) {
+        Map<Integer, Long> fences = new HashMap<>();
+        int child = partition;
+        for (TopicSplit split :
+                cluster.await(client.admin().listTopicSplits(topic)).reversed()) {
+            if (child >= split.formerCount() && child < split.count()) {
+                child %= split.formerCount();
+                long fence = split.fences().get(child);
+                fences.put(child, fence < 0 ? Long.MAX_VALUE : fence);
+            }
+        }
+        return fences;
+    }
+
+    private List<Backup> backups(ErasureStatus status, Map<Integer, Long> fences) {
         var records = new ErasedRecords(
                 new TopicPartition(topic, partition),
                 status.topicId(),
                 offset,
-                status.removed().orElse(null));
+                status.removed().orElse(null),
+                fences);
         Map<String, String> environment = cluster.invocation().environment();
         List<Backup> found = new ArrayList<>();
         for (String place : stores) {

@@ -69,6 +69,8 @@ final class KeyRoute implements RetriedCall.Route {
 
     @Override
     public boolean learn(BrokerError error) {
+        // The key's former partition has no attempt, and will store none.
+        inDoubt &= !error.details().containsKey("movedTo");
         if (appends && error.reason().outcomeUnknown()) {
             inDoubt = true;
             requiredId = log().topicId();

@@ -263,7 +263,8 @@ final class HandlerKeys extends KeyScope {
 
         private Send<byte[], byte[]> sendOf(TopicPartition partition, byte[] key, KeyEntry<byte[]> entry) {
             String topic = partition.topic();
-            int index = partition.partition();
+            // The key may move before the output is sent.
+            int index = ProducerRecord.ANY_PARTITION;
             var raw = new RawRecord(key, entry.value(), entry.headers(), entry.timestamp());
             return new Send<>(
                     null,

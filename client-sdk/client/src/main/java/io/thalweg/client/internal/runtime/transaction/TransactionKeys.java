@@ -74,6 +74,7 @@ final class TransactionKeys extends KeyScope {
         ErrorReason reason = cause.reason();
         boolean repeatable = CoordinatorSession.endsTransaction(reason)
                 || reason == ErrorReason.SEQUENCE_BROKEN
+                || reason == ErrorReason.PARTITIONS_CHANGED
                 || reason == ErrorReason.KEY_CONFLICT;
         return ThalwegException.withoutEffect(
                 repeatable ? ErrorReason.TRANSACTION_ABORTED : reason,
