@@ -5,6 +5,7 @@ import static org.assertj.core.api.Assertions.assertThat;
 import io.thalweg.client.ThalwegClient;
 import io.thalweg.client.api.KeyConflictException;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.TopicAlteration;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.keys.Expected;
 import io.thalweg.client.api.keys.Keys;
@@ -26,8 +27,8 @@ import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
 
 /**
- * Clients race to increment counters while leaders are killed. The only failure that they may see is a conflict, so a
- * retry that conflicts with its own first attempt leaves a total above the successes.
+ * Clients race to increment counters while the topic grows and leaders are killed. The only failure that they may see
+ * is a conflict, so a retry that conflicts with its own first attempt leaves a total above the successes.
  */
 final class KeyCountersIT {
     private static final String TOPIC = "counters";
@@ -49,7 +50,7 @@ final class KeyCountersIT {
         try (ThalwegCluster cluster = ThalwegCluster.start(3)) {
             cluster.client()
                     .admin()
-                    .createTopic(NewTopic.named(TOPIC).partitions(6).replicas(3).config("key.index", "true"))
+                    .createTopic(NewTopic.named(TOPIC).partitions(3).replicas(3).config("key.index", "true"))
                     .join();
             for (int seed = 0; seed < CLIENTS; seed++) {
                 Random random = new Random(seed);
@@ -60,6 +61,13 @@ final class KeyCountersIT {
                     .toList();
             for (int kill = 0; kill < KILLS; kill++) {
                 awaitProgress();
+                if (kill == 0) {
+                    // The leader dies while it hands half of its keys to a new partition.
+                    cluster.client()
+                            .admin()
+                            .alterTopic(TopicAlteration.of(TOPIC).partitions(6))
+                            .join();
+                }
                 ClusterBroker leader = cluster.leaderOf(TOPIC, kill);
                 leader.kill();
                 if (kill == 0) {

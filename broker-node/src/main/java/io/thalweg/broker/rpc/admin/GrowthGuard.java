@@ -105,8 +105,7 @@ public record GrowthGuard(ImageView view, LeaderAsker leaders, Executor pause, S
     /** Whether a multiple of the count keeps the order of keys. No other place accepts a split. */
     private boolean canSplit(Topic after) {
         return hasSetting()
-                && !after.config().keyIndex()
-                && !after.config().cleanupPolicy().compacts();
+                && (after.config().keyIndex() || !after.config().cleanupPolicy().compacts());
     }
 
     private boolean hasSetting() {

@@ -141,7 +141,8 @@ final class KeyMessages {
         long hash = KeyHash.of(call.getKey().asReadOnlyByteBuffer());
         var id = new PartitionId(topic.id(), partition);
         return new AppendRequest(id, batch, Acks.ALL, OptionalLong.empty(), APPEND_TIMEOUT_MILLIS)
-                .withKeys(BatchKeys.of(new long[] {hash}));
+                .withKeys(BatchKeys.of(new long[] {hash}))
+                .withPartitionCount(topic.partitions().size());
     }
 
     static PeerKeyResponse appended(ProduceResponse stored, int partition, int records) {
