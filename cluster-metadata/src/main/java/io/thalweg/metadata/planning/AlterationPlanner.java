@@ -105,8 +105,8 @@ public final class AlterationPlanner {
             return refused(RejectionReason.INVALID_REQUEST, message, Map.of("topic", topic.name()));
         }
         if (terms.kind() == GrowthTerms.Kind.FENCED && wanted % has != 0) {
-            String message = "topic '" + topic.name() + "' has " + TopicConfig.KEY_INDEX + "=true, and cannot have "
-                    + wanted + " partitions. " + nearestCounts(has, wanted);
+            String message = "topic '" + topic.name() + "' cannot get more partitions with " + TopicConfig.KEY_INDEX
+                    + "=true, unless their number is multiplied. " + nearestCounts(has, wanted);
             return refused(RejectionReason.INVALID_CONFIG, message, Map.of("key", TopicConfig.KEY_INDEX));
         }
         if (!request.placement().isEmpty()) {

@@ -135,19 +135,24 @@ final class KafkaAdminIT {
     }
 
     @Test
-    void shouldAddPartitionsToATopicWithKeysOnlyIfTheirOrderIsWaived() throws Exception {
+    void shouldAddPartitionsToATopicWithKeysOnlyByAMultipleOrAWaiver() throws Exception {
         create(topic("keyed"));
         try (var producer = cluster.producer("compression.type", "zstd")) {
             producer.send(new ProducerRecord<>("keyed", "key", "value")).get();
         }
 
-        assertFails(grow("keyed", NewPartitions.increaseTo(2)), Errors.INVALID_CONFIG, "key.order=none");
+        grow("keyed", NewPartitions.increaseTo(2)).get();
+        // A new producer knows both partitions, and the new one accepts its record once the fence is set.
+        try (var producer = cluster.producer("compression.type", "zstd")) {
+            producer.send(new ProducerRecord<>("keyed", 1, null, "value")).get();
+        }
+        assertFails(grow("keyed", NewPartitions.increaseTo(3)), Errors.INVALID_CONFIG, "key.order=none");
 
         var waiver = new AlterConfigOp(new ConfigEntry("key.order", "none"), AlterConfigOp.OpType.SET);
         admin.incrementalAlterConfigs(Map.of(new ConfigResource(ConfigResource.Type.TOPIC, "keyed"), List.of(waiver)))
                 .all()
                 .get();
-        grow("keyed", NewPartitions.increaseTo(2)).get();
+        grow("keyed", NewPartitions.increaseTo(3)).get();
     }
 
     @Test

@@ -60,7 +60,7 @@ final class TopicAlter implements Callable<Integer> {
             paramLabel = "N",
             defaultValue = "0",
             description = "the new partition count; cannot be less than the current count. A topic that has records"
-                    + " with keys also needs key.order=none")
+                    + " with keys needs a multiple of the current count, or key.order=none")
     private int partitions;
 
     @Option(names = "--dry-run", description = "validate the request without changing anything")
@@ -147,7 +147,8 @@ final class TopicAlter implements Callable<Integer> {
                         <= cluster.await(admin.describeTopic(name)).partitions().size()) {
             return;
         }
-        if (planned.config().getOrDefault("cleanup.policy", "").contains("compact")) {
+        if (planned.config().getOrDefault("cleanup.policy", "").contains("compact")
+                && !"true".equals(planned.config().get("key.index"))) {
             terminal.confirm(
                     "Topic " + name + " is compacted. With more partitions, the old value of each moved key stays in"
                             + " its old partition, where no newer record or tombstone of that key removes it."

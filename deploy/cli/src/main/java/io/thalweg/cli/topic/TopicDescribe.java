@@ -8,6 +8,7 @@ import io.thalweg.cli.terminal.Table;
 import io.thalweg.cli.terminal.Terminal;
 import io.thalweg.client.api.admin.PartitionDescription;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.TopicSplit;
 import io.thalweg.client.api.admin.statistics.PartitionTiers;
 import io.thalweg.client.api.admin.transaction.BlockingTransaction;
 import io.thalweg.metadata.model.RetentionHold;
@@ -46,18 +47,47 @@ final class TopicDescribe implements Callable<Integer> {
         try (var client = cluster.connect("topic-describe")) {
             TopicDescription topic = cluster.await(client.admin().describeTopic(name));
             var askedTiers = client.admin().describeTiers(name);
+            var askedSplits = client.admin().listTopicSplits(name);
             Map<Integer, BlockingTransaction> blocking =
                     cluster.await(client.admin().blockingTransactions(name));
             Map<Integer, PartitionTiers> tiers = cluster.await(askedTiers);
+            List<TopicSplit> splits = cluster.await(askedSplits);
             output.print(
                     terminal,
-                    () -> json(topic, blocking, tiers),
-                    () -> text(topic) + text(blocking) + tierTable(tiers));
+                    () -> withSplits(json(topic, blocking, tiers), splits),
+                    () -> text(topic) + text(blocking) + splitTable(splits) + tierTable(tiers));
         }
         return 0;
     }
 
-    static Object json(
+    private static Object withSplits(Map<String, @Nullable Object> json, List<TopicSplit> splits) {
+        if (!splits.isEmpty()) {
+            json.put(
+                    "splits",
+                    splits.stream()
+                            .map(split -> Json.object(
+                                    "formerCount",
+                                    split.formerCount(),
+                                    "count",
+                                    split.count(),
+                                    "fences",
+                                    split.fences()))
+                            .toList());
+        }
+        return json;
+    }
+
+    private static String splitTable(List<TopicSplit> splits) {
+        Table table = Table.of("PARTITION", "PARENT", "FENCE");
+        for (TopicSplit split : splits) {
+            for (int child = split.formerCount(); child < split.count(); child++) {
+                table.row(child, split.parentOf(child), known(split.fenceOf(child)));
+            }
+        }
+        return splits.isEmpty() ? "" : "\n" + table.text();
+    }
+
+    static Map<String, @Nullable Object> json(
             TopicDescription topic, Map<Integer, BlockingTransaction> blocking, Map<Integer, PartitionTiers> tiers) {
         return Json.object(
                 "name", topic.name(),

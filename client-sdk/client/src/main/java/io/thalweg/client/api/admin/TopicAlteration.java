@@ -48,9 +48,9 @@ public record TopicAlteration(String name, Map<String, String> config, Set<Strin
     }
 
     /**
-     * Returns a copy that increases the partition count to {@code count}. Keys may then map to different partitions, so
-     * a topic that has records with keys rejects this with {@code INVALID_CONFIG}, unless it has {@code key.order=none}
-     * after the change.
+     * Returns a copy that increases the partition count to {@code count}. A multiple of the current count keeps the
+     * order of each key. A topic that has records with keys rejects other counts with {@code INVALID_CONFIG}, unless it
+     * has {@code key.order=none} after the change. If it is compacted, it also needs a key index.
      */
     public TopicAlteration partitions(int count) {
         return new TopicAlteration(name, config, reset, count);
