@@ -67,6 +67,25 @@ final class LeaderStateTest {
     }
 
     @Test
+    void shouldRejectStaleKeysOnlyWhenEstablishedAndNotInARetry() {
+        var stale = new Rejection.PartitionsChanged(2);
+        fixture.view(1, 30);
+        follow(2);
+        follow(3);
+        fixture.append(7, 0);
+        assertThat(rejection(fixture.append(7, 1, stale))).isEqualTo(new Rejection.Overloaded());
+        fixture.store();
+        send(2);
+        send(3);
+        ack(2, 2, 2);
+        ack(3, 2, 2);
+
+        assertThat(only(ReplicaAction.CompleteAppend.class, fixture.append(7, 0, stale)))
+                .hasSize(1);
+        assertThat(rejection(fixture.append(7, 1, stale))).isEqualTo(stale);
+    }
+
+    @Test
     void shouldAnswerOnlyWhenEveryHolderHasTheBatchDurably() {
         fixture.view(1, 30);
         follow(2);

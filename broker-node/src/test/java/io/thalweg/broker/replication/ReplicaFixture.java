@@ -7,6 +7,7 @@ import io.thalweg.broker.record.BatchSeed;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.replication.action.ProducerAppend;
+import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.action.ReplicaAction;
 import io.thalweg.broker.replication.message.Lane;
 import io.thalweg.broker.replication.message.PeerStream;
@@ -160,12 +161,16 @@ final class ReplicaFixture {
     }
 
     List<ReplicaAction> append(long producerId, long sequence) {
+        return append(producerId, sequence, null);
+    }
+
+    List<ReplicaAction> append(long producerId, long sequence, @Nullable Rejection unlessStored) {
         RecordBatch batch = new BatchBuilder(SEED)
                 .producer(producerId, 0, sequence)
                 .add(new byte[0], new byte[] {1}, 0)
                 .build();
-        return replica.onAppend(
-                new ProducerAppend(++tokens, batch, Acks.ALL, ProducerAppend.ANY_LOG_END, APPEND_DEADLINE));
+        return replica.onAppend(new ProducerAppend(
+                ++tokens, batch, Acks.ALL, ProducerAppend.ANY_LOG_END, APPEND_DEADLINE, null, null, unlessStored));
     }
 
     List<ReplicaAction> append(long expectedLogEnd) {

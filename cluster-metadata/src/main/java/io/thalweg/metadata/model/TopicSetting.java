@@ -173,7 +173,7 @@ public record TopicSetting<T>(
             SettingSyntax.choice(KafkaType.STRING, List.of(true, false), kept -> kept ? "preserve" : "none"),
             true,
             TopicConfig::keyOrder,
-            "preserve rejects more partitions while the topic has records with keys; none allows them."));
+            "preserve lets a topic with keys grow only to a multiple of its partitions; none allows any count."));
 
     private static <T> TopicSetting<T> add(TopicSetting<T> setting) {
         BY_NAME.put(setting.name, setting);

@@ -120,7 +120,7 @@ final class ProduceApi {
     /** Returns whether the partition is at its limit. Runs {@code completed} on any thread. */
     boolean append(AppendRequest append, ProduceAnswer.Slot slot, Runnable completed) {
         KafkaCall call = slot.call();
-        if (notices.onBatch(call, append.partition().topic())) {
+        if (notices.onBatch(call, append.partition())) {
             completed.run();
             slot.refuse(Errors.LEADER_NOT_AVAILABLE, "The topic has more partitions; reload its metadata.");
             return false;
@@ -130,7 +130,10 @@ final class ProduceApi {
         }
         boolean atLimit = openAppends.open(append);
         var claim = new KeyClaim(
-                KeyClaim.UNSTATED, false, ClientSoftware.of(call.connection()).usualHash(call.clientId()));
+                KeyClaim.UNSTATED,
+                false,
+                false,
+                ClientSoftware.of(call.connection()).usualHash(call.clientId()));
         appender.append(append.with(claim), call.connection(), outcome -> {
             Failure failure = outcome.failure();
             if (failure != null && failure.reason() == ErrorReason.ERROR_REASON_PARTITIONS_CHANGED) {

@@ -243,7 +243,9 @@ public final class Appender {
                 if (!checkDueTimes() || (validating != null && !checkSchemaIds(validating))) {
                     return;
                 }
-                CompletableFuture<?> obstacle = passage == null ? null : passage.obstacle();
+                CompletableFuture<?> obstacle = passage == null
+                        ? null
+                        : passage.obstacle(() -> parts.rewrites().isFollowed(request.partition(), writer));
                 if (obstacle != null) {
                     parts.rewrites().suspend(request.partition(), writer, this, obstacle);
                     return;

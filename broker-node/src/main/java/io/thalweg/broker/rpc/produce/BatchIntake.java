@@ -70,7 +70,7 @@ public final class BatchIntake {
         }
         boolean keyless = request.hasHasKeys() && !request.getHasKeys();
         int count = request.hasPartitionCount() ? request.getPartitionCount() : KeyClaim.UNSTATED;
-        return new KeyClaim(keyless ? 0 : count, keyless, DefaultHash.MURMUR2);
+        return new KeyClaim(keyless ? 0 : count, request.hasPartitionCount(), keyless, DefaultHash.MURMUR2);
     }
 
     /** Refuses the brokers' own topics. */

@@ -1,7 +1,7 @@
 package io.thalweg.broker.rpc.produce;
 
 import io.thalweg.broker.keys.DefaultHash;
-import io.thalweg.broker.record.RecordBatch;
+import io.thalweg.broker.replication.action.Acks;
 import io.thalweg.broker.rpc.Failure;
 import io.thalweg.broker.rpc.ImageView;
 import io.thalweg.broker.rpc.RejectedException;
@@ -24,6 +24,7 @@ import java.util.Map;
 import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.ConcurrentHashMap;
 import java.util.concurrent.TimeUnit;
+import java.util.function.BooleanSupplier;
 import java.util.function.Function;
 import java.util.function.LongSupplier;
 import java.util.function.Predicate;
@@ -145,7 +146,6 @@ public final class KeyOrderGate {
         private boolean unmarked;
         private boolean keyless;
         private boolean proposed;
-        private boolean held;
 
         private Passage(
                 Topic topic,
@@ -165,9 +165,13 @@ public final class KeyOrderGate {
             return unmarked || staleKeys != null;
         }
 
-        /** Returns what the batch must wait for before the next call, or null if it may go on. */
+        /**
+         * Returns what the batch must wait for before the next call, or null if it may go on.
+         *
+         * @param followed whether a later batch of the same writer and partition waits behind it
+         */
         @Nullable
-        CompletableFuture<?> obstacle() throws RejectedException {
+        CompletableFuture<?> obstacle(BooleanSupplier followed) throws RejectedException {
             if (unmarked && !proposed && !BatchKeyList.hasKey(request.batch())) {
                 unmarked = false;
                 keyless = true;
@@ -178,9 +182,9 @@ public final class KeyOrderGate {
                 return mark(topic.id());
             }
             if (closed && !isOpen()) {
-                require(!held, "The partition is new, and waits for its parent to hand over its keys");
-                held = true;
-                return opening();
+                long leftNanos = holdNanos(followed) - (nanos.getAsLong() - arrivalNanos);
+                require(leftNanos > 0, "The partition is new, and waits for its parent to hand over its keys");
+                return opening(Math.min(leftNanos, TimeUnit.MILLISECONDS.toNanos(SHORT_HOLD_MILLIS)));
             }
             return staleKeys == null || staleKeys.isDone() ? null : staleKeys;
         }
@@ -197,13 +201,19 @@ public final class KeyOrderGate {
 
         /**
          * A delayed batch can hold up the stale batches on its connection, so it is rejected soon. However, without
-         * sequence numbers a later batch could overtake its retry. Sarama sends one request at a time.
+         * sequence numbers a later batch could overtake its retry. Sarama keeps the order by itself, and an unknown
+         * library may be Sarama.
          */
-        private CompletableFuture<?> opening() {
-            RecordBatch batch = request.batch();
-            boolean retriesInOrder = batch.hasProducer() || request.claim().usualHash() == DefaultHash.FNV1A;
-            long millis = Math.min(request.timeoutMillis(), retriesInOrder ? SHORT_HOLD_MILLIS : LONG_HOLD_MILLIS);
-            long leftNanos = TimeUnit.MILLISECONDS.toNanos(millis) - (nanos.getAsLong() - arrivalNanos);
+        private long holdNanos(BooleanSupplier followed) {
+            DefaultHash usual = request.claim().usualHash();
+            boolean retriesInOrder = request.batch().hasProducer()
+                    || usual == DefaultHash.FNV1A
+                    || (usual == null && request.acks() != Acks.NONE && !followed.getAsBoolean());
+            long millis = retriesInOrder ? SHORT_HOLD_MILLIS : LONG_HOLD_MILLIS;
+            return TimeUnit.MILLISECONDS.toNanos(Math.min(request.timeoutMillis(), millis));
+        }
+
+        private CompletableFuture<?> opening(long leftNanos) {
             CompletableFuture<Boolean> opened = new CompletableFuture<>();
             Runnable look = () -> {
                 if (isOpen()) {

@@ -107,6 +107,15 @@ public final class RewriteQueues {
         }
     }
 
+    /** Called by a running task: whether the writer has a later task for the partition. */
+    boolean isFollowed(PartitionId partition, Object writer) {
+        synchronized (lock) {
+            Waiting queue = queues.get(partition);
+            return queue != null
+                    && queue.tasks.stream().anyMatch(task -> task.writer().equals(writer));
+        }
+    }
+
     /** Called by a running task: runs it again when the future completes, and before the writer's later tasks. */
     void suspend(PartitionId partition, Object writer, Runnable task, CompletableFuture<?> until) {
         Deque<Task> held = new ArrayDeque<>();

@@ -144,7 +144,9 @@ public record AppendRequest(
 
     /** The same request, for keys that were placed by this partition count. */
     public AppendRequest withPartitionCount(int count) {
-        return count == claim.count() ? this : with(new KeyClaim(count, claim.keyless(), claim.usualHash()));
+        return count == claim.count()
+                ? this
+                : with(new KeyClaim(count, claim.stated(), claim.keyless(), claim.usualHash()));
     }
 
     /** The request as a replica takes it at this time. */

@@ -193,7 +193,7 @@ public final class HostedPartition implements TurnMember {
         }
         long token = resources.pending().add(listener);
         resources.onAcks(request.acks());
-        Rejection stale = fence.refusal(request.batch(), request.claim().count(), turn.monotonicMillis());
+        Rejection stale = fence.refusal(request.batch(), request.claim(), turn.monotonicMillis());
         call(turn, () -> replica.onAppend(request.forReplica(token, turn.monotonicMillis(), stale)));
     }
 

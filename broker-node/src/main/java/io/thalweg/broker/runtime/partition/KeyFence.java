@@ -3,6 +3,7 @@ package io.thalweg.broker.runtime.partition;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.replication.action.Rejection;
 import io.thalweg.broker.replication.view.ReplicaPositions;
+import io.thalweg.broker.runtime.access.KeyClaim;
 import io.thalweg.metadata.command.GrowthChange.FenceProposal;
 import io.thalweg.metadata.model.Split;
 import io.thalweg.metadata.model.Topic;
@@ -65,13 +66,10 @@ final class KeyFence {
         return pending != null;
     }
 
-    /**
-     * Returns why the batch must not be appended, or null.
-     *
-     * @param placedBy the partition count by which its keys were placed; not positive if there is none
-     */
+    /** Returns why the batch must not be appended, or null. */
     @Nullable
-    Rejection refusal(RecordBatch batch, int placedBy, long nowMillis) {
+    Rejection refusal(RecordBatch batch, KeyClaim claim, long nowMillis) {
+        int placedBy = claim.count();
         if ((!closed && (placedBy <= 0 || placedBy >= count)) || batch.isCopy() || batch.isControl()) {
             return null;
         }
@@ -82,7 +80,9 @@ final class KeyFence {
             // The rejection is not final before the fence is stored, because the next leader may accept the batch.
             return new Rejection.Overloaded();
         }
-        pending.staleMillis = nowMillis;
+        if (!claim.stated()) {
+            pending.staleMillis = nowMillis;
+        }
         return null;
     }
 
