@@ -216,6 +216,11 @@ final class AcceptedCalls extends ServerCall.Listener<InputStream> {
         stream.sendMessage(CallStreams.encode(response));
     }
 
+    /** As {@link Outgoing#afterSent}, from any thread. */
+    void afterSent(Runnable task) {
+        connection.outgoing().afterSent(task);
+    }
+
     void forget(long number) {
         calls.remove(number);
     }

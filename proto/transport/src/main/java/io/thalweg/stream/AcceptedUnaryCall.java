@@ -23,6 +23,9 @@ import org.slf4j.LoggerFactory;
 final class AcceptedUnaryCall<Q, A> extends ServerCall<Q, A> {
     private static final Logger LOG = LoggerFactory.getLogger(AcceptedUnaryCall.class);
 
+    /** A service may count a response's memory until its call completes. Only a larger one is worth tracking. */
+    private static final int SMALL_RESPONSE_BYTES = 8 << 10;
+
     private enum State {
         OPEN,
         CLOSED,
@@ -141,7 +144,12 @@ final class AcceptedUnaryCall<Q, A> extends ServerCall<Q, A> {
                     .build();
         }
         stream.respond(frame);
-        stream.loop().execute(() -> finish(listener::onComplete));
+        Runnable complete = () -> stream.loop().execute(() -> finish(listener::onComplete));
+        if (frame.getSerializedSize() > SMALL_RESPONSE_BYTES) {
+            stream.afterSent(complete);
+        } else {
+            complete.run();
+        }
     }
 
     private CallStreamResponse.Builder outcome(Status status, Metadata trailers) {

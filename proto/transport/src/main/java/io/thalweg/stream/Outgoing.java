@@ -1,6 +1,7 @@
 package io.thalweg.stream;
 
 import com.google.protobuf.MessageLite;
+import io.netty.buffer.Unpooled;
 import io.netty.channel.ChannelHandlerContext;
 import io.netty.channel.ChannelPromise;
 import io.netty.handler.ssl.SslHandler;
@@ -87,6 +88,11 @@ final class Outgoing {
         add(control);
     }
 
+    /** Runs a task, on any thread, once the socket has taken all earlier messages or the connection is gone. */
+    void afterSent(Runnable task) {
+        add(task);
+    }
+
     /** For a sign of life: whatever waits is one, too, and an end that never reads must not make them pile up. */
     void sendIfIdle(MessageLite control) {
         if (waiting.isEmpty()) {
@@ -116,6 +122,8 @@ final class Outgoing {
         for (Object next = waiting.poll(); next != null; next = waiting.poll()) {
             if (next instanceof InputStream message) {
                 close(message);
+            } else if (next instanceof Runnable task) {
+                task.run();
             }
         }
     }
@@ -218,6 +226,8 @@ final class Outgoing {
                 open.write(Frame.of(message, open.alloc()), counted(open.voidPromise(), length));
             }
             wasFull |= waitingBytes.getAndAdd(-length) >= readyBelow;
+        } else if (next instanceof Runnable task) {
+            open.write(Unpooled.EMPTY_BUFFER).addListener(_ -> task.run());
         } else if (next instanceof StreamControl control && control.hasEnd()) {
             last = true;
             open.writeAndFlush(Frame.of(control, open.alloc()));

@@ -44,6 +44,8 @@ import java.util.stream.IntStream;
 import org.junit.jupiter.api.AfterEach;
 import org.junit.jupiter.api.Test;
 import org.junit.jupiter.api.Timeout;
+import org.junit.jupiter.params.ParameterizedTest;
+import org.junit.jupiter.params.provider.ValueSource;
 
 /** Both ends of a call stream over loopback, with a service whose calls the test answers. */
 @Timeout(60)
@@ -61,7 +63,8 @@ final class CallStreamsTest {
             ServerCall<LatestRequest, LatestResponse> call,
             Metadata headers,
             Context context,
-            CompletableFuture<Void> cancelled) {
+            CompletableFuture<Void> cancelled,
+            CompletableFuture<Void> completed) {
         boolean isOnStream() {
             return call instanceof AcceptedUnaryCall;
         }
@@ -154,7 +157,7 @@ final class CallStreamsTest {
     }
 
     private ServerCall.Listener<LatestRequest> serve(ServerCall<LatestRequest, LatestResponse> call, Metadata headers) {
-        var one = new Served(call, headers, Context.current(), new CompletableFuture<>());
+        var one = new Served(call, headers, Context.current(), new CompletableFuture<>(), new CompletableFuture<>());
         call.request(2);
         return new ServerCall.Listener<>() {
             @Override
@@ -165,6 +168,11 @@ final class CallStreamsTest {
             @Override
             public void onCancel() {
                 one.cancelled().complete(null);
+            }
+
+            @Override
+            public void onComplete() {
+                one.completed().complete(null);
             }
         };
     }
@@ -397,6 +405,30 @@ final class CallStreamsTest {
         assertThat(raw.nextCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
         assertThat(raw.next().getDraining()).isTrue();
         assertThat(served).isEmpty();
+    }
+
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldCompleteACallOnlyOnceItsLargeResponseHasLeft(boolean reads) throws Exception {
+        var raw = new Raw();
+        int large = 8;
+        IntStream.rangeClosed(1, large + 1).forEach(call -> raw.send(request(call)));
+        await().until(() -> served.size() == large + 1);
+        Served small = served.take();
+        List<Served> calls = List.copyOf(served);
+        calls.forEach(call -> call.respond(8 << 20));
+        small.respond(1);
+
+        // The event loop completes calls in order.
+        small.completed().join();
+        assertThat(calls.getLast().completed()).isNotDone();
+
+        if (reads) {
+            raw.stream.request(large + 1);
+        } else {
+            raw.stream.cancel("gone", null);
+        }
+        await().until(() -> calls.stream().allMatch(call -> call.completed().isDone()));
     }
 
     @Test
