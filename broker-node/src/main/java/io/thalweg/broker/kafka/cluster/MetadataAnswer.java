@@ -1,8 +1,10 @@
 package io.thalweg.broker.kafka.cluster;
 
 import io.thalweg.broker.kafka.AuthorizedOperations;
+import io.thalweg.broker.kafka.ClientSoftware;
 import io.thalweg.broker.kafka.KafkaCall;
 import io.thalweg.broker.kafka.KafkaIds;
+import io.thalweg.broker.keys.DefaultHash;
 import io.thalweg.broker.rpc.authorization.Caller;
 import io.thalweg.broker.security.authorization.Right;
 import io.thalweg.metadata.image.ClusterImage;
@@ -11,6 +13,7 @@ import io.thalweg.metadata.model.BrokerId;
 import io.thalweg.metadata.model.Endpoint;
 import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionUid;
+import io.thalweg.metadata.model.Split;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.metadata.model.TopicNames;
 import io.thalweg.metadata.model.access.Operation;
@@ -41,6 +44,7 @@ final class MetadataAnswer {
     private final Caller caller;
     private final short version;
     private final String listener;
+    private final boolean librdkafka;
     private final Map<String, Errors> whyMissing;
 
     /** @param whyMissing for topics whose creation was tried */
@@ -50,6 +54,7 @@ final class MetadataAnswer {
         this.caller = call.caller();
         this.version = call.version();
         this.listener = call.listenerName();
+        this.librdkafka = ClientSoftware.of(call.connection()).usualHash(call.clientId()) == DefaultHash.CRC;
         this.whyMissing = whyMissing;
     }
 
@@ -151,7 +156,7 @@ final class MetadataAnswer {
                         .filter(replica -> KafkaIds.endpoint(image.broker(replica), listener) == null)
                         .toList()));
         BrokerId leader = partition.leader();
-        if (leader == null || !isActive(leader)) {
+        if (leader == null || !isActive(leader) || mustWaitForFence(partition)) {
             return described.setErrorCode(Errors.LEADER_NOT_AVAILABLE.code());
         }
         if (KafkaIds.endpoint(image.broker(leader), listener) == null) {
@@ -160,6 +165,16 @@ final class MetadataAnswer {
                     (knowsError ? Errors.LISTENER_NOT_FOUND : Errors.LEADER_NOT_AVAILABLE).code());
         }
         return described.setLeaderId(leader.value());
+    }
+
+    /**
+     * Makes librdkafka keep the records of a closed child. The broker cannot reject them without risking their order,
+     * and while it delays them, the stale batches on the same connection would miss the fence.
+     */
+    private boolean mustWaitForFence(Partition partition) {
+        int index = partition.id().index();
+        Split origin = librdkafka ? image.topicOf(partition).growth().originOf(index) : null;
+        return origin != null && !origin.copied() && origin.fenceOf(index) == Split.UNSET;
     }
 
     private boolean isActive(BrokerId id) {
