@@ -78,6 +78,22 @@ tests:
 
   - interval: 1m
     input_series:
+      - series: thalweg_group_stalled_holds{job="thalweg", instance="b1", group="billing"}
+        values: 2x7
+      - series: thalweg_group_stalled_holds{job="thalweg", instance="b1", group="released"}
+        values: 1x2 0x4
+    alert_rule_test:
+      - {alertname: ThalwegGroupPartitionHeld, eval_time: 4m, exp_alerts: []}
+      - alertname: ThalwegGroupPartitionHeld
+        eval_time: 5m
+        exp_alerts:
+          - exp_labels: {severity: warning, job: thalweg, group: billing}
+            exp_annotations:
+              summary: Group billing does not read an added partition.
+              runbook: docs/operations/monitoring.md#thalweggrouppartitionheld
+
+  - interval: 1m
+    input_series:
       - series: thalweg_produce_latency_seconds_bucket{job="thalweg", instance="b1", le="0.5"}
         values: 0+95x20
       - series: thalweg_produce_latency_seconds_bucket{job="thalweg", instance="b1", le="1.0"}

@@ -137,6 +137,13 @@ spec:
           annotations:
             summary: "Group {{ $labels.group }} keeps retrying a record."
             runbook: docs/operations/monitoring.md#thalweggrouprecordfails
+        - alert: ThalwegGroupPartitionHeld
+          expr: max by (job, group) (thalweg_group_stalled_holds) > 0
+          for: 5m
+          labels: {severity: warning}
+          annotations:
+            summary: "Group {{ $labels.group }} does not read an added partition."
+            runbook: docs/operations/monitoring.md#thalweggrouppartitionheld
         - alert: ThalwegSlowProduce
           expr: histogram_quantile(0.99, rate(thalweg_produce_latency_seconds_bucket[5m])) > 0.5
           for: 10m

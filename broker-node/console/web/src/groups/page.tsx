@@ -3,7 +3,7 @@ import { call } from "../core/api.ts";
 import { compact, count, duration, plural, sum, word } from "../core/format.ts";
 import { usePoll } from "../core/poll.ts";
 import { link } from "../core/route.ts";
-import type { DescribeGroupResponse, GroupMember, PartitionLag } from "../protos.d.ts";
+import type { DescribeGroupResponse, GroupMember, HeldPartition, PartitionLag } from "../protos.d.ts";
 import { Unfinished } from "../trace/unfinished.tsx";
 import { Chart, extended } from "../ui/chart.tsx";
 import { Badge, Card, Empty, Heading, Loaded, Name, Note } from "../ui/parts.tsx";
@@ -13,7 +13,7 @@ import { describeLag, letterTopicOf } from "./lag.ts";
 
 const COURSE = 30;
 
-type Row = PartitionLag & { name: string; topic: string; member?: string; course: number[] };
+type Row = PartitionLag & { name: string; topic: string; member?: string; held?: HeldPartition; course: number[] };
 
 interface Reading {
   group: DescribeGroupResponse;
@@ -37,11 +37,12 @@ async function read(name: string, signal: AbortSignal, last?: Reading): Promise<
       owned.flatMap(({ topic, partitions }) => partitions.map((index) => [`${topic}-${index}`, memberId])),
     ),
   );
+  const holds = new Map(group.held.map((held) => [`${held.topic}-${held.partition}`, held]));
   const rows = (lag?.topics ?? []).flatMap(({ topic, partitions }) =>
     partitions.map((each) => {
       const name = `${topic}-${each.partition}`;
       const course = [...(before.get(name)?.course ?? []), Number(each.lag)].filter((lag) => lag >= 0).slice(-COURSE);
-      return { ...each, name, topic, course, member: owners.get(name) };
+      return { ...each, name, topic, course, member: owners.get(name), held: holds.get(name) };
     }),
   );
   const millis = Date.now();
@@ -63,6 +64,8 @@ async function read(name: string, signal: AbortSignal, last?: Reading): Promise<
 
 const known = (value: string) => (Number(value) < 0 ? "–" : count(value));
 const committed = (row: Row) => (Number(row.committed) < 0 ? "not started" : count(row.committed));
+const waiting = ({ waitsFor, fence }: HeldPartition) =>
+  `waits for partition ${waitsFor} to ${Number(fence) < 0 ? "get its fence" : `reach offset ${count(fence)}`}`;
 const nextRecords = (row: Row) =>
   link(["topics", row.topic], {
     partition: `${row.partition}`,
@@ -81,7 +84,7 @@ const PARTITIONS: Column<Row>[] = [
       </a>
     ),
   },
-  { title: "Member", kind: "mono minor", value: (row) => row.member ?? "–" },
+  { title: "Member", kind: "mono minor", value: (row) => row.member ?? (row.held ? waiting(row.held) : "–") },
   { title: "Committed", kind: "number minor", cell: committed },
   { title: "High watermark", kind: "number minor", cell: (row) => known(row.highWatermark) },
   {

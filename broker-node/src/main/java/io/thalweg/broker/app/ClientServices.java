@@ -40,6 +40,7 @@ import io.thalweg.broker.rpc.produce.SchemaIdCheck;
 import io.thalweg.broker.rpc.queue.admin.GuardedGroups;
 import io.thalweg.broker.rpc.rest.RecordsApi;
 import io.thalweg.broker.rpc.schema.SchemaEndpoint;
+import io.thalweg.broker.rpc.statistics.StreamsGuard;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.link.TransactionCoordinators;
 import io.thalweg.broker.runtime.share.ShareGroups;
@@ -208,7 +209,9 @@ final class ClientServices {
     }
 
     private TopicRules.Guard topicGuard() {
-        return NodeQueueAdmin.guard(sources, queues).forCaller(() -> statistics.isAnyDiskFull(view().image()));
+        return NodeQueueAdmin.guard(sources, queues)
+                .forCaller(() -> statistics.isAnyDiskFull(view().image()))
+                .andThen(new StreamsGuard(view().image(), statistics.reports()));
     }
 
     /** Those in the brokers' configuration. */

@@ -15,6 +15,7 @@ import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupDescription;
 import io.thalweg.client.api.admin.group.GroupMember;
 import io.thalweg.client.api.admin.group.GroupStatus;
+import io.thalweg.client.api.admin.group.HeldPartition;
 import io.thalweg.client.api.admin.group.MemberStall;
 import java.util.List;
 import java.util.Locale;
@@ -66,6 +67,7 @@ final class GroupDescribe implements Callable<Integer> {
             }
             Map<String, @Nullable Object> json = json(status, lags);
             json.put("deadLetterTopic", letters);
+            json.put("held", status.held().stream().map(GroupDescribe::json).toList());
             output.print(
                     terminal,
                     () -> unfinished.addTo(json),
@@ -118,6 +120,14 @@ final class GroupDescribe implements Callable<Integer> {
                 "stall", stall == null ? null : json(stall));
     }
 
+    private static Map<String, @Nullable Object> json(HeldPartition held) {
+        return Json.object(
+                "topic", held.partition().topic(),
+                "partition", held.partition().partition(),
+                "waitsFor", held.waitsFor(),
+                "fence", held.fence() < 0 ? null : held.fence());
+    }
+
     private static Map<String, @Nullable Object> json(MemberStall stall) {
         return Json.object(
                 "cause", Words.of(stall.cause()), "millis", stall.duration().toMillis(), "detail", stall.detail());
@@ -154,6 +164,11 @@ final class GroupDescribe implements Callable<Integer> {
                 lag.lag(),
                 lag.member()));
         text.append(table.text());
+        for (HeldPartition held : status.held()) {
+            String goal = held.fence() < 0 ? "get its fence" : "reach offset " + held.fence();
+            text.append("partition %d of %s waits for partition %d to %s\n"
+                    .formatted(held.partition().partition(), held.partition().topic(), held.waitsFor(), goal));
+        }
         for (GroupMember member : group.members()) {
             MemberStall stall = status.stalls().get(member.memberId());
             if (stall != null) {

@@ -13,6 +13,7 @@ import io.thalweg.metadata.image.ClusterImage;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.access.Operation;
 import io.thalweg.proto.v1.DescribeQueueResponse;
+import io.thalweg.proto.v1.HeldPartition;
 import io.thalweg.proto.v1.ListQueuesResponse;
 import io.thalweg.proto.v1.ListScheduledJobsResponse;
 import io.thalweg.proto.v1.QueueFigures;
@@ -25,6 +26,8 @@ import java.util.stream.Collectors;
 
 /** Builds the responses that describe share groups to one caller. */
 record QueueAdminMessages(ClusterImage image, Caller caller, long nowMillis) {
+    private static final int MAX_EXPLAINED_HOLDS = 20;
+
     static ListScheduledJobsResponse jobs(ScheduledRecords page) {
         var response = ListScheduledJobsResponse.newBuilder().setNextOffset(page.nextOffset());
         for (ScheduledRecords.Entry entry : page.records()) {
@@ -78,11 +81,19 @@ record QueueAdminMessages(ClusterImage image, Caller caller, long nowMillis) {
             for (int index = 0; index < topic.topic().partitions().size(); index++) {
                 response.addPartitions(partition(topic, index));
             }
-            GroupMessages.held(topic.holds(), image, _ -> true)
-                    .forEach(held -> response.getPartitionsBuilder(first + held.getPartition())
-                            .setHeld(held));
+            List<HeldPartition> held = GroupMessages.held(topic.holds(), image, _ -> true);
+            held.forEach(one ->
+                    response.getPartitionsBuilder(first + one.getPartition()).setHeld(one));
+            held.stream().limit(MAX_EXPLAINED_HOLDS).forEach(one -> response.addProblems(explain(one)));
         }
         return response.build();
+    }
+
+    private static String explain(HeldPartition held) {
+        String goal = held.getFence() < 0 ? "to get its fence" : "to reach offset " + held.getFence();
+        return "Partition " + held.getPartition() + " of topic " + held.getTopic() + " waits for partition "
+                + held.getWaitsFor() + " " + goal
+                + ", to keep each key's order; let the workers finish that partition.";
     }
 
     private QueuePartition partition(TopicProgress topic, int index) {

@@ -6,6 +6,7 @@ import io.thalweg.client.api.admin.group.GroupMember;
 import io.thalweg.client.api.admin.group.GroupState;
 import io.thalweg.client.api.admin.group.GroupStatus;
 import io.thalweg.client.api.admin.group.GroupSummary;
+import io.thalweg.client.api.admin.group.HeldPartition;
 import io.thalweg.client.api.admin.group.MemberStall;
 import io.thalweg.client.api.consumer.Assignor;
 import io.thalweg.client.api.consumer.CommittedOffset;
@@ -119,7 +120,13 @@ final class GroupMapping {
         group.getMembersList().stream()
                 .filter(member -> member.hasStall())
                 .forEach(member -> stalls.put(member.getMemberId(), toStall(member.getStall())));
-        return GroupStatus.of(toDescription(group, topicIds), stalls).withKafkaClients(group.getKafkaClients());
+        List<HeldPartition> held = group.getHeldList().stream()
+                .map(one -> new HeldPartition(
+                        new TopicPartition(one.getTopic(), one.getPartition()), one.getWaitsFor(), one.getFence()))
+                .toList();
+        return GroupStatus.of(toDescription(group, topicIds), stalls)
+                .withKafkaClients(group.getKafkaClients())
+                .withHeld(held);
     }
 
     private static MemberStall toStall(io.thalweg.proto.v1.MemberStall stall) {
