@@ -130,7 +130,7 @@ final class TieredReadsIT {
     @Test
     void shouldFindKeysInTheTierBeforeAddingPartitions() {
         client.produce(topic, 0, "no key");
-        var growth = AlterTopicRequest.newBuilder().setName(topic).setPartitions(4);
+        var growth = AlterTopicRequest.newBuilder().setName(topic).setPartitions(3);
 
         assertThatThrownBy(() -> client.admin().alterTopic(growth.build()))
                 .hasMessageContaining("has records with keys");

@@ -180,7 +180,7 @@ final class AlterTopicIT {
 
             // then
             assertThat(altered.partitions()).isEqualTo(6);
-            assertThat(altered.warnings()).singleElement().asString().contains("a different partition");
+            assertThat(altered.warnings()).isEmpty();
             Set<String> seen = new TreeSet<>();
             await().pollInSameThread().atMost(LONGEST).untilAsserted(() -> {
                 for (ConsumerRecord<String, String> record : consumer.poll(Duration.ofMillis(200))) {
@@ -199,9 +199,7 @@ final class AlterTopicIT {
             producer.sendAndWait(ProducerRecord.of("keys", "k", "v"));
 
             // when
-            TopicAlteration growth = TopicAlteration.of("keys").partitions(3);
-            assertThatThrownBy(() -> alter(growth)).hasMessageContaining("has records with keys");
-            alter(growth.config("key.order", "none"));
+            alter(TopicAlteration.of("keys").partitions(3));
 
             // then
             Set<Integer> used = new TreeSet<>();

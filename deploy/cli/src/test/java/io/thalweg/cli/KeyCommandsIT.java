@@ -198,7 +198,8 @@ final class KeyCommandsIT {
 
     @Test
     void shouldAskOnATerminalBeforeACompactedTopicGrows() {
-        shell.ok("topic create table --partitions 1 --config cleanup.policy=compact");
+        shell.ok("topic create table --partitions 1 --config cleanup.policy=compact --config key.order=none");
+        produce("a=1\n", "table").ended(0);
         shell.ok("topic create log --partitions 1");
 
         onTerminal("no", "table --partitions 2").ended(4, "is compacted", "NOT_CONFIRMED");

@@ -10,6 +10,7 @@ import io.thalweg.broker.runtime.access.KeyClaim;
 import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
+import io.thalweg.codec.compression.Codec;
 import io.thalweg.metadata.command.Command;
 import io.thalweg.metadata.command.GrowthChange;
 import io.thalweg.metadata.model.FeatureLevel;
@@ -43,6 +44,7 @@ public final class KeyOrderGate {
     private static final long SHORT_HOLD_MILLIS = 1_000;
 
     private static final long LONG_HOLD_MILLIS = 15_000;
+    private static final long RETRY_MILLIS = 250;
 
     private final ImageView view;
     private final PartitionAccess partitions;
@@ -175,11 +177,22 @@ public final class KeyOrderGate {
             if (unmarked && !proposed && !BatchKeyList.hasKey(request.batch())) {
                 unmarked = false;
                 keyless = true;
+                if (request.batch().codecId() != Codec.NONE.id()) {
+                    // Otherwise every later batch would be decompressed too. A growth can still scan the topic.
+                    var _ = mark(topic.id());
+                }
             }
             if (unmarked && !holds(now -> now.growth().mark() == KeyMark.KEYED)) {
-                require(!proposed, "The broker could not record that topic " + topic.name() + " has keys");
+                long waitedMillis = TimeUnit.NANOSECONDS.toMillis(nanos.getAsLong() - arrivalNanos);
+                require(
+                        waitedMillis < request.timeoutMillis(),
+                        "The broker could not record that topic " + topic.name() + " has keys");
+                CompletableFuture<?> marked = mark(topic.id());
+                boolean repeated = proposed;
                 proposed = true;
-                return mark(topic.id());
+                return repeated
+                        ? new CompletableFuture<Boolean>().completeOnTimeout(true, RETRY_MILLIS, TimeUnit.MILLISECONDS)
+                        : marked;
             }
             if (closed && !isOpen()) {
                 long leftNanos = holdNanos(followed) - (nanos.getAsLong() - arrivalNanos);

@@ -211,7 +211,7 @@ final class KafkaKeysIT {
             assertThat(history("a")).containsExactly("1");
             assertThatThrownBy(admin.createPartitions(Map.of(topic, NewPartitions.increaseTo(PARTITIONS + 1)))
                             .all()::get)
-                    .hasMessageContaining("has key.index=true, and cannot have");
+                    .hasMessageContaining("cannot get more partitions with key.index=true");
         }
     }
 
