@@ -136,6 +136,21 @@ final class TopicGrowthIT {
     }
 
     @Test
+    void shouldTraceAndCopyTheKeysOfAnIndexedTopicThatHasGrown() {
+        ok("topic create grown --partitions 1 --config key.index=true");
+        writeKeys("grown", "1");
+        ok("topic alter grown --partitions 2");
+        writeKeys("grown", "2");
+
+        cluster.run("topic copy grown grown-3 --partitions 3").ended(0, "\"records\":80");
+
+        assertWholeKeys("grown-3", "12");
+        assertThat(IntStream.range(0, 6)
+                        .mapToObj(key -> ok("trace grown k" + key + " --last 2").out()))
+                .anyMatch(trace -> trace.contains("from before the topic grew"));
+    }
+
+    @Test
     void shouldNotCopyTheRecordsOfAnErasedKey() {
         ok("topic create people --partitions 1 --config key.index=true");
         // The rewrite of a partition waits a second for each MB.

@@ -22,6 +22,7 @@ public final class KeySearch {
     private final TraceCalls calls;
     private final ScanProgress progress;
     private int unscanned;
+    private int formerPartition = -1;
 
     public KeySearch(ThalwegClient client, PartitionReader reader, ScanProgress progress) {
         this.client = client;
@@ -37,9 +38,9 @@ public final class KeySearch {
         TopicDescription described = calls.topic(topic);
         if ("true".equals(described.config().get("key.index"))) {
             try {
-                return client.keys(topic, Serdes.bytes(), Serdes.bytes())
+                return newestPartition(client.keys(topic, Serdes.bytes(), Serdes.bytes())
                         .allowTruncated()
-                        .lastRecords(key, count);
+                        .lastRecords(key, count));
             } catch (ThalwegException e) {
                 // The index may be under construction, or its broker too old. A scan reports what also concerns it.
                 if (e.reason() == ErrorReason.FORBIDDEN) {
@@ -57,8 +58,23 @@ public final class KeySearch {
         return found;
     }
 
-    /** Returns a note if {@link #last} has stopped before it had scanned all partitions. */
+    /** The history of a key continues in an added partition. */
+    private List<ConsumerRecord<byte[], byte[]>> newestPartition(List<ConsumerRecord<byte[], byte[]>> history) {
+        int first = history.size();
+        while (first > 0
+                && history.get(first - 1).partition() == history.getLast().partition()) {
+            first--;
+        }
+        formerPartition = first == 0 ? -1 : history.get(first - 1).partition();
+        return history.subList(first, history.size());
+    }
+
+    /** Returns a note if {@link #last} has left out other partitions. */
     public Optional<String> omission() {
+        if (formerPartition >= 0) {
+            return Optional.of("the key has earlier records from before the topic grew; show them with --partition "
+                    + formerPartition);
+        }
         return unscanned == 0
                 ? Optional.empty()
                 : Optional.of("the key was not searched for in " + Amount.of(unscanned, "other partition")

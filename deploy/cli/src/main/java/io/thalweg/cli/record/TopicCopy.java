@@ -15,6 +15,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.Admin;
 import io.thalweg.client.api.admin.NewTopic;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.TopicSplit;
 import io.thalweg.client.api.consumer.ConsumerRecord;
 import io.thalweg.client.api.keys.ErasureStatus;
 import io.thalweg.client.api.producer.BufferFull;
@@ -101,10 +102,11 @@ public final class TopicCopy implements Callable<Integer> {
             int count = described.topic().partitions().size();
             SortedMap<TopicPartition, Long> ends = ends(admin, count);
             boolean indexed = "true".equals(described.topic().config().get(TopicConfig.KEY_INDEX));
+            List<TopicSplit> splits = cluster.await(admin.listTopicSplits(source));
             if (!force || indexed) {
                 read(client, ends, record -> {
                     if (!force) {
-                        requirePlaced(record, count);
+                        requirePlaced(record, countAt(record, splits, count));
                     }
                     if (indexed && record.value() == null) {
                         requireNoPendingErasure(client, record);
@@ -174,6 +176,17 @@ public final class TopicCopy implements Callable<Integer> {
                 }
             }
         }
+    }
+
+    /** The partition count by which the record was placed. */
+    private static int countAt(ConsumerRecord<byte[], byte[]> record, List<TopicSplit> splits, int count) {
+        int partition = record.partition();
+        return splits.stream()
+                .filter(split -> partition < split.formerCount())
+                .filter(split -> split.fenceOf(partition) < 0 || record.offset() < split.fenceOf(partition))
+                .mapToInt(TopicSplit::formerCount)
+                .findFirst()
+                .orElse(count);
     }
 
     private void requirePlaced(ConsumerRecord<byte[], byte[]> record, int count) {
