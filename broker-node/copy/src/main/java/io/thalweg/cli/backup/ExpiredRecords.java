@@ -60,7 +60,6 @@ public record ExpiredRecords(RestoreSource source, Instant now, Predicate<String
         if (bytes >= 0 && undoesDeletions && !overridden.test(TopicConfig.RETENTION_BYTES)) {
             settings.put(TopicConfig.RETENTION_BYTES, Long.toString(RetentionHold.held(bytes)));
         }
-        return new Manifest.Topic(
-                new TopicShape(shape.name(), shape.id(), shape.partitions(), shape.replicas(), settings), topic.logs());
+        return new Manifest.Topic(shape.withConfig(settings), topic.logs());
     }
 }

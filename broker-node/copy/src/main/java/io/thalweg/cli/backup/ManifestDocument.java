@@ -1,5 +1,6 @@
 package io.thalweg.cli.backup;
 
+import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_EMPTY;
 import static com.fasterxml.jackson.annotation.JsonInclude.Include.NON_NULL;
 import static com.fasterxml.jackson.annotation.Nulls.AS_EMPTY;
 import static com.fasterxml.jackson.annotation.Nulls.SET;
@@ -15,7 +16,9 @@ import io.thalweg.client.api.consumer.CommittedOffset;
 import io.thalweg.client.api.copy.ExportedAccess;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
+import io.thalweg.metadata.model.Split;
 import io.thalweg.metadata.model.TopicDefaults;
+import io.thalweg.metadata.model.TopicGrowth;
 import java.time.Instant;
 import java.util.HashMap;
 import java.util.List;
@@ -52,8 +55,12 @@ record ManifestDocument(
         @JsonSetter(nulls = SET) @JsonInclude(NON_NULL) @Nullable
         Long reducedAt) {
 
-    /** Formats 1 and 2 have a subset of the fields. */
-    static final long FORMAT = 3;
+    /** Format 4 adds the splits, which a reader must not ignore. Earlier formats have a subset of the fields. */
+    static final long FORMAT = 4;
+
+    private static final long FORMAT_WITHOUT_SPLITS = 3;
+
+    record Growth(int formerCount, int count, List<Long> fences, boolean gapped) {}
 
     record Settings(Map<String, String> config) {}
 
@@ -101,16 +108,34 @@ record ManifestDocument(
         }
     }
 
-    record Topic(String name, String id, int replicas, Map<String, String> config, List<Log> partitions) {
+    record Topic(
+            String name,
+            String id,
+            int replicas,
+            Map<String, String> config,
+            List<Log> partitions,
+
+            @JsonSetter(nulls = AS_EMPTY) @JsonInclude(NON_EMPTY)
+            List<Growth> splits) {
 
         static Topic of(Manifest.Topic topic) {
             TopicShape shape = topic.shape();
             List<Log> logs = topic.logs().stream().map(Log::of).toList();
-            return new Topic(shape.name(), shape.id().toString(), shape.replicas(), shape.config(), logs);
+            List<Growth> splits = shape.splits().stream()
+                    .map(split -> new Growth(split.formerCount(), split.count(), split.fences(), split.gapped()))
+                    .toList();
+            return new Topic(shape.name(), shape.id().toString(), shape.replicas(), shape.config(), logs, splits);
         }
 
         Manifest.Topic toTopic() {
-            var shape = new TopicShape(name, UUID.fromString(id), partitions.size(), replicas, config);
+            require(
+                    splits.stream().allMatch(split -> split.count() <= partitions.size()),
+                    "a split has too many partitions");
+            var growth = TopicGrowth.NONE.withSplits(splits.stream()
+                    .map(split -> new Split(split.formerCount(), split.count(), split.fences(), split.gapped(), false))
+                    .toList());
+            var shape =
+                    new TopicShape(name, UUID.fromString(id), partitions.size(), replicas, config).withSplitsOf(growth);
             return new Manifest.Topic(
                     shape,
                     IntStream.range(0, partitions.size())
@@ -166,7 +191,10 @@ record ManifestDocument(
         AccessMode mode = manifest.accessMode();
         Instant reduced = manifest.reducedAt();
         return new ManifestDocument(
-                FORMAT,
+                manifest.topics().stream()
+                                .allMatch(topic -> topic.shape().splits().isEmpty())
+                        ? FORMAT_WITHOUT_SPLITS
+                        : FORMAT,
                 manifest.id(),
                 manifest.clusterId(),
                 manifest.began().toEpochMilli(),

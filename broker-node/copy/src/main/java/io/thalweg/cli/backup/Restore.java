@@ -183,11 +183,13 @@ public final class Restore implements CopySource, CopyTarget {
     public boolean commit(Cut cut) {
         awaitSpace(target::saveCheckpoints);
         shapes.stream().filter(shape -> report.isIncomplete(shape.name())).forEach(target::forget);
+        target.splits().follow(true, report);
         return true;
     }
 
     @Override
     public void end(Cut cut) {
+        target.splits().finish(report);
         attached = target.attached();
         Set<String> complete = new TreeSet<>(attached);
         complete.removeIf(report::isIncomplete);

@@ -224,7 +224,12 @@ record TieredCluster(TierStore store, Catalog catalog, CatalogHistory history) {
                 .min()
                 .orElse(1);
         var shape = new TopicShape(
-                topic.name(), topic.id().value(), partitions.size(), replicas, ImageAnswers.settingsToCopy(topic));
+                        topic.name(),
+                        topic.id().value(),
+                        partitions.size(),
+                        replicas,
+                        ImageAnswers.settingsToCopy(topic))
+                .withSplitsOf(topic.growth());
         return new Manifest.Topic(shape, shape.logs().stream().map(this::log).toList());
     }
 

@@ -86,7 +86,11 @@ public final class SourceCluster {
 
     private Optional<TopicShape> find(String name) {
         try {
-            return Optional.of(TopicShape.of(Workers.await(client.admin().describeTopicWithDefaults(name))));
+            TopicShape shape = TopicShape.of(Workers.await(client.admin().describeTopicWithDefaults(name)));
+            return Optional.of(
+                    shape.partitions() == 1
+                            ? shape
+                            : shape.withSplits(Workers.await(client.admin().listTopicSplits(name))));
         } catch (ThalwegException e) {
             if (e.reason() != ErrorReason.TOPIC_NOT_FOUND) {
                 throw e;

@@ -68,6 +68,7 @@ public final class TargetCluster {
     /** The topics whose new settings the target has rejected, by name. An outdated queue there may be the cause. */
     private final Map<String, Postponed> postponed = new ConcurrentHashMap<>();
 
+    private final TargetSplits splits;
     private StoredLogs storedLogs;
     private @Nullable TopicHistories histories;
 
@@ -83,6 +84,7 @@ public final class TargetCluster {
         this.client = client;
         this.copying = client.copying();
         this.storedLogs = copying;
+        this.splits = new TargetSplits(client, logs);
         this.options = options;
         this.job = job;
         this.notes = notes;
@@ -155,6 +157,10 @@ public final class TargetCluster {
         return histories != null && histories.isProvisional(found);
     }
 
+    public TargetSplits splits() {
+        return splits;
+    }
+
     /** The access that the logs use. */
     public StoredLogs storedLogs() {
         return storedLogs;
@@ -225,9 +231,14 @@ public final class TargetCluster {
         if (found == null && attach(source)) {
             return;
         }
+        if (found != null) {
+            dropIndexToGrow(source, found);
+            splits.declare(source, found.name(), found.partitions(), found.splits());
+        }
         UUID id;
         if (found == null) {
             id = Workers.await(client.admin().createTopic(newTopic(source))).topicId();
+            splits.declare(source, nameOf(source), source.partitions(), List.of());
         } else if (isProvisional(found) && !postponed.containsKey(source.name())) {
             attached.put(source.name(), source);
             id = found.id();
@@ -264,6 +275,7 @@ public final class TargetCluster {
             return false;
         }
         attached.put(source.name(), source);
+        splits.declare(source, nameOf(source), source.partitions(), List.of());
         for (int index = 0; index < source.partitions(); index++) {
             var name = new LogName(new TopicPartition(nameOf(source), index), topic.topicId());
             var from = Checkpoint.attached(source.id().toString(), topic.ends().getOrDefault(index, 0L));
@@ -275,6 +287,7 @@ public final class TargetCluster {
 
     private void requireRoom(
             TopicShape source, @Nullable TopicShape found, Map<TopicPartition, CommittedOffset> checkpoints) {
+        splits.check(source);
         if (found == null) {
             Workers.await(client.admin().validateTopic(newTopic(source)));
             return;
@@ -385,12 +398,18 @@ public final class TargetCluster {
         return found.id();
     }
 
-    /** An indexed topic cannot grow, so this turns its index off, as the source did before it grew. */
+    /** An indexed topic grows only by splits. For any other growth, the source has turned its index off, too. */
+    private void dropIndexToGrow(TopicShape source, TopicShape found) {
+        if (found.isIndexed() && !TargetSplits.keepsIndex(source, found.partitions())) {
+            Workers.await(
+                    client.admin().alterTopic(TopicAlteration.of(found.name()).reset(TopicConfig.KEY_INDEX)));
+        }
+    }
+
     private void grow(TopicShape source, TopicShape found) {
         if (found.partitions() < source.partitions()) {
-            Set<String> reset = found.isIndexed() ? Set.of(TopicConfig.KEY_INDEX) : Set.of();
             Workers.await(
-                    client.admin().alterTopic(new TopicAlteration(found.name(), Map.of(), reset, source.partitions())));
+                    client.admin().alterTopic(TopicAlteration.of(found.name()).partitions(source.partitions())));
         }
     }
 
@@ -422,6 +441,7 @@ public final class TargetCluster {
     /** The copy of this topic stays as it is from now on. */
     public void forget(TopicShape source) {
         postponed.remove(source.name());
+        splits.forget(source);
         source.logs().forEach(log -> logs.remove(log.partition()));
         saved.keySet().removeIf(partition -> partition.topic().equals(nameOf(source)));
     }

@@ -2,9 +2,12 @@ package io.thalweg.cli.copy;
 
 import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.admin.TopicDescription;
+import io.thalweg.client.api.admin.TopicSplit;
 import io.thalweg.client.api.copy.LogName;
+import io.thalweg.metadata.model.Split;
 import io.thalweg.metadata.model.TopicConfig;
 import io.thalweg.metadata.model.TopicDefaults;
+import io.thalweg.metadata.model.TopicGrowth;
 import java.time.Duration;
 import java.util.Collection;
 import java.util.List;
@@ -17,13 +20,48 @@ import java.util.stream.IntStream;
  * A topic without its records.
  *
  * @param config settings that differ from the built-in default, and the entries of the topic's {@link TopicDefaults}
+ * @param splits its growths in key order, oldest first
  */
-public record TopicShape(String name, UUID id, int partitions, int replicas, Map<String, String> config) {
+public record TopicShape(
+        String name, UUID id, int partitions, int replicas, Map<String, String> config, List<TopicSplit> splits) {
 
     private static final Duration DEFAULT_DELETE_RETENTION = Duration.ofDays(1);
 
     public TopicShape {
         config = Map.copyOf(config);
+        splits = List.copyOf(splits);
+    }
+
+    /** A topic without splits. */
+    public TopicShape(String name, UUID id, int partitions, int replicas, Map<String, String> config) {
+        this(name, id, partitions, replicas, config, List.of());
+    }
+
+    public TopicShape withConfig(Map<String, String> settings) {
+        return new TopicShape(name, id, partitions, replicas, settings, splits);
+    }
+
+    /** Omits the splits that have added partitions since this shape was described. */
+    public TopicShape withSplits(List<TopicSplit> all) {
+        return new TopicShape(
+                name,
+                id,
+                partitions,
+                replicas,
+                config,
+                all.stream().filter(split -> split.count() <= partitions).toList());
+    }
+
+    public TopicShape withSplitsOf(TopicGrowth growth) {
+        return withSplits(growth.splits().stream()
+                .map(split -> new TopicSplit(
+                        split.formerCount(), split.count(), split.fences(), split.gapped(), split.copied()))
+                .toList());
+    }
+
+    /** Whether every parent of every split has its fence. */
+    public boolean isFenced() {
+        return splits.stream().noneMatch(split -> split.fences().contains(Split.UNSET));
     }
 
     /** A partition that is being moved has more replicas than it keeps, so the fewest count. */

@@ -317,7 +317,8 @@ final class Mirror implements CopySource {
         for (TopicSummary listed : source.logs().topics()) {
             vanished.remove(listed.name());
             TopicShape known = unlisted.remove(listed.topicId());
-            if (isChosen(listed.name()) && (thorough || known == null || known.partitions() < listed.partitions())) {
+            boolean outdated = known == null || known.partitions() < listed.partitions() || !known.isFenced();
+            if (isChosen(listed.name()) && (thorough || outdated)) {
                 names.add(listed.name());
             }
         }

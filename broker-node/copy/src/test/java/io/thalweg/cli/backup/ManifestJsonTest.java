@@ -89,7 +89,7 @@ final class ManifestJsonTest {
             "excluded":[       | "excluded":[null,     | wrong type
             "began":7          | "began":7,"began":8   | not valid JSON
             "entries":""}}     | "entries":""}}{}      | wrong type
-            "format":3,"id":   | "format":4,"name":    | newer version
+            "format":3,"id":   | "format":5,"name":    | newer version
             "from":0           | "from":4              | has a gap
             "to":9             | "to":8                | no end offset
             "to":6             | "to":5                | not in order

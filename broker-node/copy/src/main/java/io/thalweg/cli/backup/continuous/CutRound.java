@@ -313,7 +313,8 @@ final class CutRound implements CopySource {
         Map<String, String> config = new HashMap<>(ImageAnswers.settingsToCopy(topic));
         config.keySet().removeIf(TopicShape::isThrottle);
         return new TopicShape(
-                topic.name(), topic.id().value(), topic.partitions().size(), replicas, config);
+                        topic.name(), topic.id().value(), topic.partitions().size(), replicas, config)
+                .withSplitsOf(topic.growth());
     }
 
     @Override

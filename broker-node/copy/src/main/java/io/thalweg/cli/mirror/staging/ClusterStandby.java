@@ -11,6 +11,7 @@ import io.thalweg.cli.copy.TargetGroups;
 import io.thalweg.cli.copy.TargetLog;
 import io.thalweg.cli.copy.TargetQueues;
 import io.thalweg.cli.copy.TargetSchemas;
+import io.thalweg.cli.copy.TargetSplits;
 import io.thalweg.cli.copy.TopicShape;
 import io.thalweg.cli.copy.Workers;
 import io.thalweg.cli.mirror.standby.MirrorFence;
@@ -24,6 +25,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.copy.LogName;
 import io.thalweg.client.api.copy.QueueState;
 import java.util.HashMap;
+import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Set;
@@ -112,6 +114,23 @@ record ClusterStandby(ThalwegClient client, CopyReport report, boolean force) im
                         topic -> report.note(
                                 "topic " + topic
                                         + " is in no cut, because it was added later or deleted in the source; its copy may be incomplete"));
+    }
+
+    /** Opens the partitions that wait for a fence, in all topics that a mirror has written. */
+    void handOverSplits(List<StoredCut> cuts) {
+        Map<String, UUID> wide = new HashMap<>();
+        client.copying().topics().stream()
+                .filter(topic -> topic.partitions() > 1)
+                .forEach(topic -> wide.put(topic.name(), topic.topicId()));
+        Set<String> names = new HashSet<>();
+        cuts.forEach(cut -> names.addAll(cut.topics()));
+        client.copying()
+                .positions(SourceCluster.CHECKPOINT_GROUPS + MirrorTarget.JOB, wide)
+                .keySet()
+                .forEach(partition -> names.add(partition.topic()));
+        names.retainAll(wide.keySet());
+        Workers.each(names, topic -> report.tryTopic(topic, () -> TargetSplits.handOver(client, topic)));
+        requireComplete();
     }
 
     /** Ends what mirrors have imposed on applications, and deletes the mirrors' progress. */

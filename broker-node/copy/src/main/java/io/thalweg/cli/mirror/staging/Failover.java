@@ -36,6 +36,7 @@ public final class Failover {
                         client.copying(), topics, register, standby, new TransferSizes(System::nanoTime))
                 .run(force, published -> PromotedNumbers.skip(published, client, numbering, report));
         standby.reportUncovered(cuts);
+        standby.handOverSplits(cuts);
         standby.open();
         topics.deleteStaging();
         return cuts;

@@ -191,6 +191,7 @@ public final class MirrorTarget implements CopyTarget {
         if (ledger.isEmptied(cut)) {
             return;
         }
+        cluster.splits().follow(false, report);
         // A topic may have been replaced since the cut.
         Set<String> topics = new HashSet<>();
         cluster.logs().forEach((partition, log) -> {
@@ -264,6 +265,7 @@ public final class MirrorTarget implements CopyTarget {
 
     @Override
     public void end(Cut cut) {
+        cluster.splits().follow(false, report);
         tidy();
         copyDefaults.run();
         if (cut.hasExclusions()) {

@@ -86,7 +86,7 @@ public final class RetentionGuard {
         if (lower.containsKey(POLICY) && !deletes(topic.config()) && deletes(config)) {
             LIMITS.forEach(name -> config.put(name, UNLIMITED));
         }
-        return new TopicShape(topic.name(), topic.id(), topic.partitions(), topic.replicas(), config);
+        return topic.withConfig(config);
     }
 
     /** Returns the wanted settings, including defaults, under which a topic keeps less than at present. */

@@ -4,6 +4,7 @@ import io.thalweg.client.api.TopicPartition;
 import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.TopicSplit;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
 import java.util.List;
@@ -56,6 +57,14 @@ public interface Copying extends StoredLogs {
      */
     default CreatedTopic attachTopic(NewTopic topic, byte[] source) {
         throw new UnsupportedOperationException("attachTopic");
+    }
+
+    /**
+     * Replaces the splits of a topic, and adds the partitions that it lacks. A fence that is set stays if it is given
+     * as -1. Requires feature level 7, and the permission to alter the cluster.
+     */
+    default void copySplits(String topic, int partitions, List<TopicSplit> splits) {
+        throw new UnsupportedOperationException("copySplits");
     }
 
     /**

@@ -9,6 +9,8 @@ import io.thalweg.client.internal.runtime.port.DefaultsCalls;
 import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.AlterTopicDefaultsRequest;
 import io.thalweg.proto.v1.AlterTopicDefaultsResponse;
+import io.thalweg.proto.v1.AlterTopicRequest;
+import io.thalweg.proto.v1.AlterTopicResponse;
 import io.thalweg.proto.v1.DescribeTopicDefaultsRequest;
 import io.thalweg.proto.v1.DescribeTopicDefaultsResponse;
 import io.thalweg.proto.v1.DescribeTopicRequest;
@@ -51,6 +53,21 @@ record GrpcDefaultsCalls(Function<BrokerAddress, AdminServiceGrpc.AdminServiceSt
                                 each.getGapped(),
                                 each.getCopied()))
                         .toList());
+    }
+
+    @Override
+    public CompletableFuture<Long> copySplits(
+            BrokerAddress broker, String name, int partitions, List<TopicSplit> splits) {
+        var request = AlterTopicRequest.newBuilder().setName(name).setPartitions(partitions);
+        splits.forEach(split -> request.addCopiedSplitsBuilder()
+                .setFormerCount(split.formerCount())
+                .setCount(split.count())
+                .addAllFences(split.fences())
+                .setGapped(split.gapped())
+                .setCopied(split.copied()));
+        return UnaryCall.<AlterTopicResponse, Long>start(
+                answer -> stubs.apply(broker).alterTopic(request.build(), answer),
+                AlterTopicResponse::getMetadataIndex);
     }
 
     @Override

@@ -9,6 +9,7 @@ import io.thalweg.client.api.access.rule.AccessRule;
 import io.thalweg.client.api.admin.CreatedTopic;
 import io.thalweg.client.api.admin.ListedOffset;
 import io.thalweg.client.api.admin.NewTopic;
+import io.thalweg.client.api.admin.TopicSplit;
 import io.thalweg.client.api.admin.TopicSummary;
 import io.thalweg.client.api.admin.group.GroupSummary;
 import io.thalweg.client.api.consumer.CommittedOffset;
@@ -229,6 +230,12 @@ public final class ClusterCopying implements Copying {
         var created = await(core.changeOnAny(broker -> core.network().admin().attachTopic(broker, topic, source)));
         core.changedAt(created.index());
         return created.value();
+    }
+
+    @Override
+    public void copySplits(String topic, int partitions, List<TopicSplit> splits) {
+        core.changedAt(await(core.changeOnAny(
+                broker -> core.network().admin().defaults().copySplits(broker, topic, partitions, splits))));
     }
 
     @Override

@@ -17,6 +17,9 @@ public interface DefaultsCalls {
 
     CompletableFuture<List<TopicSplit>> listSplits(BrokerAddress broker, String name);
 
+    /** Returns the metadata index of the change. */
+    CompletableFuture<Long> copySplits(BrokerAddress broker, String name, int partitions, List<TopicSplit> splits);
+
     CompletableFuture<AdminCalls.Indexed<List<String>>> alter(
             BrokerAddress broker, Map<String, String> set, Set<String> unset, boolean dryRun);
 }
