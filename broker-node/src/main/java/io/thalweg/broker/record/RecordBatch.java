@@ -136,6 +136,11 @@ public final class RecordBatch {
         return (bytes.get(start + BatchHeader.FLAGS_OFFSET) & BatchHeader.ERASURE_FLAG) != 0;
     }
 
+    /** Whether it is the mark of a key that has moved to another partition, and so not meant for readers. */
+    public boolean isInheritedMark() {
+        return (bytes.get(start + BatchHeader.FLAGS_OFFSET) & BatchHeader.INHERITED_FLAG) != 0;
+    }
+
     /** Whether some of its offsets have no record, as after compaction. Only with Kafka records. */
     public boolean isSparse() {
         return recordCount() - 1 != lastOffsetDelta();

@@ -189,7 +189,7 @@ final class KeyCommandsIT {
         produce("a=1\n", "declared --if-absent").ended(0);
 
         shell.piped(shell.ok("export", "key.index").out(), "apply -f -").ended(0, "no changes");
-        shell.piped(file.replace("2", "3"), "apply -f - --yes").ended(2, "cannot get more partitions");
+        shell.piped(file.replace("2", "3"), "apply -f - --yes").ended(2, "key.index=true");
         shell.piped(file.replace("true", "false"), "apply -f - --yes").ended(0);
         shell.run("get declared a").ended(4, "KEY_INDEX_UNUSABLE");
         shell.piped(file, "apply -f - --yes").ended(0);

@@ -71,7 +71,10 @@ final class FenceScan {
         for (ByteBuffer buffer : read.batches()) {
             for (RecordBatch batch : RecordBatches.of(buffer)) {
                 boolean overlaps = batch.nextOffset() > from && batch.baseOffset() < fence;
-                if (overlaps && !batch.isControl() && (!batch.isSparse() || hasRecord(batch, from, fence))) {
+                if (overlaps
+                        && !batch.isControl()
+                        && !batch.isInheritedMark()
+                        && (!batch.isSparse() || hasRecord(batch, from, fence))) {
                     return true;
                 }
             }

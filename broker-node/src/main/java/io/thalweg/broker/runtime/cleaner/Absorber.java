@@ -69,18 +69,20 @@ final class Absorber {
             running = new Round(image, topic.lineage());
         }
         Round round = finished;
-        if (round == null || !round.decide(topic.growth())) {
+        if (round == null) {
             return null;
         }
         // A log without records cannot be cleaned, and need not be.
         long first = Math.max(layout.logStart(), topic.growth().gapOf(id.index()));
         if (first >= Math.min(round.fence(), layout.recordsEnd())) {
-            Map<Integer, Long> all = new HashMap<>(round.bounds);
-            all.replaceAll((_, _) -> TopicGrowth.ALL);
+            Map<Integer, Long> all = new HashMap<>();
+            round.open.stream()
+                    .filter(heir -> round.absorbed(topic.growth(), heir) != TopicGrowth.ALL)
+                    .forEach(heir -> all.put(heir, TopicGrowth.ALL));
             round.store(all);
             return null;
         }
-        return round;
+        return round.decide(topic.growth()) ? round : null;
     }
 
     /** One question to each descendant that is not absorbed for good. */

@@ -41,7 +41,7 @@ final class SpanBuilder {
         SpanBuilder builder = new SpanBuilder(first, read.nextOffset());
         for (ByteBuffer buffer : read.batches()) {
             for (RecordBatch batch : RecordBatches.of(buffer)) {
-                if (!builder.full && !batch.isControl() && batch.nextOffset() > first) {
+                if (!builder.full && !batch.isControl() && !batch.isInheritedMark() && batch.nextOffset() > first) {
                     builder.add(batch, unpack);
                 }
             }
