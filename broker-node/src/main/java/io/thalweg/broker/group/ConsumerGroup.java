@@ -43,7 +43,7 @@ final class ConsumerGroup {
     private final Map<MemberId, Long> commitSequences = new HashMap<>();
     private final Map<MemberId, HeartbeatSession> heartbeats = new HashMap<>();
     private final StallTracker stalls = new StallTracker();
-    private final SplitHolds holds = new SplitHolds(this::owned);
+    private final SplitHolds holds = new SplitHolds(this::owned, this::kafkaOwner);
 
     /** Whether a description refers to {@link #offsets}, which must then be copied before a change. */
     private boolean offsetsShared;
@@ -344,6 +344,15 @@ final class ConsumerGroup {
                         topic.partitionIds().filter(partition -> topic.growth().originOf(partition.index()) == null))
                 .filter(partition -> !held.contains(partition) && !offsets.containsKey(partition))
                 .forEach(partition -> commit(partition, START, decision));
+    }
+
+    private FenceQuestion.@Nullable Client kafkaOwner(PartitionId partition) {
+        return members.values().stream()
+                .filter(member -> member.origin().sendsHeartbeats() && member.holds(partition))
+                .map(member -> new FenceQuestion.Client(
+                        member.origin().clientId(), member.origin().host()))
+                .findAny()
+                .orElse(null);
     }
 
     private Set<PartitionId> owned() {

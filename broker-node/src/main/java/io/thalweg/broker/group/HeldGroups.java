@@ -1,9 +1,11 @@
 package io.thalweg.broker.group;
 
 import io.thalweg.broker.coordinator.TopicShape;
+import io.thalweg.metadata.model.PartitionId;
+import java.util.HashMap;
 import java.util.Map;
 import java.util.Set;
-import java.util.function.Predicate;
+import java.util.function.BiPredicate;
 
 /** Gives held partitions to the members of a shard's groups, other than classic ones, when their fences are passed. */
 public final class HeldGroups {
@@ -20,18 +22,23 @@ public final class HeldGroups {
 
     /** As {@link SplitHolds#onTick}. */
     public GroupDecision onTick(long nowMillis, Set<FenceQuestion> questions) {
-        return reconcile(group -> group.holds().onTick(group.offsets()::get, nowMillis, questions));
+        return reconcile((group, _) -> group.holds().onTick(group.offsets()::get, nowMillis, questions));
     }
 
-    /** As {@link SplitHolds#onDrained}. */
-    public GroupDecision onDrained(Set<FenceQuestion> drained) {
-        return reconcile(group -> group.holds().onDrained(drained));
+    /** As {@link SplitHolds#onAnswers}. */
+    public GroupDecision onAnswers(Map<FenceQuestion, FenceQuestion.Answer> answers) {
+        return reconcile((group, decision) -> {
+            Map<PartitionId, CommittedOffset> starts = new HashMap<>();
+            boolean released = group.holds().onAnswers(answers, group.offsets()::get, starts);
+            starts.forEach((partition, offset) -> group.commit(partition, offset, decision));
+            return released;
+        });
     }
 
-    private GroupDecision reconcile(Predicate<ConsumerGroup> released) {
+    private GroupDecision reconcile(BiPredicate<ConsumerGroup, DecisionBuilder> released) {
         var decision = new DecisionBuilder();
         for (ConsumerGroup group : shard.groups().values()) {
-            if (released.test(group)) {
+            if (released.test(group, decision)) {
                 group.reconcile(shard.catalog(), decision);
             }
         }

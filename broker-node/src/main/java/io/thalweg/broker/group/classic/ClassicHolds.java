@@ -27,7 +27,7 @@ final class ClassicHolds {
             Map<String, TopicShape> topics, int nextUid, Function<PartitionId, @Nullable CommittedOffset> offsets) {}
 
     private final ClassicMembers members;
-    private final SplitHolds holds = new SplitHolds(this::owned);
+    private final SplitHolds holds = new SplitHolds(this::owned, this::owner);
     private Map<String, TopicShape> topics = Map.of();
 
     /** What was removed from the last assignments. If an earlier coordinator did that, all unassigned children. */
@@ -117,6 +117,16 @@ final class ClassicHolds {
                 .distinct()
                 .sorted()
                 .flatMap(name -> Stream.ofNullable(topics.get(name)));
+    }
+
+    private FenceQuestion.@Nullable Client owner(PartitionId partition) {
+        return members.all().stream()
+                .filter(member -> ConsumerProtocol.partitions(members.assignment(member), topics)
+                        .contains(partition))
+                .map(member -> new FenceQuestion.Client(
+                        member.profile().clientId(), member.profile().host()))
+                .findAny()
+                .orElse(null);
     }
 
     private Set<PartitionId> owned() {

@@ -3,7 +3,6 @@ package io.thalweg.broker.group.classic;
 import io.thalweg.broker.group.ClassicState;
 import io.thalweg.broker.group.CommittedOffset;
 import io.thalweg.broker.group.FenceQuestion;
-import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.GroupId;
 import io.thalweg.broker.group.GroupMember;
 import io.thalweg.broker.group.GroupRejection;
@@ -294,7 +293,7 @@ public final class ClassicShard {
     /**
      * Releases the held partitions of groups of every protocol; call about once per second, after the first catalog.
      *
-     * @param questions receives those for the leaders, whose confirmations go to {@link #onDrained}
+     * @param questions receives those for the leaders, whose answers go to {@link #onAnswers}
      */
     public ClassicDecision onHoldTick(long nowMillis, Set<FenceQuestion> questions) {
         long now = clock.at(nowMillis);
@@ -306,10 +305,18 @@ public final class ClassicShard {
         return decision.build();
     }
 
-    /** Classic groups act on the confirmations at the next {@link #onHoldTick}. */
-    public GroupDecision onDrained(Set<FenceQuestion> drained) {
-        groups.all().forEach(group -> group.holds().onDrained(drained));
-        return held.onDrained(drained);
+    /** Classic groups act on the answers at the next {@link #onHoldTick}. */
+    public ClassicDecision onAnswers(Map<FenceQuestion, FenceQuestion.Answer> answers) {
+        var decision = new ClassicDecision.Builder(shard.nextUid());
+        for (ClassicGroup group : groups.all()) {
+            Map<PartitionId, CommittedOffset> starts = new HashMap<>();
+            group.holds().onAnswers(answers, contextOf(group).offsets(), starts);
+            if (!starts.isEmpty()) {
+                decision.add(shard.onClassicCommit(group.id(), starts));
+            }
+        }
+        decision.add(held.onAnswers(answers));
+        return decision.build();
     }
 
     private ClassicHolds.Context contextOf(ClassicGroup group) {

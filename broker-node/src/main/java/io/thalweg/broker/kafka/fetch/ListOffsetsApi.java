@@ -119,6 +119,11 @@ final class ListOffsetsApi implements ApiTable.Handler<ListOffsetsRequestData> {
             boolean resets = MissedStarts.of(call.connection()).onListOffsets(positions.partition())
                     && wanted.timestamp() == LATEST;
             Found found = find(positions, resets ? EARLIEST : wanted.timestamp(), search);
+            if (wanted.timestamp() == LATEST
+                    && !resets
+                    && !topic.growth().splits().isEmpty()) {
+                parts.groups().fetches().onEndListed(positions.partition(), call.client(), found.offset());
+            }
             if (call.isOld() && found.offset() < 0) {
                 // In version 0, a time after the last record stands for the end.
                 found = find(positions, LATEST, search);

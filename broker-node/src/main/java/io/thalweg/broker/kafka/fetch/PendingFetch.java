@@ -111,6 +111,9 @@ final class PendingFetch {
             partition.fail(lookup.error());
         } else {
             partition.resolve(topic);
+            if (!topic.growth().splits().isEmpty() && partition.isResolved()) {
+                context.parts().groups().fetches().onFetch(partition.id(), call.client(), wanted.fetchOffset());
+            }
         }
         watch(partition);
         return partition;

@@ -10,7 +10,6 @@ import io.thalweg.proto.v1.CountRecordsRequest;
 import io.thalweg.proto.v1.CountRecordsResponse;
 import java.util.ArrayList;
 import java.util.HashMap;
-import java.util.HashSet;
 import java.util.List;
 import java.util.Map;
 import java.util.Objects;
@@ -24,7 +23,7 @@ public record FenceCensus(Supplier<ClusterImage> images, Function<Broker, Broker
         implements FenceLeaders {
 
     @Override
-    public CompletableFuture<Set<FenceQuestion>> drained(Set<FenceQuestion> questions) {
+    public CompletableFuture<Map<FenceQuestion, FenceQuestion.Answer>> ask(Set<FenceQuestion> questions) {
         ClusterImage image = images.get();
         Map<BrokerId, List<FenceQuestion>> asked = new HashMap<>();
         Map<BrokerId, CountRecordsRequest.Builder> requests = new HashMap<>();
@@ -36,7 +35,7 @@ public record FenceCensus(Supplier<ClusterImage> images, Function<Broker, Broker
                 requests.computeIfAbsent(leader, _ -> CountRecordsRequest.newBuilder())
                         .addPartitionUids(parent.uid().value())
                         .addOffsets(question.position())
-                        .addFences(question.fence().offset());
+                        .addFences(encode(question));
             }
         }
         Map<BrokerId, CompletableFuture<CountRecordsResponse>> calls = new HashMap<>();
@@ -44,15 +43,26 @@ public record FenceCensus(Supplier<ClusterImage> images, Function<Broker, Broker
                 leader,
                 reports.apply(Objects.requireNonNull(image.broker(leader))).count(request.build())));
         return LagCensus.answered(calls).thenApply(answers -> {
-            Set<FenceQuestion> drained = new HashSet<>();
+            Map<FenceQuestion, FenceQuestion.Answer> found = new HashMap<>();
             answers.forEach((leader, answer) -> {
-                for (int at = 0; at < answer.getDrainedCount(); at++) {
-                    if (answer.getDrained(at)) {
-                        drained.add(Objects.requireNonNull(asked.get(leader)).get(at));
-                    }
+                for (int at = 0; at < answer.getFencesCount(); at++) {
+                    CountRecordsResponse.Fence told = answer.getFences(at);
+                    var fetches = FenceQuestion.Fetches.valueOf(told.getFetches());
+                    found.put(
+                            Objects.requireNonNull(asked.get(leader)).get(at),
+                            new FenceQuestion.Answer(told.getDrained(), fetches, told.getEnd()));
                 }
             });
-            return drained;
+            return found;
         });
+    }
+
+    private static CountRecordsRequest.Fence.Builder encode(FenceQuestion question) {
+        var fence = CountRecordsRequest.Fence.newBuilder()
+                .setOffset(question.fence().offset());
+        FenceQuestion.Client owner = question.owner();
+        return owner == null
+                ? fence
+                : fence.setClientId(owner.id()).setHost(owner.host()).setOwnedMillis(question.ownedMillis());
     }
 }

@@ -1,5 +1,7 @@
 package io.thalweg.broker.rpc.statistics;
 
+import io.thalweg.broker.group.FenceQuestion;
+import io.thalweg.broker.group.FenceQuestion.Fetches;
 import io.thalweg.broker.record.MalformedBatchException;
 import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.record.RecordBatches;
@@ -9,11 +11,16 @@ import io.thalweg.broker.runtime.access.Outcome;
 import io.thalweg.broker.runtime.access.PartitionAccess;
 import io.thalweg.broker.runtime.access.PartitionPositions;
 import io.thalweg.broker.runtime.access.ReadMode;
+import io.thalweg.broker.runtime.group.FenceFetches;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
+import io.thalweg.proto.v1.CountRecordsRequest;
+import io.thalweg.proto.v1.CountRecordsResponse;
 import java.nio.ByteBuffer;
 import java.util.LinkedHashMap;
 import java.util.Map;
 import java.util.OptionalLong;
+import org.jspecify.annotations.Nullable;
 
 /**
  * Looks for a record between a group's position and a fence. Counts of records are estimates in places, so it reads the
@@ -36,16 +43,31 @@ final class FenceScan {
         this.partitions = partitions;
     }
 
-    /** False also if this broker does not lead the partition, or must load data first. Open transactions count. */
-    boolean isDrained(PartitionId partition, long position, long fence) {
-        if (!(partitions.positions(partition) instanceof Outcome.Found<PartitionPositions> found)
-                || !found.value().leading()) {
-            return false;
+    CountRecordsResponse.Fence answer(
+            @Nullable Partition partition, long position, CountRecordsRequest.Fence fence, FenceFetches fetches) {
+        var answer = CountRecordsResponse.Fence.newBuilder()
+                .setFetches(Fetches.UNKNOWN.name())
+                .setEnd(-1);
+        if (partition == null
+                || !(partitions.positions(partition.id()) instanceof Outcome.Found<PartitionPositions> found)
+                || !found.value().leading()
+                || !found.value().knowsEnd()) {
+            return answer.build();
         }
-        var start = new Start(
-                partition,
-                found.value().leaderEpoch(),
-                Math.max(position, found.value().earliest()));
+        if (fence.hasClientId()) {
+            var owner = new FenceQuestion.Client(fence.getClientId(), fence.getHost());
+            answer.setFetches(fetches.of(partition.id(), owner, fence.getOffset(), fence.getOwnedMillis())
+                    .name());
+        }
+        return answer.setEnd(Math.min(found.value().recordsEnd(), found.value().lastStableOffset()))
+                .setDrained(fence.getOffset() >= 0 && isDrained(found.value(), position, fence.getOffset()))
+                .build();
+    }
+
+    /** False also if this broker must load data first. Open transactions count. */
+    private boolean isDrained(PartitionPositions positions, long position, long fence) {
+        PartitionId partition = positions.partition();
+        var start = new Start(partition, positions.leaderEpoch(), Math.max(position, positions.earliest()));
         long offset = unfinished.getOrDefault(start, start.offset());
         for (int reads = 0; offset < fence && reads < MAX_READS; reads++) {
             int bytes = reads == 0 ? FIRST_READ_BYTES : READ_BYTES;

@@ -140,6 +140,7 @@ public final class LocalReports implements BrokerReports {
         for (var member : group.members()) {
             member.assigned().keySet().forEach(partition -> read.putIfAbsent(partition, LagTable.UNKNOWN));
         }
+        group.holds().holds().forEach(hold -> read.putIfAbsent(hold.partition(), LagTable.UNKNOWN));
         ClassicDescription classic = group.classic();
         if (classic != null) {
             classic.members().stream()
@@ -196,8 +197,8 @@ public final class LocalReports implements BrokerReports {
             int uid = request.getPartitionUids(at);
             Partition partition = uid < 1 ? null : image.partition(new PartitionUid(uid));
             if (request.getFencesCount() > 0) {
-                counts.addDrained(partition != null
-                        && fences.isDrained(partition.id(), request.getOffsets(at), request.getFences(at)));
+                counts.addFences(fences.answer(
+                        partition, request.getOffsets(at), request.getFences(at), coordinators.fetches()));
             } else if (partition == null || !addCount(partition.id(), request.getOffsets(at), counts)) {
                 counts.addRecords(LagTable.UNKNOWN)
                         .addLogStarts(LagTable.UNKNOWN)

@@ -25,6 +25,9 @@ import org.jspecify.annotations.Nullable;
  * answers come when what they rest on is committed.
  */
 public interface GroupAccess {
+    /** What this broker, as a leader, tells coordinators about the fetches of their members. */
+    FenceFetches fetches();
+
     /** Names a new member stream. The name is unique across all listeners of this broker. */
     MemberConnection newConnection();
 

@@ -73,6 +73,7 @@ public final class GroupCoordinators implements GroupAccess {
     private final ShareCoordinators shares;
     private final CoordinatorMemory memory;
     private final OffsetRetention retention;
+    private final FenceFetches fetches;
     private volatile SavePolicy savePolicy = SavePolicy.NONE;
     private volatile FenceLeaders fenceLeaders = FenceLeaders.NONE;
 
@@ -103,6 +104,7 @@ public final class GroupCoordinators implements GroupAccess {
                     return partition == null ? 0 : partition.recoveryEpoch();
                 },
                 () -> image.get().counters().featureLevel() >= FeatureLevel.TRANSACTIONAL_TOPICS);
+        this.fetches = new FenceFetches(clockMillis);
         this.retention = new OffsetRetention(image);
         this.hosted = new HostedCoordinators<>(
                 image,
@@ -114,7 +116,7 @@ public final class GroupCoordinators implements GroupAccess {
                         limits,
                         retention,
                         () -> savePolicy,
-                        questions -> fenceLeaders.drained(questions)),
+                        questions -> fenceLeaders.ask(questions)),
                 memory::onRow,
                 clockMillis);
         this.route = hosted::request;
@@ -165,6 +167,11 @@ public final class GroupCoordinators implements GroupAccess {
 
     public void onImage(ClusterImage next, ImageChanges changes) {
         hosted.onImage(next, changes);
+    }
+
+    @Override
+    public FenceFetches fetches() {
+        return fetches;
     }
 
     @Override

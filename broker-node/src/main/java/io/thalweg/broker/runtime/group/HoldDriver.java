@@ -1,7 +1,6 @@
 package io.thalweg.broker.runtime.group;
 
 import io.thalweg.broker.group.FenceQuestion;
-import io.thalweg.broker.group.GroupDecision;
 import io.thalweg.broker.group.classic.ClassicDecision;
 import io.thalweg.broker.group.classic.ClassicShard;
 import io.thalweg.broker.runtime.coordinator.Shard;
@@ -40,15 +39,14 @@ final class HoldDriver implements Shard {
         submit.accept(shard.onHoldTick(term.nowMillis(), questions));
         if (!asking && !questions.isEmpty()) {
             asking = true;
-            var _ = leaders.drained(questions)
-                    .exceptionally(_ -> Set.of())
-                    .thenAccept(drained -> term.post(() -> onDrained(drained)));
+            var _ = leaders.ask(questions)
+                    .exceptionally(_ -> Map.of())
+                    .thenAccept(answers -> term.post(() -> onAnswers(answers)));
         }
     }
 
-    private void onDrained(Set<FenceQuestion> drained) {
+    private void onAnswers(Map<FenceQuestion, FenceQuestion.Answer> answers) {
         asking = false;
-        GroupDecision made = shard.onDrained(drained);
-        submit.accept(new ClassicDecision(made.rows(), Map.of(), made.effects(), made.notes()));
+        submit.accept(shard.onAnswers(answers));
     }
 }

@@ -12,6 +12,7 @@ import java.time.Duration;
 import java.util.ArrayList;
 import java.util.List;
 import java.util.Map;
+import java.util.Set;
 import java.util.concurrent.Callable;
 import org.apache.kafka.clients.admin.Admin;
 import org.apache.kafka.clients.admin.AlterConfigOp;
@@ -88,8 +89,8 @@ final class HeldPartitionsIT {
             List<String> values = new ArrayList<>();
             consumer.subscribe(List.of(TOPIC));
             until(() -> poll(consumer, values) >= 3);
+            await().pollInSameThread().during(Duration.ofSeconds(3)).until(() -> poll(consumer, values) == 3);
             consumer.commitSync(Map.of(PARENT, new OffsetAndMetadata(2)));
-
             await().pollInSameThread().during(Duration.ofSeconds(3)).until(() -> poll(consumer, values) == 3);
             assertThat(held(protocol)).singleElement().satisfies(held -> {
                 assertThat(List.of(held.getPartition(), held.getWaitsFor())).containsExactly(1, 0);
@@ -100,6 +101,21 @@ final class HeldPartitionsIT {
             until(() -> poll(consumer, values) >= 4);
             assertThat(values).containsExactly("1", "2", "3", "4");
             assertThat(held(protocol)).isEmpty();
+        }
+    }
+
+    @ParameterizedTest
+    @ValueSource(strings = {"classic", "consumer"})
+    void shouldStoreTheEndOfTheChildForAGroupThatBeginsAtTheEndAndNeverCommits(String protocol) {
+        try (var consumer = cluster.consumer(
+                "group.id", "late-" + protocol, "group.protocol", protocol, "auto.offset.reset", "latest")) {
+            List<String> values = new ArrayList<>();
+            var child = new TopicPartition(TOPIC, 1);
+            consumer.subscribe(List.of(TOPIC));
+
+            until(() -> poll(consumer, values) == 0 && consumer.assignment().contains(child));
+
+            assertThat(consumer.committed(Set.of(child)).get(child).offset()).isOne();
         }
     }
 

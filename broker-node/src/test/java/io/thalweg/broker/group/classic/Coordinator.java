@@ -26,7 +26,9 @@ import java.util.Map;
 import java.util.Objects;
 import java.util.Set;
 import java.util.UUID;
+import java.util.function.Function;
 import java.util.function.Predicate;
+import java.util.stream.Collectors;
 import java.util.stream.Stream;
 import org.apache.kafka.clients.consumer.ConsumerPartitionAssignor;
 import org.apache.kafka.common.TopicPartition;
@@ -126,13 +128,17 @@ final class Coordinator {
         return nowMillis;
     }
 
-    /** A second passes for the holds, and the leaders confirm these questions. */
+    /** A second passes for the holds, and the leaders find no record left for these questions. */
     void tickHolds(Predicate<FenceQuestion> drained) {
+        tickHoldsAnswering(question -> new FenceQuestion.Answer(
+                question.fence().isSet() && drained.test(question), FenceQuestion.Fetches.UNKNOWN, -1));
+    }
+
+    void tickHoldsAnswering(Function<FenceQuestion, FenceQuestion.Answer> leaders) {
         nowMillis += 1_000;
         Set<FenceQuestion> questions = new HashSet<>();
         keep(shard.onHoldTick(nowMillis, questions));
-        questions.removeIf(drained.negate());
-        keep(shard.onDrained(questions));
+        keep(shard.onAnswers(questions.stream().collect(Collectors.toMap(question -> question, leaders))));
     }
 
     GroupDecision keep(GroupDecision decision) {

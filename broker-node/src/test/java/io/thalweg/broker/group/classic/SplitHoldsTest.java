@@ -10,6 +10,8 @@ import io.thalweg.broker.coordinator.SplitGate.Hold;
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.ClassicDescription;
 import io.thalweg.broker.group.CommittedOffset;
+import io.thalweg.broker.group.FenceQuestion.Answer;
+import io.thalweg.broker.group.FenceQuestion.Fetches;
 import io.thalweg.broker.group.OpaqueBytes;
 import io.thalweg.broker.group.ReadingHabits;
 import io.thalweg.broker.group.classic.AnyMembers.Protocol;
@@ -114,6 +116,34 @@ class SplitHoldsTest {
         coordinator.failOver(GROWN);
 
         assertThat(coordinator.shard().shard().offset(GROUP, CHILD)).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HEARTBEAT", "CLASSIC"})
+    void shouldWaitWhileAKafkaClientFetchesBelowTheFenceAndNeverSkipForIt(Protocol protocol) {
+        AnyMembers members = start(protocol, GROWN);
+
+        for (int second = 0; second < 200; second++) {
+            Fetches seen = second < 170 ? Fetches.BELOW_FENCE : Fetches.BEGAN_AT_END;
+            coordinator.tickHoldsAnswering(_ -> new Answer(false, seen, 7));
+            assertThat(members.settle(2)).containsOnlyKeys(0);
+        }
+
+        assertThat(pass(members, 2, 50)).containsOnly(0, 1);
+        assertThat(coordinator.shard().shard().offset(GROUP, CHILD)).isNull();
+    }
+
+    @ParameterizedTest
+    @EnumSource(names = {"HEARTBEAT", "CLASSIC"})
+    void shouldBeginAChildWhereItEndedWhenAKafkaClientBeganAtTheEnd(Protocol protocol) {
+        AnyMembers members = start(protocol, GROWN);
+
+        members.commit(0, 12);
+        coordinator.tickHoldsAnswering(_ -> new Answer(false, Fetches.UNKNOWN, 7));
+        coordinator.tickHoldsAnswering(_ -> new Answer(false, Fetches.BEGAN_AT_END, 9));
+
+        assertThat(pass(members, 2, 3)).containsOnly(0, 1);
+        assertThat(coordinator.shard().shard().offset(GROUP, CHILD)).isEqualTo(new CommittedOffset(7, -1, "", true));
     }
 
     @Test
