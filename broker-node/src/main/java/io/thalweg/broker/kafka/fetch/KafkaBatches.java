@@ -21,8 +21,8 @@ import thalweg.shaded.kafka.common.record.internal.MemoryRecords;
 
 /**
  * Collects what a Kafka client gets of one partition's stored batches. Kafka records are passed on untouched behind a
- * new header, others are converted, and the brokers' control batches are left out. So are redelivered dead letters,
- * because a fetch names no group, and Kafka's consumer groups write no dead letters.
+ * new header, others are converted, and control batches and inherited marks are left out. So are redelivered dead
+ * letters, because a fetch names no group, and Kafka's consumer groups write no dead letters.
  */
 final class KafkaBatches {
 
@@ -72,7 +72,7 @@ final class KafkaBatches {
     }
 
     private void add(RecordBatch batch) {
-        if (batch.isControl() || batch.nextOffset() <= nextOffset) {
+        if (batch.isControl() || batch.isInheritedMark() || batch.nextOffset() <= nextOffset) {
             return;
         }
         if (!isEmpty() && buffers.sizeInBytes() + batch.length() > maxBytes) {

@@ -65,6 +65,7 @@ final class KafkaFileBatches implements FileBytes {
             RecordBatch batch = KafkaHeader.verified(storedHeader, seed);
             if (batch == null
                     || batch.isControl()
+                    || batch.isInheritedMark()
                     || batch.isTransactional()
                     || !KafkaBatches.passesAsItIs(batch, offset, readsZstd)) {
                 return null;
