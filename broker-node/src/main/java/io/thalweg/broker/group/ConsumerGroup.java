@@ -371,7 +371,12 @@ final class ConsumerGroup {
                     .filter(partition -> topic.isUnopened(partition.index()) && !offsets.containsKey(partition))
                     .forEach(partition -> store(partition, START, decision));
         }
-        return holds.decide(split, offsets::get);
+        return holds.decide(split, this::offsetOf);
+    }
+
+    @Nullable
+    CommittedOffset offsetOf(PartitionId partition) {
+        return offsets.get(partition);
     }
 
     boolean reads(TopicShape topic) {

@@ -22,14 +22,14 @@ public final class HeldGroups {
 
     /** As {@link SplitHolds#onTick}. */
     public GroupDecision onTick(long nowMillis, Set<FenceQuestion> questions) {
-        return reconcile((group, _) -> group.holds().onTick(group.offsets()::get, nowMillis, questions));
+        return reconcile((group, _) -> group.holds().onTick(group::offsetOf, nowMillis, questions));
     }
 
     /** As {@link SplitHolds#onAnswers}. */
     public GroupDecision onAnswers(Map<FenceQuestion, FenceQuestion.Answer> answers) {
         return reconcile((group, decision) -> {
             Map<PartitionId, CommittedOffset> starts = new HashMap<>();
-            boolean released = group.holds().onAnswers(answers, group.offsets()::get, starts);
+            boolean released = group.holds().onAnswers(answers, group::offsetOf, starts);
             starts.forEach((partition, offset) -> group.commit(partition, offset, decision));
             return released;
         });

@@ -7,6 +7,7 @@ import io.thalweg.broker.keys.KeyQuery.Kind;
 import io.thalweg.broker.record.BatchBuilder;
 import io.thalweg.broker.record.ControlRecords;
 import io.thalweg.broker.record.ErasureMarks;
+import io.thalweg.broker.record.PlainRecord;
 import io.thalweg.broker.record.TransactionFixtures;
 import io.thalweg.broker.record.TransactionMarker;
 import java.nio.charset.StandardCharsets;
@@ -49,7 +50,7 @@ final class HotKeysTest {
         assertThat(isRecalled()).isFalse();
         assertThat(log.latest("k")).isEqualTo(offset);
 
-        var tombstone = new BatchBuilder(IndexedLog.SEED).add(new byte[] {'k'}, null, 0);
+        var tombstone = new BatchBuilder(IndexedLog.SEED).add(PlainRecord.of(new byte[] {'k'}, null, 0));
         log.append(ErasureMarks.mark(tombstone.build(), IndexedLog.SEED));
 
         assertThat(isRecalled()).isFalse();

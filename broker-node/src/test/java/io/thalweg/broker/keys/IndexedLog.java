@@ -34,7 +34,7 @@ final class IndexedLog {
     final MemoryLogStore store = new MemoryLogStore();
     final MemoryKeyStore rows = new MemoryKeyStore();
     final FixedLimit limit = new FixedLimit();
-    HotKeys hotKeys;
+    HotKeys hotKeys = new HotKeys(HOT_KEY_BYTES);
     long indexedRecords;
     long nowMillis = 1_000_000;
     long maxAgeMillis = Long.MAX_VALUE;

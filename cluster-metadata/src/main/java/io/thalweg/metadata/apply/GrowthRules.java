@@ -84,7 +84,7 @@ record GrowthRules(Topic topic, TopicConfig config, int count, GrowthTerms terms
         } else if (grows() && terms.kind() == GrowthTerms.Kind.FENCED) {
             splits.add(Split.begun(topic.partitions().size(), count, config.keyIndex()));
         }
-        return splits;
+        return List.copyOf(splits);
     }
 
     /** A child that has opened stays open. */

@@ -1,5 +1,6 @@
 package io.thalweg.broker.app.kafka;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 import static org.awaitility.Awaitility.await;
@@ -115,7 +116,9 @@ final class HeldPartitionsIT {
 
             until(() -> poll(consumer, values) == 0 && consumer.assignment().contains(child));
 
-            assertThat(consumer.committed(Set.of(child)).get(child).offset()).isOne();
+            assertThat(requireNonNull(consumer.committed(Set.of(child)).get(child))
+                            .offset())
+                    .isOne();
         }
     }
 

@@ -2,6 +2,7 @@ package io.thalweg.broker.group.classic;
 
 import static io.thalweg.broker.group.classic.Coordinator.GROUP;
 import static io.thalweg.broker.group.classic.Coordinator.ORDERS;
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.broker.group.CommittedOffset;
@@ -84,7 +85,8 @@ final class AnyMembers {
         switch (protocol) {
             case NATIVE -> coordinator.keep(shard().onLeave(GROUP, new MemberId(name), STREAM));
             case HEARTBEAT -> beat(name, HeartbeatRequest.LEAVE, Set.of());
-            case CLASSIC -> coordinator.leave(clients.remove(name).identity());
+            case CLASSIC ->
+                coordinator.leave(requireNonNull(clients.remove(name)).identity());
         }
     }
 
@@ -154,7 +156,7 @@ final class AnyMembers {
         var offsets = Map.of(new PartitionId(ORDERS.id(), partition), new CommittedOffset(offset, 1, ""));
         String owner = owners.get(partition);
         if (protocol == Protocol.CLASSIC) {
-            assertThat(clients.get(owner).commit(offsets)).isEqualTo(ClassicError.NONE);
+            assertThat(requireNonNull(clients.get(owner)).commit(offsets)).isEqualTo(ClassicError.NONE);
             return;
         }
         GroupMember member = group().members().stream()

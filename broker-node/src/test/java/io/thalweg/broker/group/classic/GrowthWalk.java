@@ -2,6 +2,7 @@ package io.thalweg.broker.group.classic;
 
 import static io.thalweg.broker.group.classic.Coordinator.GROUP;
 import static io.thalweg.broker.group.classic.Coordinator.ORDERS;
+import static java.util.Objects.requireNonNull;
 
 import io.thalweg.broker.coordinator.TopicShape;
 import io.thalweg.broker.group.CommittedOffset;
@@ -125,7 +126,9 @@ final class GrowthWalk {
     private void settle() {
         Map<Integer, String> before = owners;
         owners = members.settle(count);
-        positions.keySet().removeIf(partition -> !before.get(partition).equals(owners.get(partition)));
+        positions
+                .keySet()
+                .removeIf(partition -> !requireNonNull(before.get(partition)).equals(owners.get(partition)));
     }
 
     /** Commits only up to the last record, so a marker before a fence needs a question. */

@@ -43,7 +43,7 @@ final class GroupCoordination {
 
     private final ClientCore core;
     private final GroupSettings settings;
-    private final OffsetReset reset;
+    private final @Nullable OffsetReset reset;
     private final Runnable wakePoller;
     private final PollLiveness liveness;
     private final PollWatchdog watchdog;
@@ -66,7 +66,11 @@ final class GroupCoordination {
     private long nextLookNanos;
 
     GroupCoordination(
-            ClientCore core, GroupSettings settings, OffsetReset reset, PollLiveness liveness, Runnable wakePoller) {
+            ClientCore core,
+            GroupSettings settings,
+            @Nullable OffsetReset reset,
+            PollLiveness liveness,
+            Runnable wakePoller) {
         this.liveness = liveness;
         this.core = core;
         this.settings = settings;
