@@ -1,5 +1,6 @@
 package io.thalweg.system.chaos;
 
+import static java.util.Objects.requireNonNull;
 import static org.assertj.core.api.Assertions.assertThat;
 
 import io.thalweg.client.ThalwegClient;
@@ -143,7 +144,7 @@ final class GrowthIT {
             if (loaded) {
                 LockSupport.parkNanos(SLOW_HANDLING.toNanos());
             }
-            reader.handle(record.value());
+            reader.handle(requireNonNull(record.value()));
         });
     }
 
