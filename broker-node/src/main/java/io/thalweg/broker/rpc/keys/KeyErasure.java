@@ -6,6 +6,8 @@ import io.thalweg.broker.record.RecordBatch;
 import io.thalweg.broker.rpc.RejectedException;
 import io.thalweg.broker.rpc.produce.BatchIntake;
 import io.thalweg.broker.rpc.queue.leader.LocalAppends;
+import io.thalweg.metadata.image.ClusterImage;
+import io.thalweg.metadata.model.Partition;
 import io.thalweg.metadata.model.PartitionId;
 import io.thalweg.metadata.model.Topic;
 import io.thalweg.proto.v1.KeyAppendRequest;
@@ -53,6 +55,23 @@ record KeyErasure(Inheritance inheritance, LocalAppends appends, long wallMillis
     /** The partitions that have had the keys of this one, the parent first. */
     static List<Integer> ancestors(Topic topic, int partition) {
         return topic.lineage().growth().ancestorsOf(partition);
+    }
+
+    /** Fails if an undo could bring the key back in a partition that it left before the topic had its index. */
+    static CompletableFuture<Void> requireFinalTrims(ClusterImage image, Topic topic, int partition) {
+        List<Integer> marked = ancestors(topic, partition);
+        for (int index : topic.growth().ancestorsOf(partition)) {
+            Partition former = image.partition(new PartitionId(topic.id(), index));
+            if (former != null && !marked.contains(index) && former.hiddenTo() > former.trimmedTo()) {
+                return KeyFailures.failed(KeyFailures.unusable(
+                        topic,
+                        "misplaced",
+                        "The erasure would miss the records that an undo can bring back in " + topic.name() + "-"
+                                + index + ", where the key was before the topic had its index. Repeat the trim with"
+                                + " --now, or wait until it is final."));
+            }
+        }
+        return CompletableFuture.allOf();
     }
 
     private PartitionId id() {

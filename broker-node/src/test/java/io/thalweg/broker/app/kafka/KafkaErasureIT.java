@@ -1,13 +1,16 @@
 package io.thalweg.broker.app.kafka;
 
 import static org.assertj.core.api.Assertions.assertThat;
+import static org.assertj.core.api.Assertions.assertThatCode;
 import static org.assertj.core.api.Assertions.assertThatThrownBy;
 
 import com.google.protobuf.ByteString;
 import io.thalweg.broker.app.TestCluster;
+import io.thalweg.proto.v1.AdminServiceGrpc;
 import io.thalweg.proto.v1.DescribeErasureRequest;
 import io.thalweg.proto.v1.EraseKeyRequest;
 import io.thalweg.proto.v1.ErasureServiceGrpc;
+import io.thalweg.proto.v1.TrimPartitionRequest;
 import java.nio.charset.StandardCharsets;
 import java.nio.file.Path;
 import java.time.Duration;
@@ -78,6 +81,13 @@ final class KafkaErasureIT {
         }
 
         assertThatThrownBy(() -> erase("late")).hasMessageContaining("Lookups would miss records");
+
+        var trims = AdminServiceGrpc.newBlockingStub(cluster.brokers().channel(1));
+        var trim = TrimPartitionRequest.newBuilder().setTopic("late").setOffset(1);
+        trims.trimPartition(trim.build());
+        TestCluster.soon(() -> assertThatThrownBy(() -> erase("late")).hasMessageContaining("an undo can bring back"));
+        trims.trimPartition(trim.setNow(true).build());
+        TestCluster.soon(() -> assertThatCode(() -> erase("late")).doesNotThrowAnyException());
     }
 
     private void fillAndGrow(String topic, Map<String, String> settings) throws Exception {
