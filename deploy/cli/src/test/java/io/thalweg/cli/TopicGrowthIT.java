@@ -137,16 +137,16 @@ final class TopicGrowthIT {
 
     @Test
     void shouldTraceAndCopyTheKeysOfAnIndexedTopicThatHasGrown() {
-        ok("topic create grown --partitions 1 --config key.index=true");
-        writeKeys("grown", "1");
-        ok("topic alter grown --partitions 2");
-        writeKeys("grown", "2");
+        ok("topic create split --partitions 1 --config key.index=true");
+        writeKeys("split", "1");
+        ok("topic alter split --partitions 2");
+        writeKeys("split", "2");
 
-        cluster.run("topic copy grown grown-3 --partitions 3").ended(0, "\"records\":80");
+        cluster.run("topic copy split split-3 --partitions 3").ended(0, "\"records\":80");
 
-        assertWholeKeys("grown-3", "12");
+        assertWholeKeys("split-3", "12");
         assertThat(IntStream.range(0, 6)
-                        .mapToObj(key -> ok("trace grown k" + key + " --last 2").out()))
+                        .mapToObj(key -> ok("trace split k" + key + " --last 2").out()))
                 .anyMatch(trace -> trace.contains("from before the topic grew"));
     }
 
