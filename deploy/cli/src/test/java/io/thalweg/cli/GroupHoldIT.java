@@ -43,6 +43,10 @@ final class GroupHoldIT {
                 IntStream.range(0, KEYS)
                         .forEach(key -> producer.sendAndWait(ProducerRecord.of("orders", "k" + key, "old")));
                 cluster.run("topic alter orders --partitions 2").ended(0);
+                // The parent accepts records until its fence is set, and they would raise the fence.
+                await().atMost(Duration.ofSeconds(30))
+                        .until(() -> cluster.client().admin().listTopicSplits("orders").join().stream()
+                                .anyMatch(split -> split.fenceOf(1) == KEYS));
                 IntStream.range(0, KEYS)
                         .forEach(key -> producer.sendAndWait(ProducerRecord.of("orders", "k" + key, "new")));
 
