@@ -104,6 +104,10 @@ final class RoundTripIT {
             Map.entry(
                     "ClusterImage.topicDefaults",
                     cluster -> cluster.run("export").json().get("topicDefaults")),
+            // GrownTopicCopyIT compares topics that have splits.
+            Map.entry(
+                    "Topic.growth",
+                    cluster -> cluster.client().admin().listTopicSplits("all").join()),
             Map.entry("OFFSET", RoundTripIT::unfinishedByListener),
             Map.entry("SHARE_GROUP", cluster -> declared(cluster, "queues")),
             Map.entry("SHARE_HEAD SHARE_PAGE", RoundTripIT::queueProgress));
