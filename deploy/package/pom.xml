@@ -200,6 +200,7 @@
                     <include>client-sdk/examples/**</include>
                     <include>client-sdk/node/**</include>
                     <include>client-sdk/spring-boot-examples/**</include>
+                    <include>broker-node/testkit/src/test/java/io/thalweg/testkit/ClientScenarios.java</include>
                     <include>broker-node/testkit/src/test/java/io/thalweg/testkit/JavaDriver.java</include>
                   </includes>
                   <excludes>
