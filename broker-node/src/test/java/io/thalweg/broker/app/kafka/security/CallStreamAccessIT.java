@@ -20,6 +20,7 @@ import io.grpc.protobuf.ProtoUtils;
 import io.grpc.protobuf.StatusProto;
 import io.grpc.stub.ClientCalls;
 import io.grpc.stub.MetadataUtils;
+import io.grpc.stub.StreamObserver;
 import io.netty.buffer.ByteBufAllocator;
 import io.netty.channel.EventLoopGroup;
 import io.netty.channel.MultiThreadIoEventLoopGroup;
@@ -44,6 +45,7 @@ import io.thalweg.proto.v1.PatternType;
 import io.thalweg.proto.v1.Permission;
 import io.thalweg.proto.v1.QueueServiceGrpc;
 import io.thalweg.proto.v1.ReceiveRequest;
+import io.thalweg.proto.v1.ReceiveResponse;
 import io.thalweg.proto.v1.Record;
 import io.thalweg.proto.v1.ResourceType;
 import io.thalweg.proto.v1.SetQuotaRequest;
@@ -59,6 +61,7 @@ import java.net.InetSocketAddress;
 import java.nio.file.Path;
 import java.util.List;
 import java.util.Map;
+import java.util.concurrent.CompletableFuture;
 import java.util.concurrent.TimeUnit;
 import java.util.concurrent.atomic.AtomicInteger;
 import java.util.function.Consumer;
@@ -181,8 +184,21 @@ final class CallStreamAccessIT {
         new RawClient(broker.channel()).createTopic("jobs", 1, 1);
         allow("worker", Operation.OPERATION_READ, ResourceType.RESOURCE_TYPE_TOPIC, "jobs");
         allow("worker", Operation.OPERATION_READ, ResourceType.RESOURCE_TYPE_GROUP, "workers");
-        var queues = QueueServiceGrpc.newFutureStub(worker);
-        var waiting = queues.receive(receiveRequest("workers"));
+        var waiting = new CompletableFuture<Void>();
+        QueueServiceGrpc.newStub(worker).receive(receiveRequest("workers"), new StreamObserver<>() {
+            @Override
+            public void onNext(ReceiveResponse response) {}
+
+            @Override
+            public void onError(Throwable failure) {
+                waiting.completeExceptionally(failure);
+            }
+
+            @Override
+            public void onCompleted() {
+                waiting.complete(null);
+            }
+        });
         assertThat(outcome(CallStreamAccessIT::latest, as(TestUsers.ADMIN_SECRET)))
                 .isEqualTo("OK");
         assertThat(waiting).isNotDone();
