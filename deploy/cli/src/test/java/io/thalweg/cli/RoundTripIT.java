@@ -104,10 +104,6 @@ final class RoundTripIT {
             Map.entry(
                     "ClusterImage.topicDefaults",
                     cluster -> cluster.run("export").json().get("topicDefaults")),
-            // GrownTopicCopyIT compares topics that have splits.
-            Map.entry(
-                    "Topic.growth",
-                    cluster -> cluster.client().admin().listTopicSplits("all").join()),
             Map.entry("OFFSET", RoundTripIT::unfinishedByListener),
             Map.entry("SHARE_GROUP", cluster -> declared(cluster, "queues")),
             Map.entry("SHARE_HEAD SHARE_PAGE", RoundTripIT::queueProgress));
@@ -163,6 +159,8 @@ final class RoundTripIT {
                     .forEach(field -> kinds.add(type.getSimpleName() + "." + field.getName()));
         }
 
+        // GrownTopicCopyIT carries this kind through a backup and a mirror.
+        assertThat(kinds.remove("Topic.growth")).isTrue();
         assertThat(kinds)
                 .containsExactlyInAnyOrder(
                         names(String.join(" ", COPIED.keySet()) + " " + String.join(" ", LEFT_BEHIND.keySet())));
