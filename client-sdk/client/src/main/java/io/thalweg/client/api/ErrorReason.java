@@ -83,7 +83,7 @@ public enum ErrorReason {
     BROKER_NOT_SECURED(Kind.REJECTED, "restart all brokers with each tls.mode in turn, up to required"),
     USER_NOT_FOUND(Kind.REJECTED, "create the user, or check its name"),
     USER_EXISTS(Kind.REJECTED, "change the existing user, or choose another name"),
-    ACCESS_LIMIT_REACHED(Kind.REJECTED, "remove users, tokens, ACLs or quotas that are no longer needed"),
+    ACCESS_LIMIT_REACHED(Kind.REJECTED, "remove unused users, tokens, ACLs or quotas"),
     /** TLS between the client and the broker failed. The detail {@code cause} gives the reason. */
     TLS_FAILED(Kind.FATAL, "correct the TLS settings or the certificate that the message names"),
     /** A listener stopped without committing the record at {@code topic}, {@code partition} and {@code offset}. */
