@@ -114,9 +114,6 @@ final class AcceptedCalls extends ServerCall.Listener<InputStream> {
         } else {
             start(method, request);
         }
-        if (rejections.get() >= MAX_REJECTIONS) {
-            drain();
-        }
     }
 
     private <Q, A> void start(ServerMethodDefinition<Q, A> method, CallStreamRequest request) {
@@ -128,8 +125,7 @@ final class AcceptedCalls extends ServerCall.Listener<InputStream> {
     }
 
     private void refuse(long number, Status status) {
-        rejections.incrementAndGet();
-        send(CallStreamResponse.newBuilder()
+        sendRejection(CallStreamResponse.newBuilder()
                 .setCall(number)
                 .setEnd(AcceptedStream.end(status, new Metadata()).getEnd())
                 .build());
@@ -205,11 +201,21 @@ final class AcceptedCalls extends ServerCall.Listener<InputStream> {
     void respond(CallStreamResponse response) {
         int code = response.getEnd().getCode();
         if (code == Status.Code.UNAUTHENTICATED.value()) {
-            rejections.incrementAndGet();
-        } else if (code == Status.Code.OK.value()) {
+            sendRejection(response);
+            return;
+        }
+        if (code == Status.Code.OK.value()) {
             rejections.set(0);
         }
         send(response);
+    }
+
+    private void sendRejection(CallStreamResponse response) {
+        int count = rejections.incrementAndGet();
+        send(response);
+        if (count == MAX_REJECTIONS) {
+            loop.execute(this::drain);
+        }
     }
 
     private void send(CallStreamResponse response) {

@@ -399,11 +399,11 @@ final class CallStreamsTest {
             served.take().call().close(Status.UNAUTHENTICATED, new Metadata());
             assertThat(raw.nextCode()).isEqualTo(Code.UNAUTHENTICATED);
         }
+        assertThat(raw.next().getDraining()).isTrue();
 
-        raw.send(request(1));
+        raw.send(request(AcceptedCalls.MAX_REJECTIONS + 1L));
 
         assertThat(raw.nextCode()).isEqualTo(Code.RESOURCE_EXHAUSTED);
-        assertThat(raw.next().getDraining()).isTrue();
         assertThat(served).isEmpty();
     }
 
