@@ -342,8 +342,8 @@ final class MonitoringIT {
         }
         soon(() -> assertThat(lines()).anyMatch(line -> line.startsWith("thalweg_kafka_old_requests")));
 
-        MetricsTable.assertCurrent(
-                Path.of("../docs/operations/metrics.md"), "broker metrics", lines().collect(Collectors.joining("\n")));
+        soon(() -> MetricsTable.assertCurrent(
+                Path.of("../docs/operations/metrics.md"), "broker metrics", lines().collect(Collectors.joining("\n"))));
     }
 
     /** The one remark is on a name that the released build has, and that broker 3 is told to leave out. */
