@@ -321,9 +321,6 @@ final class Generation {
     }
 
     void drop() {
-        if (mayHaveHotKeys) {
-            hotKeys.drop(id);
-        }
         if (stored) {
             store.drop(id);
         }

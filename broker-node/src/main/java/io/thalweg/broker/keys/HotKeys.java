@@ -13,6 +13,9 @@ import org.jspecify.annotations.Nullable;
  * <p>A row stays the newest because the generation {@linkplain #update passes} every later one. A record is committed,
  * so it can only disappear: below the log start, which each lookup checks, or in a cleaning, which changes the {@link
  * KeyedLog.Edition}.
+ *
+ * <p>The entries of a dropped generation stay until newer ones displace them, because a search for them would block the
+ * network threads. No lookup finds them: the cache lives as long as its store, which never repeats a generation's id.
  */
 public final class HotKeys {
     private static final int MAX_RECORD_BYTES = 64 << 10;
@@ -75,16 +78,6 @@ public final class HotKeys {
             Newest known = get(generation, pairs[at]);
             if (known != null && known.row() < pairs[at + 1]) {
                 putRow(generation, pairs[at], pairs[at + 1]);
-            }
-        }
-    }
-
-    synchronized void drop(long generation) {
-        for (var all = entries.entrySet().iterator(); all.hasNext(); ) {
-            var entry = all.next();
-            if (entry.getKey().generation() == generation) {
-                bytes -= entry.getValue().heapBytes();
-                all.remove();
             }
         }
     }

@@ -111,7 +111,7 @@ final class HotKeysTest {
     }
 
     @Test
-    void shouldStayWithinItsBudgetAndForgetADeletedIndex() {
+    void shouldStayWithinItsBudgetAndReuseTheSpaceOfADeletedIndex() {
         log.appendKeys(1_000);
         for (int key = 0; key < 1_000; key++) {
             assertThat(log.latest("k" + key)).isEqualTo(key);
@@ -120,7 +120,26 @@ final class HotKeysTest {
 
         log.index.drop();
 
-        assertThat(log.hotKeys.bytes()).isZero();
+        assertThat(isRecalled()).isFalse();
+        long offset = log.append("k");
+        assertThat(log.latest("k")).isEqualTo(offset);
+        assertThat(isRecalled()).isTrue();
+        assertThat(log.hotKeys.bytes()).isLessThanOrEqualTo(IndexedLog.HOT_KEY_BYTES);
+    }
+
+    @Test
+    void shouldNotAnswerFromTheEntriesOfADeletedIndex() {
+        long first = log.append("k");
+        assertThat(log.latest("k")).isEqualTo(first);
+        long bytes = log.hotKeys.bytes();
+
+        log.index.drop();
+        long second = log.append("k");
+        log.keepUp();
+
+        assertThat(log.hotKeys.bytes()).isEqualTo(bytes);
+        assertThat(isRecalled()).isFalse();
+        assertThat(log.latest("k")).isEqualTo(second);
     }
 
     @Test
