@@ -9,6 +9,7 @@ import java.util.HashMap;
 import java.util.List;
 import java.util.Map;
 import java.util.Optional;
+import java.util.stream.Collectors;
 
 /** Reads single records by offset. It keeps the last chunk of each partition, since letters often name neighbors. */
 final class SourceRecords {
@@ -17,7 +18,7 @@ final class SourceRecords {
     private final ThalwegClient client;
     private final PartitionReader reader;
     private final Map<TopicPartition, ListedOffset> extents = new HashMap<>();
-    private final Map<TopicPartition, List<ConsumerRecord<byte[], byte[]>>> lastChunks = new HashMap<>();
+    private final Map<TopicPartition, Map<Long, ConsumerRecord<byte[], byte[]>>> lastChunks = new HashMap<>();
     /** Read since the cache was last cleared. */
     private long readBytes;
 
@@ -32,9 +33,7 @@ final class SourceRecords {
     }
 
     private Optional<ConsumerRecord<byte[], byte[]>> cached(TopicPartition partition, long offset) {
-        return lastChunks.getOrDefault(partition, List.of()).stream()
-                .filter(record -> record.offset() == offset)
-                .findFirst();
+        return Optional.ofNullable(lastChunks.getOrDefault(partition, Map.of()).get(offset));
     }
 
     private Optional<ConsumerRecord<byte[], byte[]>> read(TopicPartition partition, long offset) {
@@ -52,7 +51,7 @@ final class SourceRecords {
         List<ConsumerRecord<byte[], byte[]>> records =
                 reader.read(partition, offset).records();
         readBytes += records.stream().mapToLong(PartitionReader::heapBytes).sum();
-        lastChunks.put(partition, records);
+        lastChunks.put(partition, records.stream().collect(Collectors.toMap(ConsumerRecord::offset, record -> record)));
         return cached(partition, offset);
     }
 }
