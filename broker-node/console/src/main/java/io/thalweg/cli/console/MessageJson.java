@@ -10,6 +10,7 @@ import com.google.rpc.ErrorInfo;
 import io.thalweg.cli.terminal.CommandFailure;
 import io.thalweg.cli.terminal.ExitCode;
 import io.thalweg.cli.terminal.Json;
+import io.thalweg.proto.console.ScanResponse;
 import java.io.IOException;
 import java.io.UncheckedIOException;
 import java.nio.ByteBuffer;
@@ -46,7 +47,11 @@ final class MessageJson {
     static String write(Message message) {
         var text = new BoundedText();
         try {
-            PRINTER.appendTo(message, text);
+            if (message instanceof ScanResponse records) {
+                text.append(ScanJson.write(records));
+            } else {
+                PRINTER.appendTo(message, text);
+            }
         } catch (IOException e) {
             throw new UncheckedIOException(e);
         }

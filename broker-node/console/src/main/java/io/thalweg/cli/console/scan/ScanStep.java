@@ -29,6 +29,7 @@ import java.util.function.LongSupplier;
 public final class ScanStep {
     private static final long STEP_NANOS = 250_000_000;
     private static final int FETCH_BYTES = 1 << 20;
+    private static final int SMALL_RECORD_BYTES = 512;
     private static final int MAX_RECORDS = 250;
     private static final int MAX_BULK_RECORDS = 2_000;
     private static final int MOST_RANGES = 256;
@@ -144,7 +145,7 @@ public final class ScanStep {
         OffsetRange.Builder rest = result.getRestBuilder();
         long start =
                 request.getNewestFirst() ? Math.max(rest.getFrom(), rest.getTo() - rest.getSpan()) : rest.getFrom();
-        byte[] data = read(result, start, rest.getTo() - start == 1 ? 1 : FETCH_BYTES);
+        byte[] data = readFrom(start, partition, result);
         List<FetchedBatch> fetched = new ArrayList<>();
         long reached = start;
         int used = 0;
@@ -166,11 +167,45 @@ public final class ScanStep {
             rest.setSpan((int) Math.max(1, (rest.getTo() - start) / 2));
             return new ArrayList<>();
         }
-        if (used < FETCH_BYTES / 2) {
+        if (used < FETCH_BYTES / 2
+                && !(filter.takesAll() && recordsIn(fetched, start, rest.getTo()) >= request.getLimit())) {
             rest.setSpan((int) Math.min(LONGEST_SPAN, 2L * rest.getSpan()));
         }
         Collections.reverse(fetched);
         return fetched;
+    }
+
+    /** Without a filter, the limit often needs a small part of a full fetch, so that is tried first. */
+    private byte[] readFrom(long start, TopicPartition partition, ScannedRange.Builder result) {
+        long to = result.getRest().getTo();
+        if (to - start == 1) {
+            return read(result, start, 1);
+        }
+        long offsets = request.getNewestFirst() ? to - start : Math.min(to - start, request.getLimit());
+        if (filter.takesAll() && offsets < FETCH_BYTES / SMALL_RECORD_BYTES) {
+            byte[] data = read(result, start, (int) offsets * SMALL_RECORD_BYTES);
+            if (data.length == 0 || endOf(data, partition) >= start + offsets) {
+                return data;
+            }
+        }
+        return read(result, start, FETCH_BYTES);
+    }
+
+    private static long endOf(byte[] data, TopicPartition partition) {
+        long end = 0;
+        for (int used = 0; used < data.length; ) {
+            FetchedBatch batch = FetchedBatch.at(data, used, data.length, partition);
+            used += batch.length();
+            end = batch.nextOffset();
+        }
+        return end;
+    }
+
+    private static long recordsIn(List<FetchedBatch> batches, long from, long to) {
+        return batches.stream()
+                .filter(batch -> !batch.isControl())
+                .mapToLong(batch -> Math.min(to, batch.nextOffset()) - Math.max(from, batch.baseOffset()))
+                .sum();
     }
 
     /** Compaction has left nothing from that offset to the end of the range. */

@@ -142,6 +142,20 @@ final class ScanStepTest {
                         .toList());
     }
 
+    @ParameterizedTest
+    @ValueSource(booleans = {true, false})
+    void shouldFetchLittleMoreThanItReturns(boolean newestFirst) {
+        for (int batch = 0; batch < 1_000; batch++) {
+            log.append(
+                    Codec.NONE, Collections.nCopies(20, record("x".repeat(100))).toArray(RawRecord[]::new));
+        }
+        log.quotaBytes = Integer.MAX_VALUE;
+        request.setLimit(200);
+
+        assertThat(search(newestFirst)).hasSize(20_000);
+        assertThat(log.fetchedBytes).isLessThan(20_000 * 600);
+    }
+
     @Test
     void shouldFindAnyOfSeveralKeys() {
         for (String key : List.of("a", "ab", "b", "c")) {
@@ -268,6 +282,8 @@ final class ScanStepTest {
         private long end;
         private boolean indexed;
         private int lookups;
+        private int quotaBytes = 4_000;
+        private long fetchedBytes;
 
         void append(Codec codec, RawRecord... records) {
             BatchEncoder encoder = new BatchEncoder(1 << 25);
@@ -292,8 +308,9 @@ final class ScanStepTest {
             batches.tailMap(first).values().stream()
                     .dropWhile(batch ->
                             FetchedBatch.at(batch, 0, batch.length, PARTITION).nextOffset() <= offset)
-                    .takeWhile(batch -> bytes.size() < Math.min(maxBytes, 4_000))
+                    .takeWhile(batch -> bytes.size() < Math.min(maxBytes, quotaBytes))
                     .forEach(bytes::writeBytes);
+            fetchedBytes += bytes.size();
             return bytes.toByteArray();
         }
 
